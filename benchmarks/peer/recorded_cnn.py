@@ -12,8 +12,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from actornas import serving
-from actornas.channel import Channel
+from actornas._runtime.channel import Channel
+from actornas._supernet import server
 
 
 class RecordedChannel(Channel):
@@ -47,5 +47,5 @@ class RecordedChannel(Channel):
 
 
 if __name__ == "__main__":
-    vars(serving)["Channel"] = RecordedChannel
+    vars(server)["Channel"] = RecordedChannel
     runpy.run_module("cnn", run_name="__main__")

@@ -20,10 +20,10 @@ from typing import Any
 
 import actornas
 import torch
-from actornas.shrink_distilling import Task
-from actornas.shrink_job import Data
-from actornas.shrink_network import Network
-from actornas.shrink_preparing import Preparation
+from actornas._shrink.distillation import Task
+from actornas._shrink.job import Data
+from actornas._shrink.network import Network
+from actornas._shrink.preparation import Preparation
 from torch import Tensor, nn
 from torch.nn import functional as F
 

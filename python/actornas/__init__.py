@@ -1,14 +1,17 @@
 """Connects a Python program to actor-nas. See docs/python.md, docs/shrink.md and docs/supernet.md."""
 
-from .counting import flops
-from .launcher import ConfigurationError, SearchError
-from .randomness import rows, seed_all
-from .results import Architecture, Trials, load
-from .searching import search
-from .serving import supernet
-from .shrink_results import SmallerModel, SmallerModels
-from .shrinking import shrink
-from .trial import choices, directory, report, stopped, trials
+import typing as _typing
+
+from . import _aliases
+from ._client.launcher import ConfigurationError, SearchError
+from ._client.results import Architecture, Trials, load
+from ._runtime.randomness import rows, seed_all
+from ._runtime.trial import choices, directory, report, stopped, trials
+from ._search import search
+from ._shrink.api import shrink
+from ._shrink.results import SmallerModel, SmallerModels
+from ._supernet.flop_counter import flops
+from ._supernet.server import supernet
 
 __all__ = [
     "Architecture",
@@ -30,3 +33,7 @@ __all__ = [
     "supernet",
     "trials",
 ]
+
+_aliases.install()
+if not _typing.TYPE_CHECKING:  # a type checker would accept every misspelled name
+    __getattr__ = _aliases.attribute

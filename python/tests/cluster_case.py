@@ -10,7 +10,7 @@ from pathlib import Path
 from unittest import mock
 
 import actornas
-from actornas.launcher import find
+from actornas._client.launcher import find
 from search_case import SearchCase
 
 TOKEN = "0123456789abcdef"

@@ -102,7 +102,10 @@ class SlowSearchTest(SearchCase):
             "evaluation": {"timeout": "2s", "attempts": 1, "compare-from-step": 1},
             "start-with": [{"n": n} for n in range(5)],
         }
-        with mock.patch("actornas.launcher._COUNT_SECONDS", 0.05), contextlib.redirect_stderr(io.StringIO()) as shown:
+        with (
+            mock.patch("actornas._client.launcher._COUNT_SECONDS", 0.05),
+            contextlib.redirect_stderr(io.StringIO()) as shown,
+        ):
             with contextlib.redirect_stdout(shown):
                 trials = actornas.search(objective, {"n": range(5)}, settings=settings)
             self.assertIn("evaluations so far: 2", shown.getvalue())

@@ -8,9 +8,9 @@ from unittest import mock
 
 import shrink_models
 import torch
-from actornas.counting import flops
-from actornas.shrink_preparing import Preparation
-from actornas.shrink_search import Shrinking
+from actornas._shrink.preparation import Preparation
+from actornas._shrink.search import Shrinking
+from actornas._supernet.flop_counter import flops
 from cluster_case import ClusterCase
 from search_case import SearchCase
 from shrink_case import X, shrink, trained
@@ -55,7 +55,7 @@ class SlowShrinkTest(SearchCase):
         def latencies(modules, call, _):
             return [flops(module, *call.args, **call.kwargs) / 1e9 for module in modules]
 
-        with mock.patch("actornas.shrink_files.latencies", latencies):
+        with mock.patch("actornas._shrink.export.latencies", latencies):
             models = shrink(trained(), latency=0.5, minibatches=10, learning_rate=1e-3)
 
         self.assertLessEqual(models[0].numbers["latency_share"], 0.5)

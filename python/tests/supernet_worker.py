@@ -5,7 +5,7 @@ import os
 from unittest import mock
 
 import actornas
-from actornas import serving
+from actornas._supernet import server
 
 
 class Worker:
@@ -13,11 +13,11 @@ class Worker:
         self.store, self.sent, self.messages = {}, [], []
         with (
             mock.patch.dict(os.environ, NAS_CHANNEL="unused"),
-            mock.patch.object(serving, "Channel"),
-            mock.patch.object(serving, "Server") as server,
+            mock.patch.object(server, "Channel"),
+            mock.patch.object(server, "Server") as constructor,
         ):
             actornas.supernet(**arguments)
-        self.server = serving.Server(self, *server.call_args.args[1:])
+        self.server = server.Server(self, *constructor.call_args.args[1:])
         self.description = self.ask("reset", seed=seed)
         self.ask("dump")
 

@@ -7,8 +7,8 @@ import unittest
 from pathlib import Path
 
 import numpy
-from actornas import configuration
-from actornas.declared import DeclaredChoices
+from actornas._client import configuration
+from actornas._client.choice_encoding import DeclaredChoices
 
 DECISIONS = "search-space.decisions"
 

@@ -3,7 +3,7 @@
 import functools
 import unittest
 
-from actornas.fingerprint import fingerprint
+from actornas._client.fingerprint import fingerprint
 
 
 def defined(source):

@@ -6,13 +6,13 @@ import unittest
 import actornas
 import shrink_models
 import torch
-from actornas import shrink_files
-from actornas.shrink_distilling import Task, Teacher, main_output
-from actornas.shrink_elastic import Shape
-from actornas.shrink_job import Data
-from actornas.shrink_network import Network
-from actornas.shrink_preparing import Preparation
-from actornas.shrink_trace import Call
+from actornas._shrink import export
+from actornas._shrink.distillation import Task, Teacher, main_output
+from actornas._shrink.elastic import Shape
+from actornas._shrink.job import Data
+from actornas._shrink.network import Network
+from actornas._shrink.preparation import Preparation
+from actornas._shrink.tracing import Call
 from shrink_models import classify
 from torch import nn
 from torch.utils._pytree import tree_leaves
@@ -55,8 +55,8 @@ class LibraryModelsTest(unittest.TestCase):
         small = Network(program).extract(elastic.variant(shape))
         expected = tree_leaves(small(*call.args, **call.kwargs))[0]
         with tempfile.TemporaryDirectory() as folder:
-            shrink_files.save(small, program, call, folder + "/model.pt2")
-            loaded = shrink_files.load(folder + "/model.pt2", program.output_form, program.attributes, "cpu").eval()
+            export.save(small, program, call, folder + "/model.pt2")
+            loaded = export.load(folder + "/model.pt2", program.output_form, program.attributes, "cpu").eval()
         share = actornas.flops(loaded, *call.args, **call.kwargs) / actornas.flops(
             prepared.original, *call.args, **call.kwargs
         )
@@ -122,8 +122,8 @@ class GroupsTest(unittest.TestCase):
 
         self.assertGreater(prepared.learning_rate(prepared.job.space.uniform(0.5)), 0)
         with tempfile.TemporaryDirectory() as folder:
-            shrink_files.save(Network(program).eval(), program, prepared.job.example, folder + "/model.pt2")
-            loaded = shrink_files.load(folder + "/model.pt2", program.output_form, {}, "cpu")
+            export.save(Network(program).eval(), program, prepared.job.example, folder + "/model.pt2")
+            loaded = export.load(folder + "/model.pt2", program.output_form, {}, "cpu")
         torch.testing.assert_close(loaded(rows.tensors[0]), prepared.original(rows.tensors[0]))
 
     def test_a_layer_that_is_a_further_output_is_listed(self):

@@ -94,7 +94,7 @@ class SupernetTest(unittest.TestCase):
 
     def test_long_work_reports_progress(self):
         program = worker()
-        with mock.patch("actornas.serving._PROGRESS_SECONDS", 0):
+        with mock.patch("actornas._supernet.server._PROGRESS_SECONDS", 0):
             program.train(0, 1, use="a")
         self.assertEqual([message["type"] for message in program.messages], ["progress", "progress", "done"])
 
@@ -114,7 +114,7 @@ class SupernetTest(unittest.TestCase):
         requests = [{"type": "reset", "seed": 1}, {"type": "train", "steps": [{"step": 0, "rate": 1, "choices": {"x": 2}}]}]
         with (
             mock.patch.dict(os.environ, NAS_CHANNEL="unused"),
-            mock.patch("actornas.serving.Channel") as channel,
+            mock.patch("actornas._supernet.server.Channel") as channel,
             mock.patch("sys.stderr", io.StringIO()) as stderr,
             self.assertRaises(KeyError),
         ):

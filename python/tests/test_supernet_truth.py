@@ -8,7 +8,7 @@ from unittest import mock
 
 import actornas
 import torch
-from actornas.torch_tensors import worker_device
+from actornas._supernet.torch_tensors import worker_device
 from test_supernet_torch import X, exported, loss, worker
 from torch import nn, optim
 from torch.nn import functional as F

@@ -54,7 +54,7 @@ def pack(distribution: Path, folder: Path, is_local: bool = False) -> str:
     texts = {
         "METADATA": "".join(f"{line}\n" for line in _metadata(project)),
         "WHEEL": f"Wheel-Version: 1.0\nGenerator: actor-nas\nRoot-Is-Purelib: false\nTag: {tag}\n",
-        "entry_points.txt": "[console_scripts]\nnas = actornas.carried:main\n",
+        "entry_points.txt": "[console_scripts]\nnas = actornas._client.bundled:main\n",
     }
     target = folder / f"{name}-{tag}.whl"
     with zipfile.ZipFile(target, "w") as wheel:

@@ -1,0 +1,1 @@
+"""Runs the command nas: writes its configuration, starts it here or on a cluster, and reads the results."""

@@ -1,0 +1,215 @@
+"""Finds and runs the command nas."""
+
+from __future__ import annotations
+
+import collections
+import contextlib
+import json
+import os
+import re
+import shutil
+import signal
+import subprocess
+import sys
+import threading
+import weakref
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from concurrent.futures import Future
+from pathlib import Path
+from typing import IO, NoReturn, TextIO
+from urllib.parse import unquote
+
+from . import bundled
+from .progress import Progress
+
+# Reads a pipe, which the system closes if the caller is killed.
+_GUARD = 'read -r _ || { kill -s TERM -- "-$1"; rm -rf -- "$2"; }'
+_WRONG_SETTINGS = (2, 3)
+_COUNT_SECONDS = 10
+_NOTEBOOK_SECONDS = 0.5
+_GUARD_PIPES: weakref.WeakSet[IO[bytes]] = weakref.WeakSet()
+
+
+def _close_guard_pipes() -> None:
+    for pipe in _GUARD_PIPES:
+        pipe.close()
+
+
+# No fork may keep nas alive. Those of a function's own pool can outlive a killed caller.
+os.register_at_fork(after_in_child=_close_guard_pipes)
+
+
+class SearchError(RuntimeError):
+    """nas has failed, or cannot be found."""
+
+
+class ConfigurationError(SearchError, ValueError):
+    """The settings of a search are wrong."""
+
+
+def find() -> str:
+    """Returns the path of nas."""
+    given = os.environ.get("NAS_HOME")
+    for home in [Path(given)] if given else [bundled.HOME, *_homes()]:
+        if found := shutil.which(str(home.absolute() / "bin/nas")) or shutil.which(str(home.absolute() / "nas")):
+            return found
+    if not given and (found := shutil.which("nas")):
+        return found
+    problem = f"NAS_HOME is {given}, which has no nas" if given else "The command nas is not on the PATH"
+    raise SearchError(f"{problem}. Set NAS_HOME to the folder of a clone or a distribution of actor-nas.")
+
+
+def _homes() -> Iterator[Path]:
+    """Yields the folder that has this package, and the one from which pip installed it."""
+    packages = Path(__file__).resolve().parents[2]
+    if packages.name == "python":
+        yield packages.parent
+    for record in packages.glob("actornas-*.dist-info/direct_url.json"):
+        origin = json.loads(record.read_bytes())
+        if "dir_info" in origin:
+            yield Path(unquote(origin["url"].removeprefix("file://"))).parent
+
+
+def failure(code: int, stderr: str) -> SearchError:
+    """Returns the exception for an exit code, with the message that follows the log."""
+    message = re.split(r"(?m)^(?:nas|error): ", stderr)[-1].strip()
+    if code < 0 or code > 128:
+        first = message.partition("\n")[0]
+        cause = first + " " if "NAS_JAVA_OPTS" in first else ""
+        message = f"{cause}nas was ended by signal {abs(code) % 128}. Repeat the call to continue."
+    return (ConfigurationError if code in _WRONG_SETTINGS else SearchError)(message or f"nas ended with code {code}.")
+
+
+def call(*arguments: str) -> subprocess.CompletedProcess[str]:
+    """Runs a command of nas to its end."""
+    command = [find(), *arguments]
+    return subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, encoding="utf-8", check=False)
+
+
+def checked(ended: subprocess.CompletedProcess[str]) -> subprocess.CompletedProcess[str]:
+    """Raises SearchError unless the command has succeeded."""
+    if ended.returncode:
+        raise failure(ended.returncode, ended.stderr)
+    return ended
+
+
+def wrong_argument(error: SearchError, file: Path) -> ConfigurationError:
+    """Rewords an error about the file that search() has written, which the user has never seen."""
+    message = re.sub(re.escape(str(file)) + r"(: ?\d+)?", "search()", str(error))
+    return ConfigurationError(re.sub(r"the (\w+) in line \d+", r"one \1", message))
+
+
+class NasProcess:
+    """A running nas, which ends with this process at the latest."""
+
+    def __init__(self, arguments: Sequence[str], variables: Mapping[str, str], scratch: Path, quiet: bool) -> None:
+        self._errors: collections.deque[str] = collections.deque(maxlen=500)
+        self._printing = threading.Lock()
+        self._ended = threading.Event()
+        is_live = not quiet and sys.stdout is sys.__stdout__ and os.isatty(1)
+        # In a session of its own, nas gets Ctrl-C only from us. A second signal would end it at once.
+        self._process = subprocess.Popen(
+            [find(), *arguments],
+            env={**os.environ, **variables},
+            stdin=subprocess.DEVNULL,
+            stdout=None if is_live else subprocess.PIPE,
+            stderr=subprocess.PIPE,
+            encoding="utf-8",
+            errors="replace",
+            start_new_session=True,
+        )
+        self._guard = subprocess.Popen(
+            ["/bin/sh", "-c", _GUARD, "nas-guard", str(self._process.pid), str(scratch)],
+            bufsize=0,
+            stdin=subprocess.PIPE,
+            stdout=subprocess.DEVNULL,
+            stderr=subprocess.DEVNULL,
+            start_new_session=True,
+        )
+        if self._guard.stdin:
+            _GUARD_PIPES.add(self._guard.stdin)
+        self._readers = [
+            threading.Thread(target=self._show, args=(lines, None if quiet else stream), daemon=True)
+            for lines, stream in ((self._process.stdout, sys.stdout), (self._process.stderr, sys.stderr))
+            if lines
+        ]
+        for reader in self._readers:
+            reader.start()
+
+    def _show(self, lines: Iterable[str], stream: TextIO | None) -> None:
+        for line in lines:
+            if lines is self._process.stderr:
+                self._errors.append(line)
+            if stream:
+                self._print(line, stream)
+
+    def _print(self, line: str, stream: TextIO) -> None:
+        with self._printing, contextlib.suppress(OSError, ValueError):
+            print(line, end="", file=stream, flush=True)
+
+    def show_progress(self, progress: Progress) -> None:
+        """Shows the results now and then, because without a terminal nas prints only whole epochs."""
+        stream = sys.stderr
+
+        def follow() -> None:
+            has_ended = False
+            while not has_ended:
+                has_ended = self._ended.wait(_NOTEBOOK_SECONDS if progress.in_notebook else _COUNT_SECONDS)
+                with self._printing:
+                    is_new = progress.advance()
+                if is_new and not progress.in_notebook:
+                    self._print(progress.line() + "\n", stream)
+
+        if self._process.stdout:
+            self._readers.append(threading.Thread(target=follow, daemon=True))
+            self._readers[-1].start()
+
+    def runs(self) -> bool:
+        return self._process.poll() is None
+
+    def exit_code(self) -> int:
+        return self._process.wait()
+
+    def fork(self, run: Callable[[], NoReturn]) -> int:
+        """Calls a function in the main thread of a fork, and returns the fork's id. It inherits no locked stream."""
+        forked: Future[int] = Future()
+
+        def fork() -> None:
+            try:
+                with self._printing:
+                    pid = os.fork()
+                forked.set_result(pid or run())
+            except Exception as error:  # noqa: BLE001 - the waiting thread raises it
+                forked.set_exception(error)
+
+        sys.stdout.flush()
+        sys.stderr.flush()
+        # The forking thread becomes the main one. In a used thread, GNU OpenMP would wait for the caller's helpers.
+        threading.Thread(target=fork, daemon=False).start()
+        return forked.result()
+
+    def wait(self) -> None:
+        """Waits for the end, and raises SearchError unless nas has succeeded."""
+        code = self._process.wait()
+        self._ended.set()
+        for reader in self._readers:
+            reader.join()
+        if code:
+            raise failure(code, "".join(self._errors))
+
+    def close(self) -> None:
+        """Lets nas save the search and end. A further Ctrl-C kills it."""
+        self._ended.set()
+        try:
+            self._end(signal.SIGTERM)
+        finally:
+            self._end(signal.SIGKILL)
+            self._guard.communicate(b"\n")
+            with self._process:
+                for reader in self._readers:
+                    reader.join()
+
+    def _end(self, how: signal.Signals) -> None:
+        if self.runs():
+            os.killpg(self._process.pid, how)
+            self._process.wait()

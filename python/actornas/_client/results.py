@@ -1,0 +1,144 @@
+"""The trials of a run, as `nas show --json` gives them."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import shutil
+import tempfile
+import warnings
+from collections.abc import Mapping
+from datetime import datetime
+from pathlib import Path
+from types import MappingProxyType
+from typing import Any, NamedTuple
+
+from .choice_encoding import DeclaredChoices
+from .diagnostics import warn
+from .launcher import SearchError, call, checked
+
+
+class _Fields(NamedTuple):
+    trial: int
+    choices: dict[str, Any]
+    numbers: dict[str, float | None]
+    feasible: bool
+
+
+class Architecture(_Fields):
+    """An architecture with its results. Repeats count by their mean."""
+
+    # These are no fields, so that the tuple unpacks into four values.
+    standard_error: float | None = None
+    texts: Mapping[str, str] = MappingProxyType({})
+    quotes: Mapping[str, str] = MappingProxyType({})
+
+
+class Trials(list[dict[str, Any]]):
+    """A list with a dict for each trial. `pandas.DataFrame(trials)` makes a table of it."""
+
+    def __init__(self, shown: dict[str, Any], *, cluster: str | None = None) -> None:
+        super().__init__({**row, "started": _time(row["started"])} for row in shown["trials"])
+        self.folder = Path(shown["folder"])
+        self.state: str = shown["state"]
+        self.doubts: list[str] = shown.get("doubts", [])
+        self.front = [_architecture(one) for one in shown["front"]]
+        self._best = _architecture(shown["best"]) if shown["best"] else None
+        self._cluster = cluster
+
+    @property
+    def best(self) -> Architecture:
+        """The best architecture. Raises LookupError if no trial has a result."""
+        if self._best is None:
+            raise LookupError(f"No trial in {self.folder} has a result.")
+        return self._best
+
+    def files(self, trial: int | None = None, *, out: str | os.PathLike[str] | None = None) -> Path:
+        """Returns a folder on this machine with the files that a trial wrote.
+
+        Args:
+            trial: Its number; by default the best. With shared weights, only that default has files: `best/`.
+            out: A new folder for a copy. Without it, a cluster's files go to a temporary folder that stays.
+        """
+        shares_weights = bool(self) and list(self[0])[1] == "stage"  # a decision of that name comes later
+        if trial is None and not shares_weights:
+            trial = self.best.trial
+        if self._cluster is None and self.folder.is_dir():
+            own = self.folder / ("best" if trial is None else f"evaluations/{trial}")
+            if not own.is_dir():
+                raise SearchError(f"There are no files: {own} is missing.")
+            return own if out is None else Path(shutil.copytree(own, Path(out), symlinks=True))
+        target = Path(tempfile.mkdtemp(prefix="actornas-files-") if out is None else out)
+        which = [] if trial is None else [f"--trial={trial}"]
+        fetched = call("fetch", *_core(self._cluster), *which, f"--out={target}", self.folder.name)
+        if fetched.returncode and out is None:
+            shutil.rmtree(target)
+        if warning := checked(fetched).stderr.partition("warning: ")[2].strip():
+            warnings.warn(warning, stacklevel=2)
+        return target
+
+    def __repr__(self) -> str:
+        return f"<{len(self)} trials in {self.folder}, {self.state}, best: {self._best}>"
+
+
+def load(run: str | os.PathLike[str], *, cluster: str | None = None) -> Trials:
+    """Returns the trials of the search with this name or folder. It may still be running.
+
+    Args:
+        run: The name or the folder.
+        cluster: The address of a core node that has the search, as in `"http://lab:8558"`.
+    """
+    shown = checked(call("show", "--json", *_core(cluster), "--", os.fspath(run)))
+    return Trials(json.loads(shown.stdout), cluster=cluster)
+
+
+def concluded(trials: Trials, declared: DeclaredChoices) -> Trials:
+    """Restores the declared choices in the result of search(), and warns of its doubts."""
+    for row in trials:
+        declared.restore_row(row)
+    for one in filter(None, (trials._best, *trials.front)):
+        one.choices.update(declared.decode(one.choices))
+    for doubt in trials.doubts:
+        warn(doubt)
+    return trials
+
+
+def warn_of_old_trials(place: str, count: int) -> None:
+    warn(
+        f"This call continues the interrupted search {place}, with {count} old trial{'' if count == 1 else 's'}. "
+        "If your code or data have changed, give the search a new name, as in name='second'."
+    )
+
+
+def last_failure(run: str | os.PathLike[str], cluster: str | None = None) -> str:
+    """Returns a line to add to the error of a search, if its last trial has failed."""
+    with contextlib.suppress(SearchError):
+        trials = load(run, cluster=cluster)
+        if trials and trials[-1]["failure"]:
+            return f"\nThe last trial: {trials[-1]['failure']}"
+    return ""
+
+
+def warn_of_stored(place: str) -> None:
+    """Warns the caller of search(), from a function that search() calls."""
+    warnings.warn(
+        f"Nothing was evaluated: these are the stored trials of the complete search {place}. "
+        "If your code or data have changed, give the search another name.",
+        stacklevel=4,
+    )
+
+
+def _core(cluster: str | None) -> list[str]:
+    return [] if cluster is None else [f"--core={cluster}"]
+
+
+def _architecture(shown: dict[str, Any]) -> Architecture:
+    one = Architecture(*(shown[key] for key in Architecture._fields))
+    one.standard_error = shown.get("standard_error")
+    one.texts, one.quotes = shown.get("texts", {}), shown.get("quotes", {})
+    return one
+
+
+def _time(text: str | None) -> datetime | None:
+    return datetime.strptime(text, "%Y-%m-%dT%H:%M:%S.%f%z") if text else None

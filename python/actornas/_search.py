@@ -1,0 +1,202 @@
+"""Starts or continues a search from Python."""
+
+from __future__ import annotations
+
+import contextlib
+import functools
+import os
+import re
+import sys
+import tempfile
+import zlib
+from collections.abc import Callable, Mapping, Sequence
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+
+from ._client import configuration, submitting
+from ._client.choice_encoding import DeclaredChoices
+from ._client.diagnostics import Notes, warn
+from ._client.fingerprint import fingerprint
+from ._client.launcher import (
+    ConfigurationError,
+    NasProcess,
+    SearchError,
+    wrong_argument,
+)
+from ._client.progress import Progress
+from ._client.results import (
+    Trials,
+    concluded,
+    last_failure,
+    load,
+    warn_of_old_trials,
+    warn_of_stored,
+)
+from ._function.calls import Calls
+from ._function.server import COMMAND, FunctionServer
+
+# The path of a socket has at most 104 bytes.
+_LONGEST_FOLDER = 70
+
+
+def search(
+    objective: Callable[[dict[str, Any]], object] | str | Sequence[str | os.PathLike[str]],
+    space: Mapping[str, object] | Sequence[Mapping[str, object]],
+    *,
+    evaluations: int | None = None,
+    time: str | float | timedelta | None = None,
+    target: float | None = None,
+    patience: int | None = None,
+    confirmations: int | None = None,
+    epochs: int | None = None,
+    objectives: Mapping[str, str | Mapping[str, object]] | None = None,
+    constraints: Mapping[str, Mapping[str, object]] | None = None,
+    supernet: bool = False,
+    workers: int | None = None,
+    strategy: str | None = None,
+    seed: int | None = None,
+    name: str | None = None,
+    settings: Mapping[str, object] | None = None,
+    quiet: bool = False,
+    cluster: str | None = None,
+) -> Trials:
+    """Runs a search, and returns its trials. After Ctrl-C or a crash, the same call continues it.
+
+    Args:
+        objective: A command, or a function that takes the choices and returns a loss or a dict of numbers.
+        space: The decisions, as in `{"units": [8, 16], "lr": {"min": 1e-4, "max": 1.0, "log": True}}`.
+        evaluations: The budget of trials.
+        time: The budget of time, in seconds or as in `"2h"`.
+        target: The value of the first objective that ends the search.
+        patience: How many trials without an improvement end the search.
+        confirmations: How many trials at the end of the budget repeat the best architectures.
+        epochs: The length of a supernet's search.
+        objectives: The numbers that count, as in `{"accuracy": "max"}` or `{"top1": {"goal": "max", "pattern": p}}`.
+        constraints: Their limits, as in `{"params": {"max": 1e6}}`. Each may have a `"pattern"` too.
+        supernet: Whether the command calls `actornas.supernet`.
+        workers: How many trials run at once. With more than one, a function runs in fresh processes.
+        strategy: How architectures are chosen, such as `"random"`.
+        seed: The seed of the search.
+        name: The run's folder in `runs/`. An existing run is continued.
+        settings: Any other keys, as in `{"evaluation.timeout": "2h"}`.
+        quiet: Whether to print nothing but warnings.
+        cluster: The address of a core node that runs the command, as in `"http://lab:8558"`. NAS_TOKEN has its token.
+
+    Raises:
+        ConfigurationError: An argument is wrong.
+        SearchError: The search has failed.
+    """
+    keys: dict[str, Any] = {"evaluation.kind": "supernet" if supernet else "command"}
+    if callable(objective):
+        keys |= {"evaluation.keep-alive": True, "evaluation.working-directory": "start", "workers.count": 1}
+    if any(limit is not None for limit in (evaluations, time, target, patience)):
+        # replaces the whole budget of an earlier call
+        keys |= {"budget.evaluations": 0, "budget.time": 0, "budget.target": "none"}
+        keys |= {"budget.patience": 0, "budget.confirmations": 0}
+    given = {
+        "evaluation.command": COMMAND if callable(objective) else objective,
+        "search-space.decisions": configuration.decisions(space),
+        "objectives": configuration.goals(objectives) if objectives else None,
+        "constraints": configuration.limits(constraints) if constraints else None,
+        "budget.evaluations": evaluations,
+        "budget.time": timedelta(seconds=time) if isinstance(time, (int, float)) else time,
+        "budget.target": target,
+        "budget.patience": patience,
+        "budget.confirmations": confirmations,
+        "search.epochs": epochs,
+        "workers.count": workers,
+        "run.strategy": strategy,
+        "run.seed": seed,
+        "run.id": name,
+    }
+    keys |= configuration.flat(settings or {}) | {key: value for key, value in given.items() if value is not None}
+    if not space:
+        raise ConfigurationError('The space is empty. It must be like {"units": [8, 16]}.')
+    if callable(objective) and keys["evaluation.kind"] != "command":
+        raise ConfigurationError('A supernet needs a command, such as [sys.executable, "net.py"], not a function.')
+    declared = DeclaredChoices()
+    if cluster is not None:
+        if callable(objective):
+            raise ConfigurationError(
+                "A function cannot run on a cluster. Put it into a script that calls actornas.choices() and "
+                'actornas.report(), and give a command such as ["python3", "train.py"].'
+            )
+        given_name = str(keys.pop("run.id", None) or "")
+        stem = _stem(objective, {**keys, "cluster": cluster})
+        return concluded(submitting.search(cluster, keys, given_name, stem, quiet), declared)
+    if callable(objective):
+        keys = declared.encode(keys)
+    runs = Path(keys.get("run.directory", "runs")).absolute()
+    folder = runs / str(keys.pop("run.id", None) or next_name(_stem(objective, keys), runs))
+    try:
+        run(
+            functools.partial(Calls, objective, keys, declared) if callable(objective) else None,
+            keys,
+            runs,
+            folder,
+            quiet,
+        )
+    except KeyboardInterrupt:
+        if callable(objective) and not quiet:
+            print("To continue, repeat the call of search(). nas resume cannot run a function.", file=sys.stderr)
+        raise
+    return concluded(load(folder), declared)
+
+
+def run(calls: Callable[[Notes], Calls] | None, keys: Mapping[str, Any], runs: Path, folder: Path, quiet: bool) -> None:
+    """Starts or continues the search in a folder. `calls` serves its workers, unless it has a command of its own."""
+    resumes = (folder / "config.conf").exists()
+    history = folder / "history.jsonl"
+    if resumes and not quiet:
+        count = history.read_bytes().count(b"\n") if history.exists() else 0
+        print(f"continuing the search in {folder}, old trials: {count}", file=sys.stderr)
+    with contextlib.ExitStack() as stack:
+        parent = None if len(os.fsencode(tempfile.gettempdir())) <= _LONGEST_FOLDER else "/tmp"
+        scratch = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="actornas-", dir=parent)))
+        file = scratch / "search.conf"
+        file.write_text(configuration.hocon(keys), encoding="utf-8")
+        server, notes = None, Notes(scratch, quiet)
+        if calls:
+            server = FunctionServer(calls(notes), scratch, keys["workers.count"] != 1)
+            stack.callback(server.close)
+        which = f"--resume={folder}" if resumes else f"--run-id={os.path.relpath(folder, runs)}"
+        reason = scratch / "reason"
+        reason.touch()
+        variables = {"NAS_REASON_FILE": str(reason), **(server.variables if server else {})}
+        nas = NasProcess(["run", which, f"--config={file}"], variables, scratch, quiet)
+        stack.callback(nas.close)
+        if not quiet and keys["evaluation.kind"] == "command":
+            nas.show_progress(Progress(history, keys))
+        if server:
+            server.serve(nas)
+        try:
+            nas.wait()
+        except ConfigurationError as error:
+            if reason.read_text(encoding="utf-8").strip() != "complete":
+                raise wrong_argument(error, file) from None
+            warn_of_stored(f"in {folder}")
+        except SearchError as error:
+            raise SearchError("\n".join([f"{error}{last_failure(folder)}", *notes.tracebacks[-1:]])) from None
+        if quiet:
+            for text in notes.tracebacks:
+                warn(text)
+
+
+def _stem(objective: object, keys: Mapping[str, object]) -> str:
+    """Returns the beginning that the names of all runs of the same call share."""
+    fixed = {key: value for key, value in keys.items() if not key.startswith(("budget.", "workers."))}
+    call = configuration.hocon(fixed) + (fingerprint(objective) if callable(objective) else "")
+    label = re.sub(r"[^A-Za-z0-9]+", "-", getattr(objective, "__name__", "")).strip("-")[:30] or "search"
+    return f"{label}-{zlib.crc32(call.encode()):08x}-"
+
+
+def next_name(stem: str, runs: Path) -> str:
+    """Returns the name of the interrupted run of the same call, or else a new one."""
+    numbers = [one.name.removeprefix(stem) for one in runs.glob(stem + "*")]
+    last = max((int(number) for number in numbers if number.isdecimal()), default=0)
+    with contextlib.suppress(SearchError):
+        if last and (old := load(runs / f"{stem}{last}")).state == "unfinished":
+            warn_of_old_trials(f"in {old.folder}", len(old))
+            return f"{stem}{last}"
+    return f"{stem}{last + 1}"

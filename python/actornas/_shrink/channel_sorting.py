@@ -1,0 +1,104 @@
+"""Sorts the channels of a traced model by importance, and checks that it still computes the same."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from typing import Any
+
+import torch
+
+from .._client.launcher import ConfigurationError
+from .distillation import Part
+from .elastic import Elastic, Shape
+from .network import Network
+from .tracing import Call, Program
+
+# An output may differ by this share of its largest value, because sums have another order.
+_ROUNDING = 1e-3
+
+
+def require_same(elastic: Elastic, examples: list[tuple[Call, list[Any]]]) -> None:
+    """Checks the whole program against the model's outputs for some calls."""
+    for call, expected in examples:
+        try:
+            is_same = _agree(_run(elastic, elastic.program, elastic.full(), call), expected)
+        except Exception as error:
+            raise ConfigurationError(
+                f"The traced model fails on a batch of another size, with {error!r:.200}. "
+                "Its code must take sizes from tensor.shape or tensor.size(), and not from len(tensor) or a constant."
+            ) from error
+        if not is_same:
+            raise ConfigurationError(
+                "The traced model does not reproduce the model's output. In evaluation mode, the model must draw no "
+                "random numbers, keep no state between calls, and compute only with PyTorch."
+            )
+
+
+def sort(
+    elastic: Elastic, loss: Callable[[Any, Any], Any], batches: Iterable[Any], example: tuple[Call, list[Any]]
+) -> None:
+    """Puts the most important channels first. A group whose order or width turns out to matter stays whole."""
+    call, expected = example
+    scores = _importance(elastic, loss, batches, call.tensors()[0].device)
+    orders = {group: score.argsort(descending=True, stable=True).tolist() for group, score in scores.items()}
+
+    def works(groups: list[str]) -> bool:
+        program = elastic.reordered({group: orders[group] for group in groups})
+        halved = Shape({**elastic.groups, **{group: (elastic.groups[group] + 1) // 2 for group in groups}})
+        try:
+            narrow = _run(elastic, program, halved, call)
+            return _agree(_run(elastic, program, elastic.full(), call), expected) and all(
+                one.shape == other.shape for one, other in zip(narrow, expected)
+            )
+        except Exception:  # noqa: BLE001 - a wrong size may raise anything
+            return False
+
+    def faulty(groups: list[str]) -> list[str]:
+        if not groups or works(groups):
+            return []
+        return groups if len(groups) == 1 else faulty(groups[::2]) + faulty(groups[1::2])
+
+    for group in faulty(list(elastic.groups)):
+        elastic.leave_whole(group, "a failed check of their order or width")
+    elastic.program = elastic.reordered({group: orders[group] for group in elastic.groups})
+    require_same(elastic, [example])
+
+
+def _importance(
+    elastic: Elastic, loss: Callable[[Any, Any], Any], batches: Iterable[Any], device: Any
+) -> dict[str, Any]:
+    """Estimates to first order how the loss changes without each channel (Molchanov et al., 2019)."""
+    network = Network(elastic.program).eval().to(device)
+    variant = elastic.variant(elastic.full())
+    weights = {name: network.tensor(name) for name in variant.cuts if name in elastic.program.parameters}
+    scores = {group: torch.zeros(size, device=device) for group, size in elastic.groups.items()}
+    for batch in batches:
+        value = loss(Part(network, variant), batch)
+        if not getattr(value, "requires_grad", False) or value.numel() != 1:
+            raise ConfigurationError(
+                f"loss returned {value!r:.80}. It must return a tensor of one number, without .item() or .detach()."
+            )
+        gradients = torch.autograd.grad(value, list(weights.values()), allow_unused=True)
+        for (name, weight), gradient in zip(weights.items(), gradients):
+            if gradient is not None:
+                for group, change in elastic.by_channel(name, weight.detach() * gradient.to_dense()):
+                    scores[group] += change.square().nan_to_num(0, 0)
+    return scores
+
+
+@torch.no_grad()
+def _run(elastic: Elastic, program: Program, shape: Shape, call: Call) -> list[Any]:
+    network = Network(program).eval().to(call.tensors()[0].device)
+    return [leaf for leaf in network.run(elastic.variant(shape), call) if torch.is_tensor(leaf)]
+
+
+def _agree(found: list[Any], expected: list[Any]) -> bool:
+    def agrees(one: Any, other: Any) -> bool:
+        if not other.is_floating_point() or not other.numel():
+            return True  # a near tie may change an index
+        scale = float(other.nan_to_num(0, 0, 0).abs().max())
+        # A GPU computes convolutions with ten bits.
+        share = _ROUNDING if other.is_cpu else 10 * _ROUNDING
+        return bool(torch.allclose(one, other, rtol=0, atol=share * scale + 1e-6, equal_nan=True))
+
+    return all(one.shape == other.shape and agrees(one, other) for one, other in zip(found, expected))

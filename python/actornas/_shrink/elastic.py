@@ -1,0 +1,284 @@
+"""Finds what can shrink in a traced program, and what each smaller form costs."""
+
+from __future__ import annotations
+
+import dataclasses
+import functools
+import math
+import operator
+import os
+import re
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+import torch
+
+from .._supernet.flop_counter import counted
+from . import channel_rules
+from .channel_rules import Traced
+from .dimensions import Dim
+from .network import Network, Variant
+from .tracing import Call, Program, Ref, Step, names_in, needed, substitute
+
+Layout = tuple[tuple[Any, int, int], ...]
+"""The parts of a dimension. Each has the name of its group or None, its channels, and the elements of a channel."""
+
+
+@dataclasses.dataclass(frozen=True)
+class Shape:
+    """An architecture: the width of each group of channels, and the blocks that it skips."""
+
+    widths: dict[str, int]
+    skipped: frozenset[str] = frozenset()
+
+
+@dataclasses.dataclass(frozen=True)
+class _Block:
+    """A residual block: the step that adds its branch, and the value that passes it by."""
+
+    step: str
+    shortcut: str
+
+
+class Elastic:
+    """A program with its groups of channels and its residual blocks.
+
+    Attributes:
+        groups: the full width of each group, by the name of the first layer that has it.
+        whole: the layers that have channels which cannot shrink, by the reason.
+    """
+
+    def __init__(self, program: Program, call: Call) -> None:
+        self.program = program
+        self.whole: dict[str, list[str]] = {}
+        dims, effects, flops = self._follow(call)
+        names = self._name_groups(dims)
+        self.groups = {name: group.size for group, name in names.items()}
+
+        def layout(dim: Dim) -> Layout:
+            return tuple((names.get(group), group.size, elements) for group, elements in dim.parts())
+
+        self._layouts = {name: [layout(dim) for dim in dims[name].dims] for name in program.tensors}
+        self._sizes = {
+            step: {
+                key: layout(one) if isinstance(one, Dim) else list(map(layout, one)) for key, one in of.sizes.items()
+            }
+            for step, of in effects.items()
+            if of.sizes
+        }
+        self._terms = {
+            "parameters": [
+                _term(name, program.tensors[name].numel(), self._layouts[name]) for name in self._parameters()
+            ],
+            "flops": [
+                _term(name, count, map(layout, [*getattr(dims[name], "dims", ()), *effects[name].summed]))
+                for name, count in flops.items()
+                if count
+            ],
+        }
+        self._blocks: dict[str, _Block] = {}
+        self._used: dict[frozenset[str], set[str]] = {}
+        self._find_blocks(dims)
+
+    @property
+    def blocks(self) -> list[str]:
+        return list(self._blocks)
+
+    def _parameters(self) -> list[str]:
+        return [name for name in self.program.tensors if name in self.program.parameters]
+
+    def _follow(self, call: Call) -> tuple[dict[str, Any], dict[str, channel_rules.Effects], dict[str, int]]:
+        """Runs the program once, and applies the rule of each step."""
+        program = self.program
+        network = Network(program).eval().to(call.tensors()[0].device)
+        values = {**dict(zip(program.inputs, call.tensors())), **{one: network.tensor(one) for one in program.tensors}}
+        dims = {name: _traced(value) for name, value in values.items()}
+        effects, flops = {}, {}
+        with counted() as total:
+            for step, dead in zip(program.steps, Variant(program.steps, program.outputs, {}).last_uses):
+                before = total()
+                values[step.name] = network.apply_step(step, values)
+                flops[step.name] = total() - before
+                args = substitute(step.args, dims.__getitem__)
+                if step.target is operator.getitem:
+                    dims[step.name] = args[0][args[1]]
+                else:
+                    kwargs = {key: substitute(one, dims.__getitem__) for key, one in step.kwargs.items()}
+                    dims[step.name] = _traced(values[step.name])
+                    effects[step.name] = channel_rules.apply(step, args, kwargs, dims[step.name])
+                for name in dead:
+                    del values[name]
+        outputs = [name for name in names_in(program.outputs) if getattr(dims[name], "dims", ())]
+        for name in [*program.inputs, *outputs]:
+            for dim in getattr(dims[name], "dims", ()):
+                dim.lock("a further output" if name in outputs[1:] else "")
+        return dims, effects, flops
+
+    def _name_groups(self, dims: Mapping[str, Any]) -> dict[Dim, str]:
+        read = (name for step in self.program.steps for name in step.reads())
+        weights = [name for name in dict.fromkeys(read) if name in self.program.parameters and len(dims[name].dims) > 1]
+        names: dict[Dim, str] = {}
+        for name in weights:
+            for group in (group for dim in dims[name].dims for group, _ in dim.parts() if group.size > 1):
+                if group.reason and not any(_layer(name) in layers for layers in self.whole.values()):
+                    self.whole.setdefault(group.reason, []).append(_layer(name))
+                elif group.reason is None and group not in names:
+                    names[group] = _unique(_layer(name), names.values())
+        return names
+
+    def _find_blocks(self, dims: Mapping[str, Any]) -> None:
+        steps = self.program.steps
+        for index, step in enumerate(steps):
+            if step.target != "aten.add.Tensor" or step.kwargs or not all(isinstance(one, Ref) for one in step.args):
+                continue
+            for shortcut, branch in step.args, step.args[::-1]:
+                sizes = [[dim.size for dim in getattr(dims[one], "dims", ())] for one in (shortcut.name, step.name)]
+                if sizes[0] != sizes[1] or shortcut.name not in needed(steps[:index], [branch])[1]:
+                    continue
+                block = _Block(step.name, shortcut.name)
+                left = needed(*self._without([block]))[1]
+                gone = [name for name in self._parameters() if name not in left and len(dims[name].dims) > 1]
+                if gone:
+                    path = os.path.commonprefix([_layer(name).split(".") for name in gone])
+                    self._blocks[_unique(".".join(path) or _layer(gone[0]), self._blocks)] = block
+
+    def _without(self, blocks: Iterable[_Block]) -> tuple[list[Step], list[Any]]:
+        """Returns the steps and the outputs, in which each block's result is its shortcut."""
+        shortcuts = {block.step: block.shortcut for block in blocks}
+
+        def source(name: str) -> Ref:
+            return source(shortcuts[name]) if name in shortcuts else Ref(name)
+
+        steps = [
+            dataclasses.replace(
+                step,
+                args=tuple(substitute(step.args, source)),
+                kwargs={key: substitute(one, source) for key, one in step.kwargs.items()},
+            )
+            if shortcuts.keys() & step.reads()
+            else step
+            for step in self.program.steps
+        ]
+        return steps, substitute(self.program.outputs, source)
+
+    def leave_whole(self, group: str, reason: str) -> None:
+        del self.groups[group]
+        self.whole.setdefault(reason, []).append(group)
+
+    def full(self) -> Shape:
+        return Shape(dict(self.groups))
+
+    def used(self, skipped: frozenset[str]) -> set[str]:
+        """Returns the names of the steps and the tensors that remain without some blocks."""
+        if skipped not in self._used:
+            if len(self._used) > 1000:
+                self._used.clear()
+            self._used[skipped] = needed(*self._without(self._blocks[name] for name in skipped))[1]
+        return self._used[skipped]
+
+    def groups_in(self, skipped: frozenset[str]) -> list[str]:
+        """Returns the groups that remain without some blocks."""
+        used = self.used(skipped)
+        found = {part[0] for name, dims in self._layouts.items() if name in used for dim in dims for part in dim}
+        return [name for name in self.groups if name in found]
+
+    def cost(self, measure: str, shape: Shape) -> float:
+        """Returns the `parameters` of an architecture, or its `flops` for the traced batch."""
+        used, widths = self.used(shape.skipped), shape.widths
+        length = functools.cache(lambda dim: _length(dim, widths))
+        return math.fsum(
+            each * math.prod(map(length, dims)) for name, each, dims in self._terms[measure] if name in used
+        )
+
+    def variant(self, shape: Shape) -> Variant:
+        steps, outputs = self._without(self._blocks[name] for name in shape.skipped)
+        steps, used = needed(steps, outputs)
+        cuts = {
+            name: [(place, _kept(dim, shape.widths)) for place, dim in enumerate(dims) if _is_cut(dim, shape.widths)]
+            for name, dims in self._layouts.items()
+            if name in used
+        }
+        return Variant([self._resized(step, shape.widths) for step in steps], outputs, cuts)
+
+    def _resized(self, step: Step, widths: Mapping[str, int]) -> Step:
+        """Corrects the arguments that name sizes."""
+
+        def resized(value: Any, dim: Any) -> Any:
+            if isinstance(dim, list):
+                return [resized(*pair) for pair in zip(value, dim)]
+            return _length(dim, widths) if value != -1 and _is_cut(dim, widths) else value
+
+        if step.name not in self._sizes:
+            return step
+        sizes = self._sizes[step.name]
+        named = zip(channel_rules.argument_names(step), step.args)
+        return dataclasses.replace(
+            step,
+            args=tuple(resized(one, sizes[key]) if key in sizes else one for key, one in named),
+            kwargs={key: resized(one, sizes[key]) if key in sizes else one for key, one in step.kwargs.items()},
+        )
+
+    def by_channel(self, name: str, values: Any) -> Iterable[tuple[str, Any]]:
+        """Adds up numbers in the shape of a tensor. Yields each of its groups, with the sum of each channel."""
+        for place, dim in enumerate(self._layouts[name]):
+            if any(group in self.groups for group, _, _ in dim):
+                sums = values.movedim(place, 0).reshape(values.shape[place], -1).sum(1)
+                for (group, channels, _), part in zip(dim, sums.split([size * each for _, size, each in dim])):
+                    if group in self.groups:
+                        yield group, part.view(channels, -1).sum(1)
+
+    def reordered(self, orders: Mapping[str, list[int]]) -> Program:
+        """Returns an equivalent program in which some groups have their channels in another order."""
+        tensors = {}
+        for name, tensor in self.program.tensors.items():
+            for place, dim in enumerate(self._layouts[name]):
+                if any(group in orders for group, _, _ in dim):
+                    tensor = tensor.index_select(place, torch.tensor(_elements(dim, orders)))
+            tensors[name] = tensor
+        return dataclasses.replace(self.program, tensors=tensors)
+
+
+def _traced(value: Any) -> Any:
+    if torch.is_tensor(value):
+        return Traced([Dim(size) for size in value.shape])
+    return [_traced(part) for part in value] if isinstance(value, (list, tuple)) else value
+
+
+def _term(name: str, whole: int, dims: Iterable[Layout]) -> tuple[str, float, list[Layout]]:
+    """Returns a part of a cost: whose it is, its factor, and the dimensions that can shrink and by which it grows."""
+    free = [dim for dim in dims if any(group is not None for group, _, _ in dim)]
+    return name, whole / math.prod(_length(dim, {}) for dim in free), free
+
+
+def _layer(tensor: str) -> str:
+    return re.sub(r"\.[^.]*weight[^.]*$", "", tensor)
+
+
+def _unique(name: str, taken: Iterable[str]) -> str:
+    names = set(taken)
+    return next(one for n in range(1, len(names) + 2) if (one := name if n == 1 else f"{name}-{n}") not in names)
+
+
+def _length(dim: Layout, widths: Mapping[str, int]) -> int:
+    return sum(widths.get(group, size) * each for group, size, each in dim)
+
+
+def _is_cut(dim: Layout, widths: Mapping[str, int]) -> bool:
+    return any(widths.get(group, size) < size for group, size, _ in dim)
+
+
+def _kept(dim: Layout, widths: Mapping[str, int]) -> int | list[int]:
+    if not _is_cut(dim[:-1], widths):
+        return _length(dim, widths)
+    return _elements(dim, {group: range(widths[group]) for group, _, _ in dim if group in widths})
+
+
+def _elements(dim: Layout, channels: Mapping[str, Iterable[int]]) -> list[int]:
+    """Returns the indices of some channels of each group, and of all channels of the other groups."""
+    indices: list[int] = []
+    start = 0
+    for group, size, each in dim:
+        for channel in channels.get(group, range(size)):
+            indices += range(start + channel * each, start + (channel + 1) * each)
+        start += size * each
+    return indices

@@ -1,0 +1,195 @@
+"""The supernet of shrink(). A cluster's worker runs it with `python -m actornas.shrink_job FILE`."""
+
+from __future__ import annotations
+
+import dataclasses
+import json
+import os
+import pickle
+import sys
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import Any, TextIO
+
+import torch
+
+from .._client.choice_encoding import DeclaredChoices
+from .._client.diagnostics import Notes
+from .._function.calls import Calls
+from .._runtime.channel import Channel
+from .._supernet.recipe import Choices, Recipe
+from .._supernet.server import Server
+from .._supernet.split import Split, split_of
+from .._supernet.torch_tensors import bytes_of, worker_device
+from .._supernet.weights_file import FILE, write_weights
+from . import distillation, export
+from .distillation import Part, Task, Teacher
+from .elastic import Shape
+from .network import Network, Variant
+from .search_space import SIZE, Space
+from .tracing import Call
+
+BOUND = "bound"
+"""The second objective: the tightest bound that an architecture meets."""
+# Batches for the statistics of batch normalization: few in a trial, and more where the numbers are reported.
+_IN_TRIALS, _IN_RESULTS = 1, 16
+_LATENCY_ROUNDS = 7
+
+
+@dataclasses.dataclass
+class Data:
+    """The user's data by name, as `supernet` takes it."""
+
+    parts: dict[str, Any]
+    batch_size: int
+    collate: Callable[[list[Any]], Any] | None
+
+    def splits(self) -> dict[str, Split]:
+        return {name: split_of(name, rows, self.collate) for name, rows in self.parts.items()}
+
+
+@dataclasses.dataclass
+class Job:
+    """All that a worker needs. It has none of the model's code.
+
+    Attributes:
+        example: a call of the model, on the CPU.
+        timed: the call whose latency is bounded, if it is.
+        device: replaces the worker's device.
+        rate_size: the size that the learning rate suits. None if it is the user's, and so the same for all.
+    """
+
+    space: Space
+    task: Task
+    data: Data
+    example: Call
+    timed: Call | None
+    device: Any
+    bounds: Sequence[float] = ()
+    learning_rate: float = 0.0
+    rate_size: float | None = None
+    latency_offset: float = 0.0
+
+    @property
+    def share_name(self) -> str:
+        return f"{'latency' if self.timed else self.space.measure}_share"
+
+    def serve(self) -> None:
+        with Channel("supernet") as channel:
+            server = _Server(channel, self)
+            for message in channel:
+                server.handle(message)
+
+
+class _Server(Server):
+    """Adds the cost to each result. The weights are fixed, so all trials read the same batch and compare better."""
+
+    def __init__(self, channel: Channel, job: Job) -> None:
+        self._job = job
+        self._elastic = job.space.elastic
+        self._device = job.device or worker_device()
+        self._teacher = Teacher(self._elastic.program, job.task, self._device)
+        self._latest: tuple[Choices, Shape, Variant] | None = None
+        self._shares: dict[str, float] = {}
+        recipe = Recipe(
+            model=lambda: Network(self._elastic.program),
+            optimizer=lambda parameters: distillation.optimizer(parameters, job.learning_rate),
+            loss=None,
+            step=self._step,
+            evaluate=lambda model, choices, batch: job.task.numbers(self._part(model, choices), batch),
+            extract=None,
+            batch_size=job.data.batch_size,
+            eval_batch_size=2 * job.data.batch_size,
+            calibration_batches=_IN_TRIALS,
+            max_gradient_norm=None,
+            evaluate_saved=job.task.numbers,
+            save=self._save,
+            device=self._device,
+        )
+        super().__init__(channel, recipe, job.data.splits())
+
+    def _meaning(self, choices: Choices) -> tuple[Shape, Variant]:
+        if self._latest is None or self._latest[0] != choices:
+            shape = self._job.space.shape(choices)
+            self._latest = choices, shape, self._elastic.variant(shape)
+        return self._latest[1:]
+
+    def _part(self, network: Network, choices: Choices) -> Part:
+        return Part(network, self._meaning(choices)[1])
+
+    def _step(self, network: Network, choices: Choices, batch: Any, optimizer: Any) -> Any:
+        if self._job.rate_size:  # a smaller model has more to learn again
+            optimizer.param_groups[0]["lr"] *= (self._job.rate_size / choices[SIZE]) ** 0.5
+        return self._teacher.step(self._part(network, choices), batch, optimizer)
+
+    def _is_original(self, choices: Choices) -> bool:
+        return choices == self._job.space.uniform(1.0)
+
+    def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
+        return 0 if self._is_original(choices) else _IN_TRIALS if is_trial else _IN_RESULTS
+
+    def _evaluate(self, choices: Choices, batch: int | None) -> dict[str, Any]:
+        answer = super()._evaluate(choices, None if batch is None else 0)
+        share = 1.0 if self._is_original(choices) else self._share(choices)
+        # Models within one bound count as equally large, so that only their loss ranks them.
+        bound = min((one for one in self._job.bounds if share <= one), default=1.0)
+        answer["numbers"].update({BOUND: bound, self._job.share_name: share})
+        return answer
+
+    def _share(self, choices: Choices) -> float:
+        job = self._job
+        shape, variant = self._meaning(choices)
+        if job.timed is None:
+            return job.space.share(shape)
+        key = repr((shape.widths, sorted(shape.skipped)))
+        if key not in self._shares:
+            call = job.timed.each(lambda one: one.to(self._device))
+            self._shares[key] = latency_share(self._teacher.network, variant, call) + job.latency_offset
+        return self._shares[key]
+
+    def _save(self, network: Network, choices: Choices, folder: str) -> Any:
+        program, (shape, variant) = self._elastic.program, self._meaning(choices)
+        small = network.extract(variant)
+        write_weights(os.path.join(folder, FILE), small.state_dict(), bytes_of)
+        widths = {group: shape.widths[group] for group in self._elastic.groups_in(shape.skipped)}
+        layers = {SIZE: choices[SIZE], "widths": widths, "skipped": sorted(shape.skipped)}
+        Path(folder, "layers.json").write_text(json.dumps(layers, indent=2) + "\n", encoding="utf-8")
+        path = os.path.join(folder, export.FILE)
+        export.save(small, program, self._job.example, path)
+        return export.load(path, program.output_form, program.attributes, self._device)
+
+
+def latency_share(whole: Network, variant: Variant, call: Call) -> float:
+    """Returns the measured time of a variant, as a share of the whole network's."""
+    part, original = export.latencies([whole.extract(variant), whole], call, _LATENCY_ROUNDS)
+    return part / original
+
+
+class JobCalls(Calls):
+    """Lets the processes that serve a function of search() serve a job instead."""
+
+    def __init__(self, job: Job, notes: Notes) -> None:
+        super().__init__(job.task.loss, {}, DeclaredChoices(), notes)
+        self._job = job
+
+    def run(self, out: TextIO, err: TextIO) -> int:
+        try:
+            with torch.enable_grad():
+                self._job.serve()
+        except Exception as error:  # noqa: BLE001 - nas repeats the task, and at last ends the search
+            self.failed(error, err)
+            return 1
+        return 0
+
+
+def main(file: str) -> None:
+    if not Path(file).exists():
+        sys.exit(
+            f"This node lacks {file}. A file above 5 MiB is not sent, so call shrink() in a folder that the nodes share."
+        )
+    job: Job = pickle.loads(Path(file).read_bytes())
+    job.serve()
+
+
+if __name__ == "__main__":
+    main(sys.argv[1])

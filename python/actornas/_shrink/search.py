@@ -1,0 +1,265 @@
+"""Runs the search of shrink() through nas, and measures its models."""
+
+from __future__ import annotations
+
+import contextlib
+import dataclasses
+import functools
+import hashlib
+import json
+import random
+import sys
+import textwrap
+import threading
+from collections.abc import Iterator, Mapping
+from datetime import timedelta
+from pathlib import Path
+from time import monotonic
+from typing import Any
+
+import torch
+
+from .. import _search
+from .._client import configuration, submitting
+from .._client.diagnostics import warn
+from .._client.fingerprint import fingerprint
+from .._client.launcher import ConfigurationError, SearchError
+from .._client.results import Trials, load
+from .._function import pickling
+from .._function.server import COMMAND
+from .._supernet.flop_counter import flops
+from .._supernet.torch_tensors import bytes_of, to_device
+from . import export
+from .job import BOUND, JobCalls
+from .preparation import SIZES, Preparation
+from .results import SmallerModel, SmallerModels, with_shares
+from .search_space import SIZE
+
+_COMMAND = [*COMMAND[:2], 'eval "${ACTORNAS_RELAY:?only actornas.shrink can continue this search}"']
+_PROGRESS_SECONDS = 15
+_LATENCY_ROUNDS = 15
+_TRIALS_PER_EPOCH = 20
+# More trials would fit the one batch that all of them read, and leave less time for distillation.
+_TRIALS_PER_DECISION = 10
+_MOST_EPOCHS = 30
+
+
+@contextlib.contextmanager
+def own_generators() -> Iterator[None]:
+    """Restores the caller's random generators afterwards, and turns gradients on."""
+    numpy = sys.modules.get("numpy")
+    plain, arrays = random.getstate(), numpy and numpy.random.get_state()
+    gpus = range(torch.cuda.device_count() if torch.cuda.is_initialized() else 0)  # type: ignore[no-untyped-call]
+    try:
+        with torch.random.fork_rng(gpus), torch.enable_grad():
+            yield
+    finally:
+        random.setstate(plain)
+        if numpy:
+            numpy.random.set_state(arrays)
+
+
+class Shrinking:
+    """One call of shrink(), after its preparation."""
+
+    def __init__(self, prepared: Preparation, bounds: list[float], learning_rate: float | None, quiet: bool) -> None:
+        self._prepared, self._job, self._bounds, self._quiet = prepared, prepared.job, bounds, quiet
+        self._elastic = self._job.space.elastic
+        self._yardsticks = {bound: prepared.yardsticks(bound) for bound in bounds}
+        self._given_rate = learning_rate
+        self._job.bounds = bounds
+        groups, blocks = len(self._elastic.groups), len(self._elastic.blocks)
+        self._say(f"Groups of channels: {groups}. Blocks that can be skipped: {blocks}. {prepared.whole()}")
+        if "labels" in self._job.example.kwargs:
+            warn(
+                "loss passes labels to the model, so the smaller ones will need them too. Compute the loss from .logits."
+            )
+
+    def _say(self, text: str) -> None:
+        if not self._quiet:
+            print(textwrap.fill(text.strip(), 110, subsequent_indent="  "), file=sys.stderr, flush=True)
+
+    def run(self, given: Mapping[str, Any], deadline: float | None, cluster: str | None) -> SmallerModels:
+        began = monotonic()
+        original = self._quality()
+        # Each model is traced again and loaded twice, which nas does not foresee.
+        closing = len(self._bounds) * 0.6 * self._prepared.tracing_seconds + (monotonic() - began) / 2
+        bound = sorted(self._bounds)[(len(self._bounds) - 1) // 2]
+        # No measured time may choose the rate, because a repeated call must continue with the same one.
+        *_, middle = [self._job.space.uniform(bound)] if self._job.timed else self._yardsticks[bound].values()
+        self._job.learning_rate = self._given_rate or self._prepared.learning_rate(middle)
+        self._job.rate_size = None if self._given_rate else middle[SIZE]
+        keys = self._keys() | dict(given)
+        stem = self._stem(keys, cluster)
+        if deadline is not None:
+            keys["budget.time"] = timedelta(seconds=max(1, round(deadline - monotonic() - closing)))
+        trials = self._search_here(keys, stem) if cluster is None else self._search_on(cluster, keys, stem)
+        for doubt in trials.doubts:
+            warn(doubt)
+        models = self._models(trials, original)
+        if not self._quiet:
+            print(models, flush=True)
+        return models
+
+    def _recipe(self) -> str:
+        return f"with distill={self._job.task.distill!r} and learning_rate={self._job.learning_rate:g}"
+
+    def _keys(self) -> dict[str, Any]:
+        job, bounds = self._job, self._bounds
+        starts = [
+            {**choices, "nas": {"name": name}} for own in self._yardsticks.values() for name, choices in own.items()
+        ]
+        # The decisions depend on no measured time, so that a repeated call continues its run.
+        decisions = job.space.decisions(SIZES if job.timed else bounds)
+        return {
+            "evaluation.kind": "supernet",
+            "search-space.decisions": configuration.decisions(decisions),
+            "objectives": configuration.goals({"loss": "min", BOUND: "min"}),
+            "constraints": configuration.limits({job.share_name: {"max": max(bounds)}}),
+            "yardstick": job.space.uniform(1.0),
+            "start-with": starts,
+            "search.pretrained": True,
+            "search.controller-steps": _TRIALS_PER_EPOCH,
+            "search.epochs": min(
+                _MOST_EPOCHS, len(bounds) + len(decisions) * _TRIALS_PER_DECISION // _TRIALS_PER_EPOCH
+            ),
+            "search.final-samples": 1 + 6 * len(bounds),
+            "finals.bounds": bounds,
+            "finals.candidates": 4,
+            "finals.halving-share": 0.2,
+        }
+
+    def _stem(self, keys: Mapping[str, Any], cluster: str | None) -> str:
+        """Returns the beginning that the names of all runs of the same call share."""
+        job = self._job
+        fixed = {
+            key: value for key, value in keys.items() if not key.startswith(("workers.", "start-with", "search-space"))
+        }
+        call = (configuration.hocon(fixed), fingerprint(job.task.loss), job.task.distill, self._given_rate, cluster)
+        digest = hashlib.sha256(repr((call, job.data.batch_size)).encode())
+        for split in self._prepared.splits.values():
+            digest.update(split.fingerprint().encode())
+        for tensor in self._prepared.original.parameters():
+            digest.update(bytes_of(tensor))
+        return f"shrink-{digest.hexdigest()[:8]}-"
+
+    def _search_here(self, keys: dict[str, Any], stem: str) -> Trials:
+        keys = {"workers.count": "auto" if "workers.devices" in keys else 1, "evaluation.command": _COMMAND, **keys}
+        device = None if "workers.devices" in keys else self._prepared.device
+        runs = Path(keys.get("run.directory", "runs")).absolute()
+        folder = runs / str(keys.pop("run.id", None) or _search.next_name(stem, runs))
+        self._say(f"Searching in {folder}, {self._recipe()}.")
+        calls = functools.partial(JobCalls, dataclasses.replace(self._job, device=device))
+        try:
+            with self._progress(folder / "history.jsonl"):
+                _search.run(calls, keys, runs, folder, quiet=True)
+        except KeyboardInterrupt:
+            self._say("To continue, repeat the call of shrink().")
+            raise
+        return load(folder)
+
+    def _search_on(self, cluster: str, keys: dict[str, Any], stem: str) -> Trials:
+        if not pickling.HAS_CLOUDPICKLE:
+            raise ConfigurationError("A cluster needs a copy of loss. Install cloudpickle here and on the nodes.")
+        file = Path(f"{stem}job.pickle")
+        try:
+            file.write_bytes(pickling.dumps_for_cluster(self._job))
+        except Exception as error:
+            raise ConfigurationError(f"The data or loss cannot be copied to a cluster: {error!r:.300}") from error
+        # The user may name another interpreter.
+        python = keys.get("evaluation.command", ["python3"])
+        keys["evaluation.command"] = [
+            *([python] if isinstance(python, str) else python),
+            "-m",
+            "actornas.shrink_job",  # an alias, which stored searches and older nodes have too
+            file.name,
+        ]
+        self._say(f"Searching at {cluster}, {self._recipe()}.")
+        trials = submitting.search(cluster, keys, str(keys.pop("run.id", "")), stem, quiet=True)
+        file.unlink()
+        return trials
+
+    @contextlib.contextmanager
+    def _progress(self, history: Path) -> Iterator[None]:
+        ended, began = threading.Event(), monotonic()
+
+        def follow() -> None:
+            while not ended.wait(_PROGRESS_SECONDS):
+                with contextlib.suppress(OSError, ValueError):
+                    stages = [json.loads(line)["stage"] for line in history.read_bytes().splitlines()]
+                    training = ", and now distilling the finalists" if stages[-1:] not in ([], ["controller"]) else ""
+                    self._say(f"{monotonic() - began:.0f} s: {stages.count('controller')} trials{training}")
+
+        threading.Thread(target=follow, daemon=True).start()
+        try:
+            yield
+        finally:
+            ended.set()
+
+    @torch.no_grad()
+    def _quality(self) -> dict[str, float]:
+        """Measures the original on all validation and test data."""
+        prepared = self._prepared
+        numbers: dict[str, float] = {}
+        for name in ("valid", "test") if "test" in prepared.splits else ("valid",):
+            split = prepared.splits[name]
+            for batch, count in split.whole(0, 2 * self._job.data.batch_size):
+                for key, value in self._job.task.numbers(prepared.original, to_device(batch, prepared.device)).items():
+                    own = key if name == "valid" else f"test_{key}"
+                    numbers[own] = numbers.get(own, 0.0) + value * count / split.size
+        return numbers
+
+    def _models(self, trials: Trials, quality: dict[str, float]) -> SmallerModels:
+        prepared, program = self._prepared, self._elastic.program
+        best = trials.files()
+        if not (best / "finals.json").exists():
+            raise SearchError(f"The search in {trials.folder} has no trained model. {' '.join(trials.doubts)}")
+        entrants = json.loads((best / "finals.json").read_text(encoding="utf-8"))["entrants"]
+        read = functools.partial(export.load, output_form=program.output_form, attributes=program.attributes)
+        winners = [self._winner(bound, entrants) for bound in self._bounds]
+        paths = [best.joinpath(*Path(one["folder"]).parts[1:], export.FILE) for one in winners]
+        modules = [prepared.original, *(read(path, device=prepared.device) for path in paths)]
+        call = prepared.timed
+        costs = [
+            {
+                "flops": flops(module, *call.args, **call.kwargs) / prepared.timed_rows,
+                "parameters": sum(one.numel() for one in module.parameters()),
+                "latency_ms": 1000 * seconds,
+            }
+            for module, seconds in zip(modules, export.latencies(modules, call, _LATENCY_ROUNDS))
+        ]
+        models, notes = [], [f"FLOPs are per row. Latency is for {prepared.timed_rows} rows on {prepared.device}."]
+        for bound, winner, path, cost in zip(self._bounds, winners, paths, costs[1:]):
+            numbers = with_shares({**winner["numbers"], **cost}, costs[0])
+            models.append(SmallerModel(bound, path, winner.get("name") or "searched", numbers, read))
+            for doubt in self._doubts(models[-1], winner["leader"]):
+                warn(f"The model for the bound {bound:g} {doubt}")
+            notes += (
+                f"Within {bound:g}, {one['name']} was dropped after {one['minibatches']} minibatches: "
+                f"loss {one['numbers']['loss']:#.4g} against {one['leader']:#.4g}."
+                for one in entrants
+                if one.get("name") and one["bracket"] == winner["bracket"] and one["minibatches"] and not one["folder"]
+            )
+        return SmallerModels(
+            models, with_shares({**quality, **costs[0]}, costs[0]), self._elastic.whole, trials.folder, notes
+        )
+
+    def _doubts(self, model: SmallerModel, early_loss: float | None) -> Iterator[str]:
+        numbers = model.numbers
+        if self._job.timed and numbers["latency_share"] > 1.05 * model.bound:
+            yield f"takes {numbers['latency_share']:.0%} of the time when it is measured again. Was the machine busy?"
+        elif numbers["latency_share"] > 1.2:
+            yield "is slower than the original, because an exported model has a fixed cost per call."
+        if early_loss and numbers["loss"] - early_loss > 0.1 * abs(early_loss):
+            yield (
+                f"ends with the loss {numbers['loss']:#.4g}, although a short training reached {early_loss:#.4g}. "
+                "It overfits, or the original is a poor teacher. Train for less, or pass distill=None."
+            )
+
+    def _winner(self, bound: float, entrants: list[dict[str, Any]]) -> dict[str, Any]:
+        """Returns the model of a bound, or else that of the next tighter one."""
+        place = sorted(self._bounds, reverse=True).index(bound)
+        trained = [one for one in entrants if one["folder"] and one["bracket"] >= place]
+        if not trained:
+            raise SearchError(f"No model within {bound:g} was trained to its end. Try a lower learning_rate.")
+        return min(trained, key=lambda one: int(one["bracket"]))

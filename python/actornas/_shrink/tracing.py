@@ -1,0 +1,277 @@
+"""Turns a module into a list of ATen operations, which needs none of the module's code."""
+
+from __future__ import annotations
+
+import contextlib
+import copy
+import dataclasses
+import io
+import operator
+import re
+import warnings
+from collections.abc import Callable, Iterator, Sequence
+from typing import Any
+
+import torch
+from torch.export.graph_signature import InputKind, OutputKind
+from torch.utils import _pytree as pytree
+
+from .._client.launcher import ConfigurationError
+
+BATCH_NORM = "batch_norm"
+_PLAIN = (bool, int, float, str, type(None), torch.dtype)
+# In evaluation mode, these return their first argument.
+_IDENTITIES = {"aten.clone.default", "aten.alias.default", "aten.contiguous.default", "aten.dropout.default"}
+_BATCH_NORMS = {"aten._native_batch_norm_legit_no_training.default", "aten._batch_norm_no_update.default"}
+# A view depends on how its tensor lies in memory, which changes with slices.
+_VIEWS = {"aten.view.default", "aten._unsafe_view.default"}
+
+
+@dataclasses.dataclass(frozen=True)
+class Ref:
+    """An argument that is an input, a tensor of the model, or the result of a step."""
+
+    name: str
+
+
+@dataclasses.dataclass(frozen=True)
+class Step:
+    """One operation. Its target is a function, BATCH_NORM, or a name such as `aten.linear.default`."""
+
+    name: str
+    target: Any
+    args: tuple[Any, ...]
+    kwargs: dict[str, Any]
+
+    @property
+    def kind(self) -> str:
+        """A short name, such as `linear`."""
+        return str(self.target.split(".")[-2:][0] if isinstance(self.target, str) else self.target.__name__)
+
+    def reads(self) -> list[str]:
+        return list(names_in([*self.args, *self.kwargs.values()]))
+
+
+@dataclasses.dataclass(frozen=True)
+class Call:
+    """The arguments of one call of the model."""
+
+    args: tuple[Any, ...]
+    kwargs: dict[str, Any]
+
+    def leaves(self) -> tuple[list[Any], Any]:
+        return pytree.tree_flatten((self.args, dict(sorted(self.kwargs.items()))))
+
+    def tensors(self) -> list[Any]:
+        return [leaf for leaf in self.leaves()[0] if torch.is_tensor(leaf)]
+
+    def form(self) -> str:
+        """Describes all that is fixed by tracing, as in `model(tensor, causal=True)`."""
+        args, kwargs = pytree.tree_map_only(torch.Tensor, lambda _: ..., (self.args, self.kwargs))
+        words = [*map(repr, args), *(f"{key}={value!r}" for key, value in sorted(kwargs.items()))]
+        return f"model({', '.join(words)})".replace("Ellipsis", "tensor")
+
+    def each(self, change: Callable[[Any], Any]) -> Call:
+        """Returns the call with other tensors."""
+        return Call(*pytree.tree_map_only(torch.Tensor, change, (self.args, self.kwargs)))
+
+
+@dataclasses.dataclass(frozen=True)
+class Program:
+    """A traced model.
+
+    Attributes:
+        tensors: its parameters, buffers and constants, by their names in the model. No step has such a name.
+        outputs: the leaves of its result.
+        dynamic: for each input, the dimensions whose size may vary.
+        attributes: the model's plain attributes, such as `config`.
+    """
+
+    form: str
+    inputs: list[str]
+    dynamic: list[set[int]]
+    tensors: dict[str, Any]
+    parameters: frozenset[str]
+    steps: list[Step]
+    outputs: list[Any]
+    output_form: Any
+    attributes: dict[str, Any]
+
+
+def names_in(value: Any) -> Iterator[str]:
+    if isinstance(value, Ref):
+        yield value.name
+    elif isinstance(value, (list, tuple)):
+        for part in value:
+            yield from names_in(part)
+
+
+def substitute(value: Any, lookup: Callable[[str], Any]) -> Any:
+    """Replaces each Ref in an argument."""
+    if type(value) is Ref:
+        return lookup(value.name)
+    return [substitute(part, lookup) for part in value] if isinstance(value, (list, tuple)) else value
+
+
+def needed(steps: Sequence[Step], outputs: list[Any]) -> tuple[list[Step], set[str]]:
+    """Returns the steps that the outputs depend on, and all names that they depend on."""
+    names = set(names_in(outputs))
+    for step in reversed(steps):
+        if step.name in names:
+            names.update(step.reads())
+    return [step for step in steps if step.name in names], names
+
+
+def working_copy(model: Any) -> Any:
+    """Returns a copy in evaluation mode, without wrappers, and without the cache of a language model."""
+    while isinstance(model, (torch.nn.DataParallel, torch.nn.parallel.DistributedDataParallel)):
+        model = model.module
+    made = copy.deepcopy(getattr(model, "_orig_mod", model)).eval()
+    for module in made.modules():
+        if getattr(getattr(module, "config", None), "use_cache", False):
+            module.config.use_cache = False
+    return made
+
+
+def call_of(model: Any, function: Callable[[Any, Any], Any], batch: Any) -> Call:
+    """Returns the arguments with which a user's function calls the model."""
+    calls: list[Call] = []
+    hook = model.register_forward_pre_hook(lambda _, args, kwargs: calls.append(Call(args, kwargs)), with_kwargs=True)
+    try:
+        with torch.no_grad():
+            function(model, batch)
+    finally:
+        hook.remove()
+    if not calls:
+        raise ConfigurationError("loss does not call model(...). Only that call is traced, and no other method.")
+    for leaf in calls[0].leaves()[0]:
+        if not torch.is_tensor(leaf) and not isinstance(leaf, _PLAIN):
+            raise ConfigurationError(
+                f"loss passes a {type(leaf).__name__} to the model. "
+                "A traced model takes tensors, plain values, and tuples, lists or dicts of them."
+            )
+    return calls[0]
+
+
+class _Flat(torch.nn.Module):
+    """Takes and returns only tensors."""
+
+    def __init__(self, model: Any, call: Call) -> None:
+        super().__init__()
+        self.model = model
+        leaves, form = call.leaves()
+        self._build: Callable[[Iterator[Any]], Any] = lambda given: pytree.tree_unflatten(
+            [next(given) if torch.is_tensor(leaf) else leaf for leaf in leaves], form
+        )
+
+    def result(self, tensors: Sequence[Any]) -> Any:
+        args, kwargs = self._build(iter(tensors))
+        return self.model(*args, **kwargs)
+
+    def forward(self, tensors: list[Any]) -> list[Any]:
+        return [leaf for leaf in pytree.tree_leaves(self.result(tensors)) if torch.is_tensor(leaf)]
+
+
+def trace(model: Any, calls: list[Call]) -> Program:
+    """Traces a model on the CPU. The sizes that differ between the calls stay variable, and so do those of tokens."""
+    first = calls[0].each(torch.Tensor.cpu)
+    flat, example = _Flat(model, first), [one.clone() for one in first.tensors()]
+    with torch.no_grad():
+        leaves, output_form = pytree.tree_flatten(flat.result(example))
+    for leaf in leaves:
+        if not torch.is_tensor(leaf) and not isinstance(leaf, _PLAIN):
+            raise ConfigurationError(
+                f"The model returns a {type(leaf).__name__}. A traced model returns tensors, or tuples, lists or dicts "
+                "of them. If that is a cache, call the model with use_cache=False."
+            )
+    varying = [
+        {dim for dim, sizes in enumerate(zip(*(one.shape for one in versions))) if len(set(sizes)) > 1}
+        for versions in zip(*(call.tensors() for call in calls))
+    ]
+    dynamic = [dims if one.is_floating_point() else set(range(one.dim())) for one, dims in zip(example, varying)]
+    try:
+        exported = _export(flat, example, dynamic)
+    except ConfigurationError:
+        if dynamic == varying:
+            raise
+        dynamic = varying
+        exported = _export(flat, example, dynamic)
+    inputs, tensors, parameters, values = _placeholders(exported)
+    steps = _steps(exported, values)
+    results = zip(exported.graph_signature.output_specs, exported.graph.output_node().args[0])
+    found = (values[node] for spec, node in results if spec.kind == OutputKind.USER_OUTPUT)
+    outputs = [next(found) if torch.is_tensor(leaf) else leaf for leaf in leaves]
+    steps, used = needed(steps, outputs)
+    attributes = {
+        name: value
+        for name, value in vars(model).items()
+        if name == "config" or (isinstance(value, _PLAIN) and not name.startswith("_") and name != "training")
+    }
+    tensors = {name: tensor for name, tensor in tensors.items() if name in used}
+    return Program(first.form(), inputs, dynamic, tensors, parameters, steps, outputs, output_form, attributes)
+
+
+def _export(flat: _Flat, example: list[Any], dynamic: list[set[int]]) -> Any:
+    shapes = [dict.fromkeys(dims, torch.export.Dim.AUTO) for dims in dynamic]
+    try:
+        # After a failure, PyTorch prints its whole graph.
+        with warnings.catch_warnings(), contextlib.redirect_stderr(io.StringIO()):
+            warnings.simplefilter("ignore")
+            # The empty table removes operations in place, and decomposes no others.
+            return torch.export.export(flat, (example,), dynamic_shapes=(shapes,), strict=False).run_decompositions({})
+    except Exception as error:
+        raise ConfigurationError(f"torch.export cannot trace the model: {_reason(error)}") from error
+
+
+def _reason(error: Exception) -> str:
+    first = str(error).strip().partition("\n")[0][:300]
+    place = re.search(r'The following call raised this error:\s+(File ".*)\n\s*(.*)', str(error))
+    if "DataDependent" in type(error).__name__:
+        first = "its Python code depends on the value of a tensor"
+    return first + (f" ({place[1]}: {place[2]})" if place else "")
+
+
+def _placeholders(exported: Any) -> tuple[list[str], dict[str, Any], frozenset[str], dict[Any, Any]]:
+    """Returns the inputs, the tensors, the names of the parameters, and the Ref of each node so far."""
+    inputs, parameters, values = [], set(), {}
+    tensors: dict[str, Any] = {}
+    first: dict[Any, str] = {}
+    stored = {**exported.constants, **exported.state_dict}
+    for spec, node in zip(exported.graph_signature.input_specs, exported.graph.find_nodes(op="placeholder")):
+        if spec.kind == InputKind.USER_INPUT:
+            name = "%" + node.name
+            inputs.append(name)
+        elif torch.is_tensor(tensor := stored.get(spec.target)):
+            own = spec.target.removeprefix("model.") if spec.kind != InputKind.CONSTANT_TENSOR else node.name
+            name = first.setdefault((tensor.data_ptr(), tensor.shape, tensor.stride()), own)  # tied weights are one
+            tensors.setdefault(name, tensor.detach())
+            if spec.kind == InputKind.PARAMETER and tensor.is_floating_point():
+                parameters.add(name)
+        else:
+            raise ConfigurationError(f"The model has the object {node.name}, which is no tensor, so it cannot shrink.")
+        values[node] = Ref(name)
+    return inputs, tensors, frozenset(parameters), values
+
+
+def _steps(exported: Any, values: dict[Any, Any]) -> list[Step]:
+    def converted(value: Any) -> Any:
+        if isinstance(value, (list, tuple)):
+            return [converted(part) for part in value]
+        return values[value] if isinstance(value, torch.fx.Node) else value
+
+    steps = []
+    for node in exported.graph.nodes:
+        if node.op == "get_attr":
+            raise ConfigurationError("The model has control flow such as torch.cond or autocast, so it cannot shrink.")
+        if node.op != "call_function":
+            continue
+        target = str(node.target) if isinstance(node.target, torch._ops.OpOverload) else node.target
+        args = tuple(converted(node.args))
+        is_normalized = target is operator.getitem and str(node.args[0].target) in _BATCH_NORMS
+        if is_normalized or (target in _IDENTITIES and not (target == "aten.dropout.default" and args[2])):
+            values[node] = args[0]
+            continue
+        target = BATCH_NORM if target in _BATCH_NORMS else "aten.reshape.default" if target in _VIEWS else target
+        values[node] = Ref("%" + node.name)
+        steps.append(Step("%" + node.name, target, args, {key: converted(one) for key, one in node.kwargs.items()}))
+    return steps

@@ -1,0 +1,176 @@
+"""Reads minibatches from the user's training, validation or test data."""
+
+from __future__ import annotations
+
+import copy
+import dataclasses
+import hashlib
+import importlib
+import sys
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from typing import Any
+
+from .._runtime.randomness import rows, seed_all
+
+_READINGS = 8
+_SAMPLED_ROWS = 32
+_SAMPLED_NUMBERS = 20_000
+
+Job = tuple[int, int, list[Any]]
+"""The seed, the number and the rows of a batch."""
+
+
+class Split:
+    """A Dataset, an array, or a tuple, dict or dataclass of arrays with one row per example."""
+
+    def __init__(self, name: str, data: Any, collate: Callable[[list[Any]], Any] | None) -> None:
+        if type(data).__name__ == "TensorDataset" and collate is None:
+            data = tuple(data.tensors)
+        parts = parts_of(data)
+        if parts is not None:
+            if not parts or not all(map(is_array, parts)):
+                found = [type(part).__name__ for part in parts]
+                raise TypeError(
+                    f"{name} is a {type(data).__name__} of {found}. Its parts must be tensors or NumPy arrays."
+                )
+            sizes = [len(part) for part in parts]
+            if len(set(sizes)) > 1:
+                raise ValueError(f"The parts of {name} have {sizes} rows. They must have the same number.")
+        else:
+            require_rows(name, data)
+        self.size = len(parts[0] if parts else data)
+        if self.size == 0:
+            raise ValueError(f"{name} is empty. It needs at least one row.")
+        self.data: Any = data
+        self._collate = collate
+
+    def numbers(self) -> Sequence[Any]:
+        """Returns the numbers of the rows that belong to this split."""
+        return range(self.size)
+
+    def take(self, chosen: list[int]) -> Any:
+        """Returns a copy of these rows as one batch."""
+        data = self.data
+        if (parts := parts_of(data)) is not None:
+            columns = [part[chosen] for part in parts]
+            if isinstance(data, tuple):
+                return self._collate(list(zip(*columns))) if self._collate else tuple(columns)
+            return self._collate([like(data, row) for row in zip(*columns)]) if self._collate else like(data, columns)
+        if is_array(data):
+            return self._collate(list(data[chosen])) if self._collate else data[chosen]
+        return (self._collate or _collated)([data[row] for row in chosen])
+
+    def minibatches(self, seed: int, steps: Iterable[int], batch_size: int) -> Iterator[Any]:
+        """Yields these minibatches. Before each, it seeds all generators, which a Dataset may use too."""
+        return self._read([(seed, step, self.rows_of(seed, step, batch_size)) for step in steps])
+
+    def whole(self, seed: int, batch_size: int) -> Iterator[tuple[Any, int]]:
+        """Yields all rows, as batches with their sizes."""
+        groups = self._all_rows(batch_size)
+        return zip(self._read([(seed, step, chosen) for step, chosen in enumerate(groups)]), map(len, groups))
+
+    def rows_of(self, seed: int, step: int, batch_size: int) -> list[Any]:
+        return rows(seed, step, self.size, batch_size)
+
+    def _all_rows(self, batch_size: int) -> list[list[Any]]:
+        # Data is often sorted by class, and a batch of one class misleads whatever uses the batch's statistics.
+        numbers = self.numbers()
+        order = [numbers[row] for row in rows(0, 0, self.size, self.size)]
+        return [order[start : start + batch_size] for start in range(0, self.size, batch_size)]
+
+    def _read(self, jobs: list[Job]) -> Iterator[Any]:
+        for seed, step, chosen in jobs:
+            seed_all(seed, step)
+            yield self.take(chosen)
+
+    def fingerprint(self) -> str:
+        """Describes a sample of the rows. Columns that change between readings, like augmented images, are ignored."""
+        chosen = [self.numbers()[row] for row in rows(0, 0, self.size, _SAMPLED_ROWS)]
+        readings = []
+        for step in range(_READINGS):
+            seed_all(0, step)
+            columns = _columns(self.take(chosen), len(chosen))
+            readings.append([tuple(_summaries(column, _SAMPLED_NUMBERS)) for column in columns])
+        stable = [versions[0] for versions in zip(*readings) if len(set(versions)) == 1]
+        return f"{self.size} rows, sample {hashlib.sha256(repr(stable).encode()).hexdigest()[:12]}"
+
+
+def split_of(name: str, data: Any, collate: Callable[[list[Any]], Any] | None) -> Split:
+    """Returns the reader for any form of data."""
+    if "DataLoader" in {kind.__name__ for kind in type(data).__mro__}:
+        from .torch_loader import LoaderSplit
+
+        return LoaderSplit(name, data)
+    return Split(name, data, collate)
+
+
+def require_rows(name: str, data: Any) -> None:
+    """Rejects data whose rows cannot be chosen by number."""
+    kinds = {kind.__name__ for kind in type(data).__mro__}
+    if (
+        isinstance(data, str)
+        or kinds & {"IterableDataset", "DataFrame"}
+        or not (hasattr(data, "__len__") and hasattr(data, "__getitem__"))
+    ):
+        raise TypeError(
+            f"{name} is a {type(data).__name__}. It must be a tuple or a dict of tensors, "
+            "a Dataset with a length and numbered rows, or a DataLoader of one."
+        )
+
+
+def is_array(value: Any) -> bool:
+    return hasattr(value, "dtype") and hasattr(value, "reshape")
+
+
+def parts_of(value: Any) -> list[Any] | None:
+    """Returns the values in a tuple, a mapping or a dataclass that is no Dataset, or else None."""
+    if isinstance(value, tuple):
+        return list(value)
+    if isinstance(value, Mapping):
+        return list(value.values())
+    if dataclasses.is_dataclass(value) and not hasattr(value, "__getitem__"):
+        return [getattr(value, field.name) for field in dataclasses.fields(value)]
+    return None
+
+
+def like(pattern: Any, parts: Iterable[Any]) -> Any:
+    """Returns a dict with the keys of a mapping, or a copy of a dataclass, that has other values."""
+    if isinstance(pattern, Mapping):
+        return dict(zip(pattern, parts))
+    made = copy.copy(pattern)
+    for field, part in zip(dataclasses.fields(pattern), parts):
+        object.__setattr__(made, field.name, part)  # it may be frozen
+    return made
+
+
+def _collated(examples: list[Any]) -> Any:
+    if "torch" not in sys.modules:
+        return examples
+    first = examples[0]
+    if dataclasses.is_dataclass(first) and not isinstance(first, Mapping):
+        columns = ([getattr(one, field.name) for one in examples] for field in dataclasses.fields(first))
+        return like(first, (None if column[0] is None else _collated(column) for column in columns))
+    return importlib.import_module("torch.utils.data").default_collate(examples)
+
+
+def _columns(batch: Any, count: int) -> list[Any]:
+    """Splits a batch into parts that span all rows, because augmentation may spare any single row."""
+    if isinstance(batch, Mapping):
+        return [batch[key] for key in sorted(batch, key=str)]
+    return list(batch) if isinstance(batch, (tuple, list)) and len(batch) != count else [batch]
+
+
+def _summaries(batch: Any, most: int) -> Iterator[str]:
+    if is_array(batch):
+        flat = batch.reshape(-1)
+        numbers = flat[:: len(flat) // most + 1].tolist()
+        # Processors differ in the last bits of computed data, so floats count only through a rounded sum.
+        total = sum((i % 97 + 1) * max(x, -x / 2) for i, x in enumerate(numbers) if isinstance(x, float))
+        yield f"{tuple(batch.shape)} {total:.4g} {[x for x in numbers if isinstance(x, int)]}"
+    elif isinstance(batch, Mapping):
+        yield from _summaries([batch[key] for key in sorted(batch, key=str)], most)
+    elif isinstance(batch, (tuple, list)):
+        for part in batch:
+            yield from _summaries(part, most // len(batch) + 1)
+    elif isinstance(batch, (int, float)):
+        yield f"{batch:.4g}"

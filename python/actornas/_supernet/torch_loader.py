@@ -1,0 +1,116 @@
+"""Reads the minibatches of a DataLoader by their numbers, so that any worker can take any step."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+import torch
+from torch.utils.data import BatchSampler, DataLoader, Dataset
+
+from .._runtime.randomness import rows, seed_all
+from .split import Job, Split, require_rows
+
+
+class LoaderSplit(Split):
+    """Uses the loader's sampler, batch size, collate function and loading processes."""
+
+    def __init__(self, name: str, loader: DataLoader[Any]) -> None:
+        require_rows(f"The dataset of {name}", loader.dataset)
+        self.data = loader.dataset
+        self._loader = loader
+        self._is_training = name == "train"
+        self._pass: tuple[tuple[int, int], list[list[Any]]] | None = None
+        self._jobs: list[Job] = []
+        self._processes: DataLoader[Any] | None = None
+        self._batches = self._sampled(0, 0)
+        self._numbers = [row for batch in self._batches for row in batch]
+        self.size = len(self._numbers)
+        if self.size == 0:
+            raise ValueError(f"{name} yields no batch. With drop_last, its batch_size must not exceed its rows.")
+        if not self._is_training and type(loader.batch_sampler) is BatchSampler:
+            self._batches = super()._all_rows(loader.batch_sampler.batch_size)
+
+    def numbers(self) -> Sequence[Any]:
+        return self._numbers
+
+    def take(self, chosen: list[int]) -> Any:
+        return _Batches(self._loader).take(chosen)
+
+    def fingerprint(self) -> str:
+        """Describes the whole dataset, because a sampler may draw other rows in another version of PyTorch."""
+        return Split("The dataset", self.data, list).fingerprint()
+
+    def _sampled(self, seed: int, epoch: int) -> list[list[Any]]:
+        """Returns the batches of one pass. They depend on the seed, and not on earlier passes."""
+        if self._pass is None or self._pass[0] != (seed, epoch):
+            loader = self._loader
+            seed_all(seed, -1 - epoch)
+            for sampler in (loader.batch_sampler, getattr(loader.batch_sampler, "sampler", None), loader.sampler):
+                if sampler is not None and hasattr(sampler, "set_epoch"):
+                    sampler.set_epoch(epoch)
+                if isinstance(generator := getattr(sampler, "generator", None), torch.Generator):
+                    generator.manual_seed(torch.initial_seed())
+            batches = [[row] for row in loader.sampler] if loader.batch_sampler is None else loader.batch_sampler
+            self._pass = (seed, epoch), [list(batch) for batch in batches]
+        return self._pass[1]
+
+    def rows_of(self, seed: int, step: int, batch_size: int) -> list[Any]:
+        if not self._is_training:
+            # A short last batch would make some trials noisier than the others.
+            usual = len(self._batches) - (len(self._batches[-1]) < len(self._batches[0]))
+            return self._batches[rows(seed, step, usual, 1)[0]]
+        epoch, position = divmod(step, len(self._batches))
+        batches = self._sampled(seed, epoch)
+        return batches[position % len(batches)]
+
+    def _all_rows(self, batch_size: int) -> list[list[Any]]:
+        return self._batches
+
+    def _read(self, jobs: list[Job]) -> Iterator[Any]:
+        loader = self._loader
+        if loader.num_workers == 0:
+            yield from super()._read(jobs)
+            return
+        if self._processes is None:
+            self._processes = DataLoader(
+                _Batches(loader),
+                batch_size=None,
+                sampler=self._jobs,
+                collate_fn=_unchanged,
+                num_workers=loader.num_workers,
+                pin_memory=loader.pin_memory,
+                timeout=loader.timeout,
+                worker_init_fn=loader.worker_init_fn,
+                multiprocessing_context=loader.multiprocessing_context,
+                prefetch_factor=loader.prefetch_factor,
+                persistent_workers=True,
+            )
+        self._jobs[:] = jobs
+        for (seed, step, _), batch in zip(jobs, self._processes):
+            seed_all(seed, step)
+            yield batch
+
+
+class _Batches(Dataset[Any]):
+    """The dataset of the loading processes. Each item is a whole batch."""
+
+    def __init__(self, loader: DataLoader[Any]) -> None:
+        self._data = loader.dataset
+        self._collate = loader.collate_fn
+        self._is_batched = loader.batch_sampler is not None
+
+    def __getitem__(self, job: Job) -> Any:
+        seed, step, chosen = job
+        seed_all(seed, step)
+        return self.take(chosen)
+
+    def take(self, chosen: list[Any]) -> Any:
+        if not self._is_batched:
+            return self._collate(self._data[chosen[0]])
+        many = getattr(self._data, "__getitems__", None)
+        return self._collate(many(chosen) if many else [self._data[row] for row in chosen])
+
+
+def _unchanged(batch: Any) -> Any:
+    return batch

@@ -1,0 +1,113 @@
+"""Checks the order of the subpackages, and the names that released versions gave to the modules.
+
+The files in released/ were written by the last version without subpackages. Never edit them.
+"""
+
+import ast
+import importlib
+import importlib.util
+import os
+import pickle
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+import actornas
+import torch
+from actornas._function.pickling import dumps_for_cluster
+from actornas._shrink.distillation import Task
+from actornas._shrink.job import Data, Job
+from actornas._shrink.preparation import Preparation
+from shrink_case import X, Y, trained
+
+PACKAGE = Path(actornas.__file__).parent
+RELEASED = Path(__file__).parent / "released"
+# Each part may import only those before it.
+ORDER = ["_aliases", "_runtime", "_client", "_function", "_search", "_supernet", "_shrink", "__init__"]
+FLAT_MODULES = """
+    calling carried channel configuration counting declared fingerprint fresh function inherited launcher learner
+    module_state notes numpy_learner overlap pickling progress randomness recipe relay results searching serving
+    shrink_dims shrink_distilling shrink_elastic shrink_files shrink_job shrink_network shrink_preparing shrink_results
+    shrink_rules shrink_search shrink_sorting shrink_space shrink_trace shrinking split submitting torch_batch_norm
+    torch_learner torch_loader torch_optimizer torch_saved torch_tensors trial weights_file
+"""
+
+
+def python(*arguments, path=PACKAGE.parent):
+    command = [sys.executable, "-B", *arguments]
+    return subprocess.run(
+        command, env={**os.environ, "PYTHONPATH": str(path)}, capture_output=True, text=True, check=False
+    )
+
+
+def imported_parts(file):
+    package = ".".join(file.relative_to(PACKAGE.parent).parts[:-1])
+    for node in ast.walk(ast.parse(file.read_bytes())):
+        if isinstance(node, ast.ImportFrom) and node.level:
+            module = importlib.util.resolve_name("." * node.level + (node.module or ""), package)
+            yield from (f"{module}.{name.name}".split(".")[1] for name in node.names)
+
+
+class LayoutTest(unittest.TestCase):
+    def test_the_subpackages_have_no_cycles(self):
+        for file in PACKAGE.rglob("*.py"):
+            own = file.relative_to(PACKAGE).parts[0].removesuffix(".py")
+            with self.subTest(file=file):
+                self.assertLessEqual(set(imported_parts(file)), set(ORDER[: ORDER.index(own) + 1]))
+
+    def test_the_package_needs_only_the_standard_library(self):
+        self.assertEqual(python("-S", "-c", "from actornas import *").stderr, "")
+
+
+class AliasTest(unittest.TestCase):
+    def test_each_released_module_is_its_successor_and_hides_no_public_name(self):
+        public = {name: getattr(actornas, name) for name in actornas.__all__}
+        for name in FLAT_MODULES.split():
+            with self.subTest(name):
+                module = importlib.import_module(f"actornas.{name}")
+                self.assertIs(module, sys.modules[module.__spec__.name])
+                self.assertTrue(module.__name__.startswith("actornas._"))
+        self.assertEqual({name: getattr(actornas, name) for name in actornas.__all__}, public)
+
+    def test_a_released_module_is_an_attribute_without_its_import(self):
+        script = "import actornas; print(actornas.trial.report is actornas.report, hasattr(actornas, 'trail'))"
+        self.assertEqual(python("-c", script).stdout, "True False\n")
+
+    def test_a_file_that_remains_of_an_older_installation_is_ignored(self):
+        with tempfile.TemporaryDirectory() as folder:
+            (shutil.copytree(PACKAGE, Path(folder, "actornas")) / "results.py").write_text("raise ImportError")
+            self.assertEqual(python("-c", "from actornas.results import Trials", path=folder).stderr, "")
+
+    def test_the_stored_command_of_shrink_runs_from_an_archive(self):
+        with tempfile.TemporaryDirectory() as folder:
+            jar = shutil.make_archive(f"{folder}/programs", "zip", PACKAGE.parents[1], "python/actornas")
+            ended = python("-m", "actornas.shrink_job", "missing.pickle", path=f"{jar}/python")
+        self.assertIn("This node lacks missing.pickle", ended.stderr)
+        self.assertEqual(ended.returncode, 1)
+
+    def test_the_pickled_results_of_a_release_load(self):
+        trials, error, report = pickle.loads((RELEASED / "trials.pickle").read_bytes())
+        self.assertIs(type(trials), actornas.Trials)
+        self.assertIs(type(trials.best), actornas.Architecture)
+        self.assertEqual((len(trials), trials.best.choices), (3, {"x": 2}))
+        self.assertIs(type(error), actornas.ConfigurationError)
+        self.assertIs(report, actornas.report)
+
+    def test_the_saved_models_of_a_release_load(self):
+        models = torch.load(RELEASED / "smaller-models.pt", weights_only=False)
+        self.assertIs(type(models), actornas.SmallerModels)
+        self.assertIs(type(models[0]), actornas.SmallerModel)
+        self.assertIn("searched", repr(models))
+
+    def test_a_job_for_a_cluster_names_only_modules_that_older_nodes_have(self):
+        def loss(model, batch, flops=actornas.flops):
+            return torch.nn.functional.cross_entropy(model(batch[0]), batch[1])
+
+        data = Data({"train": (X, Y), "valid": (X, Y)}, 8, None)
+        pickled = dumps_for_cluster(Preparation(trained(), Task(loss, None, "logits"), data, "flops", None, 1).job)
+
+        self.assertNotIn(b"actornas._", pickled)
+        self.assertIs(type(pickle.loads(pickled)), Job)
