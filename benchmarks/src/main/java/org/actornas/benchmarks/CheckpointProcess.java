@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.actornas.benchmarks.Rounds.Timed;
 import org.actornas.controller.policy.PolicySnapshot;
+import org.actornas.controller.search.ScheduleLog;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Pulled;
@@ -145,7 +146,7 @@ final class CheckpointProcess {
             resources
                 .storage()
                 .save(
-                    parts.controllerSettings().newSearch().snapshot(),
+                    parts.controllerSettings().newSchedule(ScheduleLog.NONE).snapshot(),
                     policy,
                     new BufferSnapshot(0, List.of()),
                     weights,

@@ -14,10 +14,12 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import org.actornas.controller.search.Cells;
 import org.actornas.controller.search.ControllerSettings;
+import org.actornas.controller.search.FinalsRules;
 import org.actornas.controller.search.LeaseDesk;
 import org.actornas.controller.search.SearchEnd;
 import org.actornas.controller.search.SearchSnapshot;
 import org.actornas.controller.search.SmallSchedule;
+import org.actornas.controller.search.Subject;
 import org.actornas.controller.search.Team;
 import org.actornas.protocol.BufferProtocol;
 import org.actornas.protocol.ControllerProtocol;
@@ -36,6 +38,7 @@ import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.Metric;
@@ -240,15 +243,14 @@ class ControllerTest {
                 SmallSchedule.of(2, 3, 1, 2, new SearchSettings.Candidates(2, 1, 0)),
                 true,
                 0,
-                new ControllerSettings.Subject(
+                new Subject(
                     Objectives.PERPLEXITY,
                     id -> new StreamCursor(id, 0, new float[0]),
                     OptionalDouble.of(2000),
                     Optional.empty(),
                     List.of(),
-                    false,
-                    new ControllerSettings.FinalsRules(
-                        new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
+                    ResultRules.USUAL,
+                    new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
                 new LeaseDesk.Rules(
                     "corpus-1", Duration.ofMinutes(1), new Team(0, 0, false, 1000), 3, 5),
                 new ControllerSettings.Checkpoints(Duration.ofMinutes(1), Duration.ofMinutes(5)),

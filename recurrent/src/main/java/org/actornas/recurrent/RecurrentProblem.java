@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.recurrent.cell.Regularization;
@@ -31,6 +32,7 @@ import org.actornas.runs.Presentation;
 import org.actornas.runs.RemainingTime;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
 import org.actornas.worker.engine.Engine;
@@ -67,6 +69,11 @@ public record RecurrentProblem(
   @Override
   public Objectives objectives() {
     return validation.time().objectives();
+  }
+
+  @Override
+  public ResultRules resultRules() {
+    return ResultRules.advising(Remedy.DIVERGED_SEARCH);
   }
 
   @Override

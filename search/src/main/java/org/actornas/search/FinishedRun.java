@@ -192,7 +192,9 @@ public final class FinishedRun {
                 trials(ended.how()),
                 Instant.EPOCH)
             .with(installWinner(ended.how(), doubts));
-    doubts.addAll(Note.doubts(result, problem.hasUsersModel() ? history() : result.history()));
+    // a program may raise a doubt in any trial, also in one that the result does not rest on
+    boolean needsAll = problem.presentation().program().isPresent() && !result.ranksAllTrials();
+    doubts.addAll(Note.doubts(result, needsAll ? history() : result.history()));
     Optional<Trial> best = result.ranking().best().map(Ranking.Entry::trial);
     if (best.isPresent()) {
       writeBest(best.get().architecture());

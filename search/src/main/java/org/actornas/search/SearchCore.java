@@ -124,7 +124,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
           parts.corpusFacts().get().write(storage.fence());
         }
         List<Trial> history =
-            parts.supernet().isEmpty() || parts.problem().hasUsersModel()
+            parts.supernet().isEmpty() || !parts.problem().resultRules().hasKnownScale()
                 ? HistoryFile.read(RunFile.HISTORY.in(run), parts.config().space()).lines()
                 : List.of();
         OptionalInt keepFiles = parts.config().shipping().keepFiles();

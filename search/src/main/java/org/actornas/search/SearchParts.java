@@ -10,7 +10,10 @@ import java.util.stream.IntStream;
 import org.actornas.checkpoint.Identity;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.search.ControllerSettings;
+import org.actornas.controller.search.Distinct;
+import org.actornas.controller.search.FinalsRules;
 import org.actornas.controller.search.LeaseDesk;
+import org.actornas.controller.search.Subject;
 import org.actornas.controller.search.Team;
 import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.SearchStrategy;
@@ -201,14 +204,14 @@ public final class SearchParts {
         config.run().strategy().hasPolicy() && config.policy().entropy().use() == EntropyUse.REWARD
             ? config.policy().entropy().weight()
             : 0f,
-        new ControllerSettings.Subject(
+        new Subject(
             config.problem().objectives(),
             id -> supernet().orElseThrow().start(id),
             sharedCorpus().stream().mapToDouble(CorpusFacts::vocabulary).findFirst(),
             corpusFacts().flatMap(problem::finals).or(problem::finals),
             config.startingPoints(),
-            problem.hasUsersModel(),
-            new ControllerSettings.FinalsRules(
+            problem.resultRules(),
+            new FinalsRules(
                 config.finals(),
                 corpusFacts().map(problem::variants).orElse(Variants.NONE),
                 config.yardstickPoint())),
@@ -221,7 +224,7 @@ public final class SearchParts {
         config.checkpoints(),
         supernet().isEmpty() && config.evaluation().repeats() > 0
             ? Optional.of(
-                new ControllerSettings.Distinct(
+                new Distinct(
                     problem.space(),
                     config.evaluation().repeats(),
                     random(),

@@ -13,6 +13,7 @@ import org.actornas.programs.supernet.SupernetModels;
 import org.actornas.programs.supernet.SupernetPresentation;
 import org.actornas.programs.supernet.SupernetWords;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.OpenSupernet;
@@ -21,6 +22,7 @@ import org.actornas.runs.CodeVersion;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.RemainingTime;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.worker.engine.Engine;
@@ -64,8 +66,12 @@ record SupernetProblem(SearchConfig config) implements Problem, Workload {
   }
 
   @Override
-  public boolean hasUsersModel() {
-    return true;
+  public ResultRules resultRules() {
+    return new ResultRules(
+        /* hasKnownScale= */ false,
+        /* failureIsDivergence= */ true,
+        Optional.of("Correct the program, and resume the search"),
+        Remedy.DIVERGED_SUPERNET);
   }
 
   @Override

@@ -21,6 +21,7 @@ import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.JournalRun;
 import org.actornas.controller.recorder.PolicyFile;
 import org.actornas.controller.recorder.SavedSearch;
+import org.actornas.controller.search.ScheduleLog;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.SearchConfig;
@@ -70,10 +71,10 @@ class JournalImportTest {
     assertThat(saved.buffer().entries()).hasSize(20);
     // 3 epochs of 20 minibatches and 15 steps, and 10 + 10 + 4 cells for the buffer
     assertThat(saved.search().point().nextArchitecture()).isEqualTo(129);
-    var state = parts(run).controllerSettings().newSearch();
+    var state = parts(run).controllerSettings().newSchedule(ScheduleLog.NONE);
     state.restore(saved.search(), List.of());
     assertThat(state.epoch()).isEqualTo(4);
-    assertThat(state.baseline().value()).isEqualTo(3.603357);
+    assertThat(state.progress().baseline().value()).isEqualTo(3.603357);
   }
 
   @Test

@@ -36,10 +36,12 @@ final class BestTrial {
   }
 
   /**
-   * @param history the trials so far if all can be compared, else none
+   * @param history the trials so far. They count only if all can be compared
    */
   void restore(Optional<Trial> saved, List<Trial> history) {
     best = saved;
-    history.forEach(this::add);
+    if (objectives.span() == Objectives.Span.SEARCH) {
+      history.forEach(this::add);
+    }
   }
 }

@@ -12,14 +12,13 @@ import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
-import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
-import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochSummary;
 
@@ -37,14 +36,14 @@ import org.actornas.runs.results.EpochSummary;
  * @param <W> the type of a worker's address, for example {@code ActorRef}
  */
 public final class ControllerCore<W> {
-  private final SearchState state;
-  private final boolean samplesOnDemand;
-  private final boolean hasUsersModel;
+  private final SearchSchedule schedule;
+  private final SearchProgress progress;
+  private final Optional<String> ifTaskFails;
   private final Budget budget;
-  private final Endings endings;
+
   private final FirstRemarks remarks;
   private final LeaseDesk<W> desk;
-  private final Teamwork teamwork;
+  private final Scaling scaling;
   private final SearchLog log;
   private final SearchHealth health;
   private final PhaseClock clock;
@@ -55,7 +54,7 @@ public final class ControllerCore<W> {
   private Effort effort;
   private boolean isPaused;
   private boolean isBudgetLogged;
-  private boolean areConfirmationsLogged;
+
   private Stage stage = Stage.SEARCHING;
   private long now;
 
@@ -86,83 +85,34 @@ public final class ControllerCore<W> {
       long now) {
     this.log = log;
     this.now = now;
-    this.state = settings.newSearch();
-    this.hasUsersModel = settings.subject().hasUsersModel();
+    this.schedule = settings.newSchedule(log.ofSchedule());
+    this.progress = schedule.progress();
+    ResultRules rules = settings.subject().resultRules();
+    this.ifTaskFails = rules.ifTaskFails();
     this.budget = settings.search().budget();
-    this.samplesOnDemand = !settings.search().usesSharedWeights();
-    saved.ifPresent(snapshot -> state.restore(snapshot, history));
-    this.endings = new Endings(settings.search(), state, history);
+    saved.ifPresent(snapshot -> schedule.restore(snapshot, history));
     this.remarks = new FirstRemarks(history, log);
-    this.teamwork = new Teamwork(settings.leases().team(), settings.search(), state, log);
-    this.desk = new LeaseDesk<>(settings.leases(), term, new Tasks(), log, now);
-    this.health = new SearchHealth(log, settings.subject().guessing());
+    this.scaling =
+        Scaling.of(schedule, settings.leases().team(), settings.search(), log.ofScaling());
+    this.desk = new LeaseDesk<>(settings.leases(), term, new Tasks(), scaling, log.ofLeases(), now);
+    this.health = new SearchHealth(log, settings.subject().guessing(), rules.ifDiverged());
     this.effort = saved.map(SearchSnapshot::effort).orElse(Effort.NONE);
-    this.clock = new PhaseClock(state.phase(), effort.nanos(), now);
+    this.clock = new PhaseClock(schedule.phase(), effort.nanos(), now);
     this.checkpoints = new CheckpointSchedule(settings.checkpoints(), log, now);
     if (saved.isPresent()) {
-      log.searchResumed(term, state);
+      log.searchResumed(term, schedule);
     }
-    log.phaseStarted(state.epoch(), state.phase());
-    state.openTasks().forEach(desk::add);
+    log.phaseStarted(schedule.epoch(), schedule.phase());
+    schedule.openTasks().forEach(desk::add);
     proceed();
   }
 
   /** Gives the lease desk access to the search. */
   private final class Tasks implements LeaseDesk.Search<W> {
-    @Override
-    public boolean mayTrain(String worker, Task task) {
-      return teamwork.round().admits(worker, task, now);
-    }
-
-    @Override
-    public boolean holdsBack(String worker, int waiting) {
-      return teamwork.holdsBack(worker, waiting);
-    }
-
-    @Override
-    public double rank(String worker, boolean forTraining) {
-      return teamwork.rank(worker, forTraining);
-    }
-
-    @Override
-    public boolean isSlow(String worker) {
-      return teamwork.isSlow(worker);
-    }
-
-    @Override
-    public int parts(Task task) {
-      return teamwork.parts(task);
-    }
-
-    @Override
-    public OptionalLong due(Task task) {
-      return teamwork.due(task);
-    }
-
-    @Override
-    public List<Work> lease(Task task, List<String> workers) {
-      teamwork.count(desk.present());
-      return teamwork.lease(task, workers, now);
-    }
-
-    @Override
-    public void lost(Task task) {
-      teamwork.lost(task);
-    }
-
-    @Override
-    public void overtaken(Task task) {
-      teamwork.overtaken(task, now);
-    }
-
-    @Override
-    public void left(String worker) {
-      teamwork.left(worker);
-    }
 
     @Override
     public long weightsVersion() {
-      return state.trainingTasksDone();
+      return schedule.weightsVersion();
     }
 
     @Override
@@ -177,26 +127,16 @@ public final class ControllerCore<W> {
 
     @Override
     public void exhausted(Leases.Lost lost, String reason) {
-      if (hasUsersModel) {
-        fail(reason + ". Correct the program, and resume the search");
-      } else if (lost.task() instanceof Task.ScratchTraining task
-          && task.stage() == Phase.RETRAINING) {
-        // Fail only this task, because failing the search would discard its result.
-        Objective objective = state.objectives().main();
-        Report diverged = objective.report(objective.worst(), 0);
-        onDone(
-            lost.id(), lost.worker(), Outcome.Evaluated.of(List.of(diverged)), Duration.ZERO, now);
-      } else if (lost.task() instanceof Task.ScratchTraining leg
-          && leg.finalist().isDispensable()) {
-        onDone(
-            lost.id(),
-            lost.worker(),
-            Outcome.Evaluated.of(List.of(Report.failed(reason))),
-            Duration.ZERO,
-            now);
-      } else {
-        fail(reason);
+      if (ifTaskFails.isPresent()) {
+        fail(reason + ". " + ifTaskFails.get());
+        return;
       }
+      schedule
+          .reportOfAbandoned(lost.task(), reason)
+          .map(report -> Outcome.Evaluated.of(List.of(report)))
+          .ifPresentOrElse(
+              outcome -> onDone(lost.id(), lost.worker(), outcome, Duration.ZERO, now),
+              () -> fail(reason));
     }
   }
 
@@ -240,10 +180,7 @@ public final class ControllerCore<W> {
    */
   public void onDone(LeaseId lease, String workerId, Outcome outcome, Duration transfer, long now) {
     this.now = now;
-    Optional<Report> failed =
-        samplesOnDemand && outcome instanceof Outcome.Evaluated all
-            ? all.reports().stream().filter(Report::hasMalfunctioned).findFirst()
-            : Optional.empty();
+    Optional<Report> failed = schedule.suspectFailure(outcome);
     if (failed.isPresent() && desk.repeats(lease, workerId, failed.get().failure(), now)) {
       proceed();
       return;
@@ -251,7 +188,7 @@ public final class ControllerCore<W> {
     Optional<Task> task = desk.complete(lease, workerId, outcome);
     if (task.isPresent()) {
       desk.ended(task.get(), workerId, failed.isEmpty(), now);
-      teamwork
+      scaling
           .finished(new TaskResult(task.get(), workerId, outcome), transfer, now)
           .forEach(this::count);
       proceed();
@@ -260,14 +197,14 @@ public final class ControllerCore<W> {
 
   private void count(TaskResult result) {
     effort = effort.plus(result.outcome());
-    if (state.epochsDone() == state.epoch()) {
+    if (!progress.hasEpochsLeft()) {
       reviewBudget(); // the result may end a round of the finals
     }
     happened(SearchEvent.ofResult(result.task(), result.worker(), result.outcome()));
   }
 
   private void endRoundIfOver() {
-    List<TaskResult> results = stage == Stage.SEARCHING ? teamwork.endRoundIfOver(now) : List.of();
+    List<TaskResult> results = stage == Stage.SEARCHING ? scaling.endRoundIfOver(now) : List.of();
     if (!results.isEmpty()) {
       actions.add(new ControllerAction.MergeRound<>());
       results.forEach(this::count);
@@ -282,12 +219,8 @@ public final class ControllerCore<W> {
    * @param report the program's report so far. The lease has only one architecture
    */
   public void onRung(LeaseId lease, String workerId, int rung, Report report, W ref) {
-    if (!desk.isHeld(lease, workerId) || state.runsConfirmations()) {
-      return;
-    }
-    boolean goesOn = state.earlyStopping().goesOn(rung, lease.taskId(), report.reward());
-    log.evaluationCompared(lease.taskId(), workerId, rung, report.reward(), goesOn);
-    if (!goesOn) {
+    if (desk.isHeld(lease, workerId)
+        && !schedule.goesOn(lease.taskId(), workerId, rung, report.reward())) {
       actions.add(new ControllerAction.Tell<>(ref, new WorkerProtocol.StopEvaluation(lease)));
     }
   }
@@ -307,7 +240,7 @@ public final class ControllerCore<W> {
   /** Handles the nodes that work on the search or prepare for it, and their number of workers. */
   public void onExpected(List<String> nodes, int workers, long now) {
     this.now = now;
-    teamwork.expect(workers);
+    scaling.expect(workers);
     desk.expect(nodes);
     proceed();
   }
@@ -340,14 +273,10 @@ public final class ControllerCore<W> {
     List<Architecture> cells = samples.stream().map(SampledArchitecture::architecture).toList();
     List<Double> entropies = samples.stream().map(SampledArchitecture::entropy).toList();
     switch (asked.purpose()) {
-      case TRAINING -> happened(new SearchEvent.TrainingSampled(cells, teamwork.planLeases()));
+      case TRAINING -> happened(new SearchEvent.TrainingSampled(cells, scaling.planLeases()));
       case STEP -> {
         reviewBudget(); // it may have been reached while the strategy was busy
-        if (state.admits(asked)) {
-          if (asked.confirmed().isPresent() && !areConfirmationsLogged) {
-            areConfirmationsLogged = true;
-            log.confirmationsStarted(budget.confirmations());
-          }
+        if (schedule.admits(asked)) {
           happened(
               new SearchEvent.StepSampled(
                   policyVersion,
@@ -358,11 +287,11 @@ public final class ControllerCore<W> {
       }
       case CANDIDATES -> {
         health.sampled(
-            state.epoch(),
+            schedule.epoch(),
             entropies.stream().mapToDouble(Double::doubleValue).average().orElseThrow());
         happened(new SearchEvent.CandidatesSampled(policyVersion, cells, entropies));
       }
-      case MEMORY -> actions.add(requests.store(asked, state.epoch(), cells));
+      case MEMORY -> actions.add(requests.store(asked, schedule.epoch(), cells));
     }
     proceed();
   }
@@ -388,7 +317,7 @@ public final class ControllerCore<W> {
     happened(
         new SearchEvent.PolicyUpdated(
             learned.update(), learned.meanWeight(), update.results().steps()));
-    log.policyUpdated(update.counter(), learned.update(), state);
+    log.policyUpdated(update.counter(), learned.update(), progress);
     proceed();
   }
 
@@ -445,7 +374,8 @@ public final class ControllerCore<W> {
     }
     actions.add(
         new ControllerAction.Save<>(
-            state.snapshot().after(effort.lasting(clock.spent(now))), stage == Stage.SAVING_END));
+            schedule.snapshot().after(effort.lasting(clock.spent(now))),
+            stage == Stage.SAVING_END));
   }
 
   // ---- users
@@ -479,8 +409,8 @@ public final class ControllerCore<W> {
   public void onStop(String reason, long now) {
     this.now = now;
     if (stage == Stage.SEARCHING) {
-      log.searchStopped(state, reason);
-      end(endings.stopped(reason));
+      log.searchStopped(schedule, reason);
+      end(schedule.stopped(reason));
       saveIfDue();
     }
   }
@@ -489,14 +419,14 @@ public final class ControllerCore<W> {
   public Status status() {
     Optional<String> trouble = checkpoints.trouble(now);
     return new Status(
-        state.standing(),
+        schedule.standing(),
         desk.statuses(),
         trouble.orElse(desk.lastFailure()),
         trouble.isPresent() ? 0 : desk.sinceLastFailure(now).toSeconds(),
         checkpoints.age(now).toSeconds(),
         trouble.isPresent(),
-        teamwork.limit(),
-        stage == Stage.SEARCHING && !isPaused ? teamwork.usefulWorkers() : 0);
+        scaling.limit(),
+        stage == Stage.SEARCHING && !isPaused ? scaling.usefulWorkers() : 0);
   }
 
   /** The status with the time until now, which a long trial would otherwise leave outdated. */
@@ -510,7 +440,7 @@ public final class ControllerCore<W> {
 
   /** The current epoch, from 1. */
   public int epoch() {
-    return state.epoch();
+    return schedule.epoch();
   }
 
   // ---- the search
@@ -518,36 +448,23 @@ public final class ControllerCore<W> {
   private void happened(SearchEvent event) {
     desk.moved(now);
     checkpoints.changed();
-    Optional<Finals.Position> round = state.finalsPosition(); // the event may end it
-    Effects effects = state.apply(event);
+
+    Effects effects = schedule.apply(event);
     effects.tasks().forEach(desk::add);
     if (!effects.history().isEmpty()) {
-      endings.count(effects.history());
+
       actions.add(
           new ControllerAction.RecordHistory<>(
               effects.history().stream().map(remarks::sift).toList()));
     }
-    Objective objective = state.objectives().main();
     if (event instanceof SearchEvent.RewardAccepted accepted) {
+      Objective objective = progress.objectives().main();
       effects.history().forEach(line -> log.rewardAccepted(accepted.taskId(), line, objective));
       effects.history().forEach(line -> checkpoints.evaluated(line.result()));
-      state
-          .best()
-          .filter(
-              best ->
-                  samplesOnDemand && !best.confirms() && state.objectives().accepts(best.result()))
-          .filter(best -> effects.history().stream().anyMatch(line -> line.step() == best.step()))
-          .ifPresent(best -> log.bestImproved(best, state.objectives()));
-    } else if (event instanceof SearchEvent.CandidatesScored scored) {
-      effects.history().forEach(line -> log.candidate(scored.taskId(), line, objective));
-    } else if (event instanceof SearchEvent.TrainedFromScratch trained) {
+    } else if (event instanceof SearchEvent.TrainedFromScratch) {
       checkpoints.request(); // save now, because training from scratch is expensive to repeat
-      if (trained.task().stage() == Phase.RETRAINING) {
-        log.candidate(trained.task().id(), trained.trial(), objective);
-      } else {
-        log.finalist(trained, round.orElseThrow(), objective, hasUsersModel);
-      }
     }
+    effects.newBest().ifPresent(best -> log.bestImproved(best, progress.objectives()));
     effects.stale().forEach(log::rewardStale);
   }
 
@@ -556,7 +473,7 @@ public final class ControllerCore<W> {
    * asked for more architectures.
    */
   private void proceed() {
-    teamwork.count(desk.present());
+    scaling.count(desk.present());
     endRoundIfOver();
     askPolicy();
     desk.grant(now);
@@ -565,12 +482,12 @@ public final class ControllerCore<W> {
       clock.hold(desk.workerCount() == 0 || (desk.isPaused() && desk.busyCount() == 0), now);
     }
     if (stage != Stage.SEARCHING || desk.isPaused()) {
-      teamwork.rest(now);
+      scaling.rest(now);
     } else {
-      teamwork.observe(desk.busyCount(), requests.isOpen(), now);
+      scaling.observe(desk.busyCount(), requests.isOpen(), now);
     }
     if (stage == Stage.SEARCHING) {
-      LongStream.concat(teamwork.round().deadline().stream(), desk.nextChance(now).stream())
+      LongStream.concat(scaling.roundDeadline().stream(), desk.nextChance(now).stream())
           .min()
           .ifPresent(this::wakeAt);
     }
@@ -588,19 +505,19 @@ public final class ControllerCore<W> {
       return;
     }
     Optional<Budget.Part> reached =
-        state.reviewBudget(effort.lasting(clock.spent(now)), desk.workerCount());
+        schedule.reviewBudget(effort.lasting(clock.spent(now)), desk.workerCount());
     if (reached.isPresent() && !isBudgetLogged) {
       isBudgetLogged = true;
-      log.budgetReached(budget, reached.get(), state.runningTrials());
+      log.budgetReached(budget, reached.get(), progress.runningTrials());
     }
   }
 
   private void askPolicy() {
-    endings.hopeless().filter(any -> stage == Stage.SEARCHING).ifPresent(this::end);
+    schedule.hopeless().filter(any -> stage == Stage.SEARCHING).ifPresent(this::end);
     while (stage == Stage.SEARCHING && !requests.isOpen()) {
       reviewBudget();
-      if (clock.enter(state.phase(), now)) {
-        log.phaseStarted(state.epoch(), state.phase());
+      if (clock.enter(schedule.phase(), now)) {
+        log.phaseStarted(schedule.epoch(), schedule.phase());
       }
       saveIfDue();
       Optional<Next> due = next();
@@ -611,10 +528,9 @@ public final class ControllerCore<W> {
       if (next instanceof Next.EndEpoch end) {
         endEpoch(end.epoch());
       } else if (next instanceof Next.Finish) {
-        finish();
+        end(schedule.finished());
       } else {
-        actions.add(
-            requests.open(next, state.coverage(), samplesOnDemand ? state.running() : List.of()));
+        actions.add(requests.open(next, schedule));
       }
     }
     saveIfDue();
@@ -625,45 +541,23 @@ public final class ControllerCore<W> {
    * prepare the strategy's next update.
    */
   private Optional<Next> next() {
-    Next next = state.next();
-    return next instanceof Next.Wait || isTooEarly(next)
-        ? state
+    Next next = schedule.next(desk::lacksTasks);
+    return next instanceof Next.Wait
+        ? progress
             .preparation()
             .filter(each -> !requests.isPrepared(each.counter()))
             .map(Next.class::cast)
         : Optional.of(next);
   }
 
-  /**
-   * Whether it is too early to sample an architecture for a program. An evaluation can take hours,
-   * so sampling is deferred until a worker is waiting. This lets the policy learn from as many
-   * results as possible first.
-   */
-  private boolean isTooEarly(Next next) {
-    return samplesOnDemand
-        && next instanceof Next.Sample sample
-        && sample.purpose() == Next.Purpose.STEP
-        && !desk.lacksTasks();
-  }
-
   private void endEpoch(EpochSummary epoch) {
     Duration took = clock.epochEnded(now);
-    actions.add(new ControllerAction.RecordEpoch<>(epoch, state.standing(), took));
+    actions.add(new ControllerAction.RecordEpoch<>(epoch, schedule.standing(), took));
     log.epochFinished(epoch, took);
     health.epochEnded(epoch);
-    teamwork.epochEnded(epoch.epoch());
+    scaling.epochEnded(epoch.epoch());
     happened(new SearchEvent.EpochEnded());
     checkpoints.request();
-  }
-
-  private void finish() {
-    SearchEnd how = endings.finished();
-    if (how instanceof SearchEnd.Completed && state.coverage().isComplete()) {
-      log.spaceExhausted(state);
-    } else if (how instanceof SearchEnd.Completed) {
-      state.whyNoWinner().ifPresent(log::winnerMissing);
-    }
-    end(how);
   }
 
   private void fail(String reason) {
@@ -680,7 +574,7 @@ public final class ControllerCore<W> {
     stage = Stage.OVER;
     desk.close();
     actions.add(
-        new ControllerAction.End<>(how, state.epochsDone(), effort.lasting(clock.spent(now))));
+        new ControllerAction.End<>(how, progress.epochsDone(), effort.lasting(clock.spent(now))));
     if (how instanceof SearchEnd.Failed) {
       stage = Stage.FINISHED;
       actions.add(new ControllerAction.Finish<>());

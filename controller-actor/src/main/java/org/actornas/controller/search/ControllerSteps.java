@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.actornas.controller.policy.Baseline;
@@ -48,13 +49,14 @@ final class ControllerSteps {
    * @param repeats how many consecutive evaluations of a step have the same architecture
    * @param drift whether rewards have no known scale, and change as shared weights train. Each is
    *     then ranked among the latest ones that the policy has learned from
+   * @param atRungs the rewards of a task at the rungs of early stopping
    */
   record Rewards(
       Objectives objectives,
       float entropyWeight,
       int repeats,
       boolean drift,
-      SuccessiveHalving halving) {
+      LongFunction<List<Double>> atRungs) {
 
     /** Whether a reward is replaced with its rank. */
     boolean areRanked() {
@@ -224,7 +226,7 @@ final class ControllerSteps {
             offPolicy,
             firsts.stream().map(outcome::gradients).toList(),
             1,
-            Collections.nCopies(firsts.size(), rewards.halving().rewardsOf(step.task.id()))),
+            Collections.nCopies(firsts.size(), rewards.atRungs().apply(step.task.id()))),
         staleness,
         updated);
   }

@@ -1,7 +1,6 @@
 package org.actornas.controller.search;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.controller.strategy.UntriedProposals;
@@ -9,31 +8,19 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.Untried;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.runs.plan.SearchSettings;
 
 /**
  * Keeps a search from trying an architecture twice, if its settings ask for that. An architecture
  * counts as tried as soon as it is sampled. Also knows which starting points are still untried.
  */
 final class Coverage {
-  private final Optional<ControllerSettings.Distinct> settings;
+  private final Optional<Distinct> settings;
   private Optional<Untried> untried;
 
   private final List<StartingPoint> startWith;
   private List<StartingPoint> waiting;
 
-  /** Shared weights say nothing at first, so their starting points are final candidates. */
-  private final Next.Purpose startsAt;
-
-  /** Whether they are also the first trials, because the shared weights are trained and fixed. */
-  private final boolean leadsTrials;
-
-  Coverage(
-      Optional<ControllerSettings.Distinct> settings,
-      List<StartingPoint> startWith,
-      SearchSettings search) {
-    this.leadsTrials = search.hasFixedWeights();
-    this.startsAt = search.usesSharedWeights() ? Next.Purpose.CANDIDATES : Next.Purpose.STEP;
+  Coverage(Optional<Distinct> settings, List<StartingPoint> startWith) {
     this.startWith = startWith;
     this.waiting = new ArrayList<>(startWith);
     this.settings = settings;
@@ -45,21 +32,9 @@ final class Coverage {
     waiting.removeIf(point -> architectures.stream().anyMatch(point::isMetBy));
   }
 
-  /** The architectures of the starting points with which a sample begins. */
-  List<Architecture> first(Next.Sample sample) {
-    if (leadsTrials && sample.purpose() == Next.Purpose.STEP) {
-      return startWith.stream()
-          .skip(sample.firstCounter())
-          .limit(sample.count())
-          .map(StartingPoint::architecture)
-          .toList();
-    }
-    return (startsAt == Next.Purpose.STEP ? waiting : startWith)
-        .stream()
-            .map(StartingPoint::architecture)
-            .distinct()
-            .limit(sample.purpose() == startsAt ? sample.count() : 0)
-            .toList();
+  /** The architectures of the next untried starting points. */
+  List<Architecture> startingPoints(int most) {
+    return StartingPoint.architecturesOf(waiting, most);
   }
 
   /**
@@ -103,19 +78,6 @@ final class Coverage {
 
   /** How often a step evaluates each of its architectures. */
   int repeats() {
-    return settings.map(ControllerSettings.Distinct::repeats).orElse(1);
-  }
-
-  /** Lists each architecture of a step once for each repeat. */
-  SearchEvent.StepSampled repeated(SearchEvent.StepSampled step) {
-    return new SearchEvent.StepSampled(
-        step.policyVersion(),
-        repeated(step.architectures()),
-        repeated(step.entropies()),
-        repeated(step.logProbabilities()));
-  }
-
-  private <T> List<T> repeated(List<T> elements) {
-    return elements.stream().flatMap(one -> Collections.nCopies(repeats(), one).stream()).toList();
+    return settings.map(Distinct::repeats).orElse(1);
   }
 }

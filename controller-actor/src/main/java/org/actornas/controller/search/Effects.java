@@ -1,6 +1,7 @@
 package org.actornas.controller.search;
 
 import java.util.List;
+import java.util.Optional;
 import org.actornas.protocol.trial.Trial;
 
 /**
@@ -9,14 +10,20 @@ import org.actornas.protocol.trial.Trial;
  * @param tasks the new tasks for workers
  * @param history the newly evaluated architectures
  * @param stale the controller steps that were dropped, because they were too old to learn from
+ * @param newBest the trial that has just become the best of the whole search
  */
-public record Effects(List<Task> tasks, List<Trial> history, List<StaleStep> stale) {
+public record Effects(
+    List<Task> tasks, List<Trial> history, List<StaleStep> stale, Optional<Trial> newBest) {
   static final Effects NONE = new Effects(List.of(), List.of(), List.of());
 
   public Effects {
     tasks = List.copyOf(tasks);
     history = List.copyOf(history);
     stale = List.copyOf(stale);
+  }
+
+  Effects(List<Task> tasks, List<Trial> history, List<StaleStep> stale) {
+    this(tasks, history, stale, Optional.empty());
   }
 
   static Effects ofTasks(List<? extends Task> tasks) {

@@ -21,10 +21,10 @@ final class FinalStages {
   private final Derivation derivation;
   private final FinalsPace pace;
   private final Retraining retraining;
-  private final ControllerSettings.Subject subject;
+  private final Subject subject;
   private Optional<Finals> finals = Optional.empty();
 
-  FinalStages(SearchSettings search, ControllerSettings.Subject subject, FinalsPace pace) {
+  FinalStages(SearchSettings search, Subject subject, FinalsPace pace) {
     this.pace = pace;
     this.subject = subject;
     this.settings = search.candidates();
@@ -84,7 +84,9 @@ final class FinalStages {
       }
       return finals
           .filter(begun -> begun.isOpen(trained.task().id()))
-          .map(begun -> begun.finish(trained, nextTask, subject.hasUsersModel()));
+          .map(
+              begun ->
+                  begun.finish(trained, nextTask, subject.resultRules().failureIsDivergence()));
     }
     return Optional.empty();
   }
@@ -155,23 +157,33 @@ final class FinalStages {
     return phase() == Phase.DERIVATION ? scored().size() : total() - retraining.openTasks().size();
   }
 
-  /** Adds these stages to the snapshots of the other phases. */
-  SearchSnapshot.Phases snapshot(SharedTraining.Snapshot training, PolicyProgress.Snapshot policy) {
-    return new SearchSnapshot.Phases(
-        training,
-        policy,
-        derivation.snapshot(),
-        retraining.snapshot(),
-        finals.map(Finals::snapshot));
+  /** A snapshot of each stage. That of the finals is empty unless they have begun. */
+  record Snapshot(
+      Derivation.Snapshot derivation,
+      Retraining.Snapshot retraining,
+      Optional<Finals.Snapshot> finals) {
+    static final Snapshot NONE = withCandidates(List.of());
+
+    /** The stages of a search that has only scored these candidates. */
+    static Snapshot withCandidates(List<Trial> scored) {
+      return new Snapshot(
+          new Derivation.Snapshot(Optional.empty(), 0, scored),
+          new Retraining.Snapshot(List.of(), 0),
+          Optional.empty());
+    }
   }
 
-  void restore(SearchSnapshot.Phases phases) {
-    derivation.restore(phases.derivation());
-    retraining.restore(phases.retraining());
+  Snapshot snapshot() {
+    return new Snapshot(derivation.snapshot(), retraining.snapshot(), finals.map(Finals::snapshot));
+  }
+
+  void restore(Snapshot stages) {
+    derivation.restore(stages.derivation());
+    retraining.restore(stages.retraining());
     // Finals keep the plan with which they began, but can be turned off until the winner is
     // trained.
     finals =
-        phases
+        stages
             .finals()
             .filter(
                 saved ->

@@ -1,8 +1,6 @@
 package org.actornas.controller.search;
 
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.protocol.architecture.Architecture;
@@ -13,7 +11,6 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochStatistics;
-import org.actornas.runs.results.TrainingTally;
 
 /**
  * Rebuilds the state of a search with shared weights from the record of its finished epochs.
@@ -51,7 +48,7 @@ public record FinishedEpochs(
   }
 
   /**
-   * Returns the state after the last epoch. {@link SearchState#restore} begins the next epoch if
+   * Returns the state after the last epoch. {@link SearchSchedule#restore} begins the next epoch if
    * there is one.
    *
    * @param policyVersion the version of the saved policy
@@ -73,15 +70,9 @@ public record FinishedEpochs(
                 + candidates.size()),
         buffer().entries().size(),
         EpochStatistics.NONE,
-        new SearchSnapshot.Phases(
-            new SharedTraining.Snapshot(
-                epochs,
-                new SharedTraining.Planned(epochs, minibatches),
-                pushes,
-                TrainingTally.NONE,
-                TrainingTally.NONE,
-                List.of(),
-                new CursorPool.Snapshot(List.of(), Map.of())),
+        SearchSnapshot.Phases.of(
+            SharedTraining.Snapshot.idle(
+                epochs, new SharedTraining.Planned(epochs, minibatches), pushes),
             new PolicyProgress.Snapshot(
                 new Baseline(settings.controller().baselineDecay(), baseline, evaluated.size()),
                 policyVersion,
@@ -89,9 +80,7 @@ public record FinishedEpochs(
                 steps,
                 (long) epochs * settings.controller().steps(),
                 new ControllerSteps.Snapshot(List.of(), List.of())),
-            new Derivation.Snapshot(Optional.empty(), 0, candidates),
-            new Retraining.Snapshot(List.of(), 0),
-            Optional.empty()),
+            FinalStages.Snapshot.withCandidates(candidates)),
         evaluated.stream()
             .filter(line -> line.epoch() == epochs)
             .min(Objectives.PERPLEXITY.bestFirst()),

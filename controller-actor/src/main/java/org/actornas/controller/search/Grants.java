@@ -33,9 +33,10 @@ final class Grants<W> {
 
   private final LeaseDesk.Rules rules;
   private final LeaseDesk.Search<W> search;
+  private final Placement placement;
   private final Workers<W> workers;
   private final SecondOpinions opinions;
-  private final SearchLog log;
+  private final LeaseLog log;
 
   private final Map<String, Set<Lease.LeaseId>> overtaken = new HashMap<>();
 
@@ -49,14 +50,16 @@ final class Grants<W> {
       LeaseDesk.Rules rules,
       long term,
       LeaseDesk.Search<W> search,
+      Placement placement,
       Workers<W> workers,
       SecondOpinions opinions,
-      SearchLog log) {
+      LeaseLog log) {
     long timeout = rules.leaseTimeout().toNanos();
     this.leases = new Leases(term, timeout, rules.maxAttempts(), this::mayTake);
     this.assistants = new Assistants(timeout);
     this.rules = rules;
     this.search = search;
+    this.placement = placement;
     this.workers = workers;
     this.opinions = opinions;
     this.log = log;
@@ -77,7 +80,7 @@ final class Grants<W> {
       Optional<Workers.Entry<W>> worker =
           workers.firstWaiting(
               busy,
-              id -> busy.isEmpty() || !search.holdsBack(id, leases.waitingCount()),
+              id -> busy.isEmpty() || !placement.holdsBack(id, leases.waitingCount()),
               leases::hasTaskFor,
               this::rank);
       if (worker.isEmpty()) {
@@ -92,7 +95,7 @@ final class Grants<W> {
 
   /** A task that is overdue twice is just long. */
   private LongStream due(Leases.Held held) {
-    return held.id().attempt() == 1 ? search.due(held.task()).stream() : LongStream.empty();
+    return held.id().attempt() == 1 ? placement.due(held.task()).stream() : LongStream.empty();
   }
 
   /**
@@ -111,7 +114,7 @@ final class Grants<W> {
   /** Leases a task again if an idle worker can do it. The first result counts, as always. */
   private void overtake(Leases.Held held) {
     idle()
-        .filter(worker -> !search.holdsBack(worker.description.id(), 1))
+        .filter(worker -> !placement.holdsBack(worker.description.id(), 1))
         .filter(worker -> !leases.hasTaskFor(worker.description.id()))
         .filter(worker -> mayTake(worker.description.id(), held.task()))
         .findFirst()
@@ -119,7 +122,7 @@ final class Grants<W> {
             worker -> {
               log.leaseOvertaken(leases.giveBack(held.id(), held.worker()).orElseThrow());
               workers.taskLost(held.worker(), held.task().id());
-              search.overtaken(held.task());
+              placement.overtaken(held.task(), granting);
               overtaken.computeIfAbsent(held.worker(), any -> new HashSet<>()).add(held.id());
               if (leases.hasTaskFor(worker.description.id())) {
                 give(worker);
@@ -144,7 +147,7 @@ final class Grants<W> {
     boolean forTraining = leases.hasWaitingTraining();
     return workers.lostTask(worker).isPresent()
         ? Double.POSITIVE_INFINITY
-        : search.rank(worker, forTraining);
+        : placement.rank(worker, forTraining);
   }
 
   private boolean mayTake(String worker, Task task) {
@@ -154,13 +157,13 @@ final class Grants<W> {
   }
 
   private int parts(Task task, int attempt) {
-    return attempt > JOINT_ATTEMPTS ? 1 : search.parts(task);
+    return attempt > JOINT_ATTEMPTS ? 1 : placement.parts(task);
   }
 
   /** The workers that could share the lease of a task now. */
   private List<Workers.Entry<W>> freeFor(Task task) {
     return idle()
-        .filter(worker -> !search.isSlow(worker.description.id()))
+        .filter(worker -> !placement.isSlow(worker.description.id()))
         .filter(worker -> opinions.allows(worker.description.id(), task.id(), granting))
         .toList();
   }
@@ -176,7 +179,7 @@ final class Grants<W> {
     }
     boolean isLate = granting - gatheringSince.getAsLong() >= gatheringNanos();
     return free.stream().anyMatch(one -> one.description.id().equals(worker))
-        ? isLate || free.size() >= search.parts(task)
+        ? isLate || free.size() >= placement.parts(task)
         : isLate && busy().isEmpty();
   }
 
@@ -187,7 +190,7 @@ final class Grants<W> {
   /** A lost task waits for the busy workers, so that a broken one cannot use up its attempts. */
   private boolean mayTrain(String worker, Task task) {
     boolean hasLostIt = workers.lostTask(worker).equals(OptionalLong.of(task.id()));
-    return !(hasLostIt && !busy().isEmpty()) && search.mayTrain(worker, task);
+    return !(hasLostIt && !busy().isEmpty()) && placement.mayTrain(worker, task, granting);
   }
 
   private void give(Workers.Entry<W> holder) {
@@ -201,7 +204,8 @@ final class Grants<W> {
     }
     gatheringSince = OptionalLong.empty();
     List<String> ids = all.stream().map(worker -> worker.description.id()).toList();
-    List<Work> works = search.lease(leased.task(), ids);
+    placement.count(opinions.trustedWorkers());
+    List<Work> works = placement.lease(leased.task(), ids, granting);
     for (int part = 0; part < all.size(); part++) {
       if (part > 0) {
         workers.waitsNoMore(ids.get(part));

@@ -11,7 +11,6 @@ import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
-import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
 
 /**
@@ -43,43 +42,6 @@ public final class LeaseDesk<W> {
    * @param <W> the type of a worker's address, for example {@code ActorRef}
    */
   public interface Search<W> {
-    /** Whether a worker may begin a training task now. */
-    boolean mayTrain(String worker, Task task);
-
-    /** Whether a worker should leave this many waiting tasks to the workers that are busy. */
-    default boolean holdsBack(String worker, int waiting) {
-      return false;
-    }
-
-    /** The order in which waiting workers get tasks, the lowest first. */
-    double rank(String worker, boolean forTraining);
-
-    /** Whether a worker would delay the others if they shared a lease. */
-    default boolean isSlow(String worker) {
-      return false;
-    }
-
-    /** The number of workers that should share the lease of a task. */
-    default int parts(Task task) {
-      return 1;
-    }
-
-    /** When a leased task goes to an idle worker too; empty for never. */
-    default OptionalLong due(Task task) {
-      return OptionalLong.empty();
-    }
-
-    /** Returns the work of each of the workers that get a task now. */
-    List<Work> lease(Task task, List<String> workers);
-
-    /** Handles a task that was overdue, and is about to be leased again. */
-    default void overtaken(Task task) {}
-
-    /** Handles a worker that has left. */
-    default void left(String worker) {}
-
-    /** Handles a task whose lease has ended without a result. */
-    void lost(Task task);
 
     /**
      * The oldest version of the shared weights that a new lease may use. It equals the number of
@@ -99,7 +61,8 @@ public final class LeaseDesk<W> {
 
   private final Rules rules;
   private final Search<W> search;
-  private final SearchLog log;
+  private final Placement placement;
+  private final LeaseLog log;
   private final Leases leases;
   private final Workers<W> workers = new Workers<>();
   private final SecondOpinions opinions;
@@ -120,12 +83,14 @@ public final class LeaseDesk<W> {
    * @param term the leadership term, which is part of every lease. Results from earlier terms are
    *     rejected
    */
-  public LeaseDesk(Rules rules, long term, Search<W> search, SearchLog log, long now) {
+  public LeaseDesk(
+      Rules rules, long term, Search<W> search, Placement placement, LeaseLog log, long now) {
     this.rules = rules;
+    this.placement = placement;
     this.search = search;
     this.log = log;
     this.opinions = new SecondOpinions(workers::ids, log);
-    this.grants = new Grants<>(rules, term, search, workers, opinions, log);
+    this.grants = new Grants<>(rules, term, search, placement, workers, opinions, log);
     this.leases = grants.leases;
     this.assistants = grants.assistants;
     this.lastProgress = now;
@@ -313,7 +278,7 @@ public final class LeaseDesk<W> {
 
   private void dismiss(String workerId, long now) {
     workers.leave(workerId);
-    search.left(workerId);
+    placement.left(workerId);
     grants.rests(workerId);
     assistants
         .of(workerId)
@@ -387,7 +352,7 @@ public final class LeaseDesk<W> {
   private void lost(Leases.Lost lost, String reason, long now) {
     log.leaseLost(lost, reason);
     workers.taskLost(lost.worker(), lost.id().taskId());
-    search.lost(lost.task());
+    placement.lost(lost.task());
     assistants.release(lost.task()).forEach(seat -> revoke(seat.worker(), seat.lease()));
     failed(
         "worker %s lost task %d (%s): %s"
@@ -479,7 +444,7 @@ public final class LeaseDesk<W> {
     if (!workers.isWaiting(worker)) {
       return "it has not asked for work";
     }
-    if (search.holdsBack(worker, Math.max(1, leases.waitingCount()))) {
+    if (placement.holdsBack(worker, Math.max(1, leases.waitingCount()))) {
       return "the other workers finish sooner without it";
     }
     if (!leases.hasWaitingTraining()) {

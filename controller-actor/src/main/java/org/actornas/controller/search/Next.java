@@ -1,7 +1,9 @@
 package org.actornas.controller.search;
 
+import java.util.List;
 import java.util.Optional;
 import org.actornas.controller.strategy.Results;
+import org.actornas.controller.strategy.UntriedProposals;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.runs.results.EpochSummary;
 
@@ -20,6 +22,20 @@ public sealed interface Next {
       implements Next {
     public Sample(Purpose purpose, long firstCounter, int count) {
       this(purpose, firstCounter, count, Optional.empty());
+    }
+  }
+
+  /**
+   * What a {@link Sample} begins with, and what it avoids.
+   *
+   * @param given the first architectures, which the strategy does not choose
+   * @param running the architectures that programs are evaluating
+   * @param untried the source of the other architectures; empty if the strategy may repeat itself
+   */
+  record Guidance(
+      List<Architecture> given, List<Architecture> running, Optional<UntriedProposals> untried) {
+    static Guidance beginningWith(List<Architecture> given) {
+      return new Guidance(given, List.of(), Optional.empty());
     }
   }
 

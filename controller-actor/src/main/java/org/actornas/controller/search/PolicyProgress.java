@@ -26,23 +26,6 @@ final class PolicyProgress {
     this.baseline = Baseline.empty(settings.controller().baselineDecay());
   }
 
-  /**
-   * Whether the next step may be sampled.
-   *
-   * @param paced the pacing limit. If more than this many steps have been sampled in this phase,
-   *     sampling pauses
-   */
-  boolean stepIsDue(int epoch, long paced) {
-    if (!settings.usesSharedWeights()) { // steps do not wait for the end of an epoch
-      return updatesInPhase + steps.size()
-          < (settings.mostEpochs() - epoch + 1L) * settings.controller().steps();
-    }
-    int drawn = updatesInPhase + steps.size();
-    return drawn < settings.controller().steps()
-        && steps.size() <= settings.asynchrony().maxLag()
-        && drawn <= paced;
-  }
-
   void learnFrom(int stepsPerUpdate) {
     this.stepsPerUpdate = stepsPerUpdate;
   }
@@ -65,6 +48,11 @@ final class PolicyProgress {
   /** Whether the policy has learned from every step that was sampled. */
   boolean isIdle() {
     return steps.size() == 0;
+  }
+
+  /** The number of steps that have been sampled, and that the policy has yet to learn from. */
+  int lag() {
+    return steps.size();
   }
 
   /** The steps that have been sampled and belong to no earlier phase. */

@@ -1,6 +1,7 @@
 package org.actornas.controller.search;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Trial;
@@ -8,7 +9,7 @@ import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.results.PolicyUpdate;
 
-/** An event of a search. Events change the {@link SearchState}. */
+/** An event of a search. Events change the {@link SearchSchedule}. */
 public sealed interface SearchEvent {
 
   /** The policy has sampled the cells for an epoch of shared training. */
@@ -39,6 +40,19 @@ public sealed interface SearchEvent {
       architectures = List.copyOf(architectures);
       entropies = List.copyOf(entropies);
       logProbabilities = List.copyOf(logProbabilities);
+    }
+
+    /** Lists each cell several times in a row. */
+    StepSampled repeated(int times) {
+      return new StepSampled(
+          policyVersion,
+          repeated(architectures, times),
+          repeated(entropies, times),
+          repeated(logProbabilities, times));
+    }
+
+    private static <T> List<T> repeated(List<T> elements, int times) {
+      return elements.stream().flatMap(one -> Collections.nCopies(times, one).stream()).toList();
     }
 
     /** Divides the cells among steps of this size. */

@@ -3,7 +3,6 @@ package org.actornas.controller.search;
 import java.util.OptionalDouble;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Objective;
-import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.results.EpochStatistics;
 import org.actornas.runs.results.EpochStatistics.Sum;
 import org.actornas.runs.results.EpochSummary;
@@ -19,6 +18,7 @@ public final class SearchHealth {
 
   private final SearchLog log;
   private final OptionalDouble guessing;
+  private final Remedy ifDiverged;
   private boolean isDiverged;
   private boolean isCollapsed;
 
@@ -28,14 +28,10 @@ public final class SearchHealth {
   /**
    * @param guessing the value that mere guessing reaches; empty if it is unknown
    */
-  SearchHealth(SearchLog log, OptionalDouble guessing) {
+  SearchHealth(SearchLog log, OptionalDouble guessing, Remedy ifDiverged) {
     this.log = log;
+    this.ifDiverged = ifDiverged;
     this.guessing = guessing;
-  }
-
-  /** The advice for a search that diverges. Only the cell has the keys of {@code nas.model}. */
-  static Remedy remedy(Objectives objectives) {
-    return objectives.main().ofPaper() ? Remedy.DIVERGED_SEARCH : Remedy.DIVERGED_SUPERNET;
   }
 
   void epochEnded(EpochSummary epoch) {
@@ -45,7 +41,7 @@ public final class SearchHealth {
     }
     boolean diverges = statistics.bestCost() >= guessingCost(epoch.objectives().main());
     if (diverges && !isDiverged) {
-      log.searchDiverged(epoch, guessing);
+      log.searchDiverged(epoch, guessing, ifDiverged);
     } else if (!diverges && statistics.count(Sum.INFINITE) > 0) {
       log.cellsDiverged(epoch.epoch(), statistics);
     }

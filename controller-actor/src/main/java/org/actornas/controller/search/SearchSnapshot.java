@@ -16,8 +16,8 @@ import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochStatistics;
 
 /**
- * A copy of a {@link SearchState}, for a checkpoint. Leased tasks count as open tasks, so a resumed
- * search leases them again.
+ * A copy of a {@link SearchSchedule}, for a checkpoint. Leased tasks count as open tasks, so a
+ * resumed search leases them again.
  *
  * @param bufferSize the number of entries in the memory buffer
  * @param statistics the totals for the controller steps of the epoch
@@ -58,7 +58,18 @@ public record SearchSnapshot(
       PolicyProgress.Snapshot policy,
       Derivation.Snapshot derivation,
       Retraining.Snapshot retraining,
-      Optional<Finals.Snapshot> finals) {}
+      Optional<Finals.Snapshot> finals) {
+    static Phases of(
+        SharedTraining.Snapshot training,
+        PolicyProgress.Snapshot policy,
+        FinalStages.Snapshot last) {
+      return new Phases(training, policy, last.derivation(), last.retraining(), last.finals());
+    }
+
+    FinalStages.Snapshot finalStages() {
+      return new FinalStages.Snapshot(derivation, retraining, finals);
+    }
+  }
 
   /** Returns the snapshot of a search by program with each architecture replaced. */
   public SearchSnapshot translated(UnaryOperator<Architecture> translation) {
@@ -79,8 +90,7 @@ public record SearchSnapshot(
         point,
         bufferSize,
         statistics,
-        new Phases(
-            phases.training(), policy, phases.derivation(), phases.retraining(), phases.finals()),
+        Phases.of(phases.training(), policy, phases.finalStages()),
         Optional.empty(), // the history gives the best trial
         rungs,
         effort);
@@ -96,8 +106,8 @@ public record SearchSnapshot(
   }
 
   /**
-   * Whether these settings let the search go on after its last epoch. If time or a target has ended
-   * the epochs, the finals are finished first.
+   * Whether these settings let a search with shared weights go on after its last epoch. If time or
+   * a target has ended the epochs, the finals are finished first.
    */
   public boolean allowsAnotherEpoch(SearchSettings settings, Objectives objectives) {
     Budget budget = settings.budget();
@@ -107,11 +117,8 @@ public record SearchSnapshot(
                 || phases.finals().filter(timed -> timed.plan().plannedAt() > 0).isPresent())
             && point.phase() != Phase.DONE;
     return point.epoch() < settings.mostEpochs()
-        && (!settings.usesSharedWeights()
-            || (!waits
-                && settings
-                    .reachedAtEnd(trials(settings), effort.time(), best, objectives)
-                    .isEmpty()));
+        && !waits
+        && settings.reachedAtEnd(trials(settings), effort.time(), best, objectives).isEmpty();
   }
 
   /**
@@ -150,7 +157,7 @@ public record SearchSnapshot(
 
   /**
    * Returns a copy with the given {@link Effort}. The caller supplies it, because {@link
-   * SearchState} does not track the cost of the search.
+   * SearchSchedule} does not track the cost of the search.
    */
   public SearchSnapshot after(Effort all) {
     return new SearchSnapshot(point, bufferSize, statistics, phases, best, rungs, all);

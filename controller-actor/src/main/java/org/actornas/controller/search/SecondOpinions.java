@@ -37,7 +37,7 @@ final class SecondOpinions {
   private static final Duration NEW_TASK = Duration.ofSeconds(2);
 
   private final Supplier<Set<String>> present;
-  private final SearchLog log;
+  private final LeaseLog log;
   private final Map<String, Conduct> conducts = new HashMap<>();
 
   /** The nodes on which each open task has failed. */
@@ -62,7 +62,7 @@ final class SecondOpinions {
   /**
    * @param present returns the ids of the search's workers
    */
-  SecondOpinions(Supplier<Set<String>> present, SearchLog log) {
+  SecondOpinions(Supplier<Set<String>> present, LeaseLog log) {
     this.present = present;
     this.log = log;
   }

@@ -153,7 +153,19 @@ final class SharedTraining {
       TrainingTally tally,
       TrainingTally tallyAhead,
       List<Task.Training> open,
-      CursorPool.Snapshot cursors) {}
+      CursorPool.Snapshot cursors) {
+    /** The state between two epochs, without open tasks and with all cursors at their start. */
+    static Snapshot idle(int epoch, Planned planned, long tasksDone) {
+      return new Snapshot(
+          epoch,
+          planned,
+          tasksDone,
+          TrainingTally.NONE,
+          TrainingTally.NONE,
+          List.of(),
+          new CursorPool.Snapshot(List.of(), Map.of()));
+    }
+  }
 
   Snapshot snapshot() {
     return new Snapshot(

@@ -14,8 +14,9 @@ import org.actornas.runs.plan.SearchSettings;
 final class Spending {
 
   private final SearchSettings settings;
+  private final Objectives objectives;
 
-  /** The percentage of a budget of time after which no epoch of shared training begins. */
+  /** The percentage of a budget of time after which it counts as reached. */
   private final int percent;
 
   private final Patience patience;
@@ -23,13 +24,11 @@ final class Spending {
   private Duration time = Duration.ZERO;
   private Optional<Budget.Part> reached = Optional.empty();
 
-  Spending(SearchSettings settings, Objectives objectives, boolean hasFinals) {
-    this.patience = new Patience(settings.budget(), objectives);
-    this.percent =
-        !settings.usesSharedWeights()
-            ? 100
-            : hasFinals || settings.candidates().retrained() > 0 ? 25 : 85;
+  Spending(SearchSettings settings, Objectives objectives, int percent) {
     this.settings = settings;
+    this.objectives = objectives;
+    this.percent = percent;
+    this.patience = new Patience(settings.budget(), objectives);
   }
 
   void started(long trials) {
@@ -53,7 +52,7 @@ final class Spending {
   }
 
   /** Checks the budget. The first part that is reached stays reached. */
-  void review(Duration spent, Optional<Trial> best, Objectives objectives) {
+  void review(Duration spent, Optional<Trial> best) {
     time = spent;
     reached =
         reached
@@ -70,39 +69,10 @@ final class Spending {
     return reached;
   }
 
-  /** Whether a search with shared weights ends with an epoch that has some steps yet to sample. */
-  boolean endsWith(int epoch, int steps) {
-    return reached.isPresent()
-        || left() <= (long) steps * settings.controller().architecturesPerStep()
-        || (epoch >= settings.epochs() && !settings.budget().replacesEpochs());
-  }
-
-  /** How many of some further trials may start. */
-  int allowed(int wanted) {
-    return (int) Math.min(wanted, left());
-  }
-
-  private long left() {
-    if (reached.isPresent() && !settings.usesSharedWeights()) {
-      return 0;
-    }
+  /** The number of trials that the budget of evaluations has left. */
+  long evaluationsLeft() {
     Budget budget = settings.budget();
     return budget.has(Budget.Part.EVALUATIONS) ? budget.evaluations() - started : Long.MAX_VALUE;
-  }
-
-  /**
-   * The number of the last epoch, as far as it is known.
-   *
-   * @param steps the steps that have been sampled and belong to no earlier epoch
-   */
-  int lastEpoch(int epoch, long steps) {
-    if (settings.usesSharedWeights() || left() == Long.MAX_VALUE) {
-      return Math.max(epoch, settings.epochs());
-    }
-    long trials = steps * settings.controller().architecturesPerStep() + left();
-    return (int)
-        Math.min(
-            settings.mostEpochs(), epoch + Math.max(0, trials - 1) / settings.trialsPerEpoch());
   }
 
   Optional<BudgetUse> use(int running) {

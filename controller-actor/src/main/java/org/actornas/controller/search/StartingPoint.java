@@ -1,5 +1,6 @@
 package org.actornas.controller.search;
 
+import java.util.List;
 import java.util.Map;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -18,6 +19,11 @@ public record StartingPoint(
     Architecture architecture,
     int decisions,
     String name) {
+  /** The first few different architectures of some starting points. */
+  static List<Architecture> architecturesOf(List<StartingPoint> points, int most) {
+    return points.stream().map(StartingPoint::architecture).distinct().limit(most).toList();
+  }
+
   Architecture trained() {
     return architecture.first(decisions);
   }

@@ -2,7 +2,6 @@ package org.actornas.controller.search;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
 
 /**
@@ -22,26 +21,18 @@ final class StrategyRequests<W> {
     return open.isPresent();
   }
 
-  /**
-   * Opens a request. Returns the action that sends it.
-   *
-   * @param running the architectures that programs are evaluating
-   */
-  ControllerAction<W> open(Next next, Coverage coverage, List<Architecture> running) {
+  /** Opens a request. Returns the action that sends it. */
+  ControllerAction<W> open(Next next, SearchSchedule schedule) {
     open = Optional.of(next);
     if (next instanceof Next.Sample sample) {
-      boolean isStep = sample.purpose() == Next.Purpose.STEP && sample.confirmed().isEmpty();
-      List<Architecture> given =
-          sample.confirmed().map(List::of).orElseGet(() -> coverage.first(sample));
+      Next.Guidance guidance = schedule.guidance(sample);
       return new ControllerAction.Draw<>(
           sample.firstCounter(),
           sample.count(),
           sample.purpose() == Next.Purpose.CANDIDATES,
-          given,
-          running,
-          isStep
-              ? coverage.proposals(Stream.concat(running.stream(), given.stream()).toList())
-              : Optional.empty());
+          guidance.given(),
+          guidance.running(),
+          guidance.untried());
     } else if (next instanceof Next.Preparation preparation) {
       return new ControllerAction.Remember<>(preparation.counter(), preparation.remembered());
     }

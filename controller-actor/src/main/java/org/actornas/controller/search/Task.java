@@ -61,6 +61,10 @@ public sealed interface Task {
     public String kind() {
       return Work.Evaluate.KIND;
     }
+
+    Work.Evaluate work() {
+      return new Work.Evaluate(architectures, step);
+    }
   }
 
   /** Finds the best of the given candidates on the whole validation split. */

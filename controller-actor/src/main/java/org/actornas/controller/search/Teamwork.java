@@ -14,17 +14,17 @@ import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.SearchSettings;
 
 /**
- * Lets several workers share a search. It forms the rounds of shared training, puts results into an
- * order that does not depend on timing, and measures what limits the speed. Results wait here until
- * they count. A checkpoint does not contain them, so a resumed search repeats their tasks. Times
- * are nanoseconds from a monotonic clock.
+ * Lets several workers train shared weights and finalists. It forms the rounds of shared training,
+ * puts results into an order that does not depend on timing, and measures what limits the speed.
+ * Results wait here until they count. A checkpoint does not contain them, so a resumed search
+ * repeats their tasks. Times are nanoseconds from a monotonic clock.
  */
-final class Teamwork {
+final class Teamwork implements Scaling {
 
   private final Team team;
   private final SearchSettings settings;
-  private final SearchState state;
-  private final SearchLog log;
+  private final SharedWeightsSchedule schedule;
+  private final ScalingLog log;
   private final Round round;
   private final LeaseCosts costs = new LeaseCosts();
   private final TimeUse time = new TimeUse();
@@ -41,36 +41,37 @@ final class Teamwork {
   private int perModel = 1;
   private int minibatchesPerLease;
 
-  Teamwork(Team team, SearchSettings settings, SearchState state, SearchLog log) {
+  Teamwork(Team team, SearchSettings settings, SharedWeightsSchedule schedule, ScalingLog log) {
     this.team = team;
     this.settings = settings;
-    this.state = state;
+    this.schedule = schedule;
     this.log = log;
     this.plan = new PhasePlan(team, settings, Optional.empty(), 0);
-    this.round = Round.of(team, crew.training(), state::openTraining, () -> plan.trainers());
+    this.round = Round.of(team, crew.training(), schedule::openTraining, () -> plan.trainers());
     this.minibatchesPerLease = settings.shared().minibatchesPerLease();
-    state.divideFinals(models -> partsAmong(fastWorkers(), models));
+    schedule.divideFinals(models -> partsAmong(fastWorkers(), models));
   }
 
-  Round round() {
-    return round;
+  @Override
+  public boolean mayTrain(String worker, Task task, long now) {
+    return round.admits(worker, task, now);
   }
 
-  /** Notes the workers that are present. */
-  void count(List<String> present) {
+  @Override
+  public OptionalLong roundDeadline() {
+    return round.deadline();
+  }
+
+  @Override
+  public void count(List<String> present) {
     workers = present.size();
-    slowWorkers = followsWorkers() ? (int) present.stream().filter(crew::isSlow).count() : 0;
-    state.learnFrom(stepsPerUpdate());
+    slowWorkers = team.isElastic() ? (int) present.stream().filter(crew::isSlow).count() : 0;
+    schedule.learnFrom(stepsPerUpdate());
   }
 
-  /** Notes the number of workers of the nodes that work on the search, or prepare for it. */
-  void expect(int count) {
+  @Override
+  public void expect(int count) {
     expected = count;
-  }
-
-  /** Whether the speed of the workers decides who gets a task. */
-  private boolean followsWorkers() {
-    return team.isElastic() && settings.usesSharedWeights();
   }
 
   private int fastWorkers() {
@@ -101,52 +102,48 @@ final class Teamwork {
 
   /** Whether a worker would only slow the search down, because it lacks the weights. */
   private boolean isSpare(String worker) {
-    return followsWorkers()
-        && state.phase().compareTo(Phase.DERIVATION) <= 0
+    return team.isElastic()
+        && schedule.phase().compareTo(Phase.DERIVATION) <= 0
         && movesSlowly()
         && !crew.hasRoomFor(worker, Math.max(2, crewSize()));
   }
 
-  /**
-   * Whether a worker should leave the waiting tasks to the others.
-   *
-   * @param waiting the number of tasks without a lease
-   */
-  boolean holdsBack(String worker, int waiting) {
+  @Override
+  public boolean holdsBack(String worker, int waiting) {
     return isSpare(worker)
-        || (followsWorkers()
-            && state.phase() == Phase.CONTROLLER
+        || (team.isElastic()
+            && schedule.phase() == Phase.CONTROLLER
             && crew.wouldDelay(worker, waiting));
   }
 
-  /**
-   * The order in which waiting workers get tasks, the lowest first. Training goes to the fastest.
-   */
-  double rank(String worker, boolean forTraining) {
-    if (isSpare(worker) || (followsWorkers() && crew.isSlow(worker))) {
+  /** Training goes to the fastest worker. */
+  @Override
+  public double rank(String worker, boolean forTraining) {
+    if (isSpare(worker) || (team.isElastic() && crew.isSlow(worker))) {
       return Double.MAX_VALUE;
     }
-    if (followsWorkers() && movesSlowly() && !crew.has(worker)) {
+    if (team.isElastic() && movesSlowly() && !crew.has(worker)) {
       return Double.MAX_VALUE / 2;
     }
     return forTraining ? crew.training().of(worker) : 0;
   }
 
-  /** When an idle worker should get a leased task too; empty for never. */
-  OptionalLong due(Task task) {
-    return followsWorkers()
+  @Override
+  public OptionalLong due(Task task) {
+    return team.isElastic()
         ? crew.due(task, costs.usual().map(LeaseCosts.Cost::transfer).orElse(0.0))
         : OptionalLong.empty();
   }
 
-  boolean isSlow(String worker) {
-    return followsWorkers() && crew.isSlow(worker);
+  @Override
+  public boolean isSlow(String worker) {
+    return team.isElastic() && crew.isSlow(worker);
   }
 
-  /** The number of workers that should do a task together. */
-  int parts(Task task) {
+  @Override
+  public int parts(Task task) {
     return task instanceof Task.ScratchTraining leg && leg.stage() == Phase.FINALS
-        ? partsAmong(fastWorkers(), state.modelsInFinals())
+        ? partsAmong(fastWorkers(), schedule.modelsInFinals())
         : 1;
   }
 
@@ -159,8 +156,8 @@ final class Teamwork {
     return Math.max(Share.SHORTEST_PERIOD, minibatchesPerLease);
   }
 
-  /** Returns the work of each of the workers that get a task now. */
-  List<Work> lease(Task task, List<String> holders, long now) {
+  @Override
+  public List<Work> lease(Task task, List<String> holders, long now) {
     if (task instanceof Task.ScratchTraining leg) {
       if (leg.stage() == Phase.FINALS && holders.size() != perModel) {
         perModel = holders.size();
@@ -176,46 +173,47 @@ final class Teamwork {
                   part -> leg.work().sharedAs(new Share(part, holders.size(), period())))
               .toList();
     }
-    if (settings.usesSharedWeights()) {
-      crew.leased(task, holders.get(0), now);
-    }
+    crew.leased(task, holders.get(0), now);
     if (task instanceof Task.Training) {
       round.leased(task, holders.get(0), now);
     }
     // A lease outside a round would make each worker that is about to join pull all weights.
     int size = Math.max(workers, expected);
-    return List.of(state.workFor(task, team.usesRoundsWith(size), team.compressesWith(size)));
+    return List.of(schedule.workFor(task, team.usesRoundsWith(size), team.compressesWith(size)));
   }
 
-  void lost(Task task) {
+  @Override
+  public void lost(Task task) {
     round.lost(task);
     crew.lost(task);
   }
 
-  void overtaken(Task task, long now) {
+  @Override
+  public void overtaken(Task task, long now) {
     crew.overtaken(task, now);
     lost(task);
   }
 
-  void left(String worker) {
+  @Override
+  public void left(String worker) {
     crew.left(worker);
     teamLimit.workerLeft();
   }
 
-  /** Chooses the length of the leases for the epoch that is planned now. */
-  int planLeases() {
+  @Override
+  public int planLeases() {
     int trainers = costs.usual().isEmpty() ? Math.max(fastWorkers(), expected) : fastWorkers();
     int length =
         plan.leaseLength(team.isElastic() ? Math.min(team.sizeWith(trainers), plan.trainers()) : 1);
     if (length != minibatchesPerLease) {
-      log.leasesResized(state.epoch(), length);
+      log.leasesResized(schedule.epoch(), length);
       minibatchesPerLease = length;
     }
     return length;
   }
 
-  /** Begins the next round if this one is over. Returns its results in task order; else none. */
-  List<TaskResult> endRoundIfOver(long now) {
+  @Override
+  public List<TaskResult> endRoundIfOver(long now) {
     List<TaskResult> results = round.endIfOver(now);
     if (!results.isEmpty()) {
       costs.roundEnded();
@@ -224,13 +222,9 @@ final class Teamwork {
     return results;
   }
 
-  /**
-   * Takes a result. Returns the results that count now, in order. Those of training count when
-   * their {@link #round} ends.
-   *
-   * @param transfer how long the worker has waited for the store
-   */
-  List<TaskResult> finished(TaskResult result, Duration transfer, long now) {
+  /** The results of training count when their round ends. */
+  @Override
+  public List<TaskResult> finished(TaskResult result, Duration transfer, long now) {
     time.finished(transfer);
     Task task = result.task();
     teamLimit.finished(task, transfer, now);
@@ -248,7 +242,7 @@ final class Teamwork {
     }
     early.put(task.id(), result);
     List<TaskResult> due =
-        state.openTasks().stream()
+        schedule.openTasks().stream()
             .map(Task::id)
             .takeWhile(early::containsKey)
             .map(early::get)
@@ -257,71 +251,63 @@ final class Teamwork {
     return due;
   }
 
-  /**
-   * Notes what the workers do from now on.
-   *
-   * @param busy the number of workers with a lease
-   * @param isPolicyBusy whether a request to the strategy is open
-   */
-  void observe(int busy, boolean isPolicyBusy, long now) {
+  @Override
+  public void observe(int busy, boolean isPolicyBusy, long now) {
     time.enter(new TimeUse.Moment(workers, busy, idleFor(busy, isPolicyBusy)), now);
   }
 
-  /** Stops measuring while no task may be leased. */
-  void rest(long now) {
-    time.enter(new TimeUse.Moment(0, 0, Limit.Cause.POLICY), now);
+  @Override
+  public void rest(long now) {
+    time.rest(now);
   }
 
   private Limit.Cause idleFor(int busy, boolean isPolicyBusy) {
-    boolean trains = state.openTraining().findAny().isPresent();
+    boolean trains = schedule.openTraining().findAny().isPresent();
     if (!trains && (isPolicyBusy || busy == 0)) {
       return Limit.Cause.POLICY;
     }
-    if (team.isFullWith(workers - 1)
-        && settings.usesSharedWeights()
-        && state.epochsDone() < state.epoch()) {
+    if (team.isFullWith(workers - 1) && schedule.progress().hasEpochsLeft()) {
+
       return Limit.Cause.TRAIN_AT_ONCE;
     }
-    if (followsWorkers() && workers > (trains ? plan.trainers() : plan.evaluators())) {
+    if (team.isElastic() && workers > (trains ? plan.trainers() : plan.evaluators())) {
       return Limit.Cause.TRANSFER;
     }
     long atATime =
         trains
             ? (settings.shared().minibatches() - 1) / minibatchesPerLease + 1
-            : state.epochsDone() < state.epoch()
+            : schedule.progress().hasEpochsLeft()
                 ? (long) stepsPerUpdate() + settings.asynchrony().maxLag()
                 : busy;
     return atATime < workers ? Limit.Cause.FEW_TASKS : Limit.Cause.SLOWEST_WORKER;
   }
 
-  /** The most workers that would make the search end sooner now. */
-  int usefulWorkers() {
-    if (state.phase() == Phase.FINALS) {
-      int models = state.modelsInFinals();
-      return Math.max(1, state.openTasks().size() * partsAmong(PhasePlan.MOST, models));
+  @Override
+  public int usefulWorkers() {
+    if (schedule.phase() == Phase.FINALS) {
+      int models = schedule.modelsInFinals();
+      return Math.max(1, schedule.openTasks().size() * partsAmong(PhasePlan.MOST, models));
     }
-    if (state.phase() == Phase.RETRAINING) {
-      return Math.max(1, state.openTasks().size());
+    if (schedule.phase() == Phase.RETRAINING) {
+      return Math.max(1, schedule.openTasks().size());
     }
-    return settings.usesSharedWeights()
-        ? crewSize()
-        : Math.max(1, state.trialsLeft(PhasePlan.MOST));
+    return crewSize();
   }
 
-  Optional<Limit> limit() {
-    if (state.epochsDone() >= state.epoch()) {
+  @Override
+  public Optional<Limit> limit() {
+    if (!schedule.progress().hasEpochsLeft()) {
       return time.limit(
-          (state.phase() == Phase.FINALS ? usefulWorkers() : state.openTasks().size()) > workers
+          (schedule.phase() == Phase.FINALS ? usefulWorkers() : schedule.openTasks().size())
+                  > workers
               ? Limit.Cause.COMPUTING
               : Limit.Cause.FEW_TASKS);
     }
-    return time.limit(
-        settings.usesSharedWeights() && team.isFullWith(workers)
-            ? Limit.Cause.TRAIN_AT_ONCE
-            : Limit.Cause.COMPUTING);
+    return time.limit(team.isFullWith(workers) ? Limit.Cause.TRAIN_AT_ONCE : Limit.Cause.COMPUTING);
   }
 
-  void epochEnded(int epoch) {
+  @Override
+  public void epochEnded(int epoch) {
     limit().ifPresent(limit -> log.epochLimited(epoch, limit));
     time.epochEnded();
     costs.epochEnded();

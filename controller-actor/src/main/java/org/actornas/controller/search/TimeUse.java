@@ -46,6 +46,11 @@ final class TimeUse {
     since = now;
   }
 
+  /** Stops measuring until the next {@link #enter}. */
+  void rest(long now) {
+    enter(new Moment(0, 0, Limit.Cause.POLICY), now);
+  }
+
   /** Notes a result, and how much of its lease the worker has waited for the store. */
   void finished(Duration transfer) {
     add(Limit.Cause.COMPUTING, (double) -transfer.toNanos());

@@ -16,6 +16,7 @@ import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
@@ -26,6 +27,7 @@ import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.Effort;
@@ -820,15 +822,14 @@ class ControllerCoreTest {
             SmallSchedule.of(2, 2, 2, 2, new SearchSettings.Candidates(3, 1, retrained)),
             usesMemory,
             0,
-            new ControllerSettings.Subject(
+            new Subject(
                 Objectives.PERPLEXITY,
                 id -> new StreamCursor(id, 0, new float[0]),
                 OptionalDouble.of(2000),
                 Optional.empty(),
                 List.of(),
-                false,
-                new ControllerSettings.FinalsRules(
-                    new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
+                ResultRules.advising(Remedy.DIVERGED_SEARCH),
+                new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
             new LeaseDesk.Rules(
                 "corpus-1", TIMEOUT, new Team(0, 0, false, 1000), MAX_ATTEMPTS, STALL_TIMEOUTS),
             new ControllerSettings.Checkpoints(INTERVAL, MAX_AGE),

@@ -29,26 +29,24 @@ class ControllerStepsTest {
 
   private static ControllerSteps steps(Schedule schedule) {
     return new ControllerSteps(
-        new Rewards(Objectives.PERPLEXITY, 0.5f, 1, false, new SuccessiveHalving()),
+        new Rewards(Objectives.PERPLEXITY, 0.5f, 1, false, task -> List.of()),
         new Asynchrony(schedule, 2, 5, 1.5));
   }
 
   @Test
   void the_policy_earns_the_reward_plus_the_weighted_entropy() {
-    assertThat(
-            new Rewards(Objectives.PERPLEXITY, 0.5f, 1, false, new SuccessiveHalving()).of(0.5, 3))
+    assertThat(new Rewards(Objectives.PERPLEXITY, 0.5f, 1, false, task -> List.of()).of(0.5, 3))
         .isEqualTo(0.5 + 1.5);
-    assertThat(new Rewards(Objectives.PERPLEXITY, 0, 1, false, new SuccessiveHalving()).of(0.5, 3))
+    assertThat(new Rewards(Objectives.PERPLEXITY, 0, 1, false, task -> List.of()).of(0.5, 3))
         .isEqualTo(0.5);
   }
 
   @Test
   void without_a_reward_the_policy_earns_the_entropy_term() {
     assertThat(
-            new Rewards(Objectives.PERPLEXITY, 0.5f, 1, false, new SuccessiveHalving())
-                .of(Double.NaN, 3))
+            new Rewards(Objectives.PERPLEXITY, 0.5f, 1, false, task -> List.of()).of(Double.NaN, 3))
         .isEqualTo(1.5);
-    assertThat(new Rewards(Objectives.PERPLEXITY, 0.5f, 1, false, new SuccessiveHalving()).of(0, 3))
+    assertThat(new Rewards(Objectives.PERPLEXITY, 0.5f, 1, false, task -> List.of()).of(0, 3))
         .isEqualTo(1.5);
   }
 

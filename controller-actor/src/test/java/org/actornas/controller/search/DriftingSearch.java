@@ -12,6 +12,7 @@ import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
@@ -22,6 +23,7 @@ import org.actornas.runs.plan.EntropyUse;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.PolicySettings;
 import org.actornas.runs.plan.ReconstructionForm;
+import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.runs.plan.Variants;
@@ -80,7 +82,7 @@ final class DriftingSearch implements AutoCloseable {
 
   /** Returns the final candidates. The formula gets an architecture and the epoch. */
   List<Architecture> play(BiFunction<Architecture, Integer, Report> formula) {
-    SearchState state = newState();
+    SharedWeightsSchedule state = newState();
     while (state.phase() != Phase.DERIVATION) {
       history.addAll(state.apply(next(state, formula)).history());
       if (isDisturbed) {
@@ -92,28 +94,28 @@ final class DriftingSearch implements AutoCloseable {
     return strategy.best(1_000_000, 20).stream().map(SampledArchitecture::architecture).toList();
   }
 
-  private SearchState newState() {
-    SearchState state =
-        new SearchState(
+  private SharedWeightsSchedule newState() {
+    SharedWeightsSchedule state =
+        new SharedWeightsSchedule(
             SmallSchedule.of(epochs, 3, 40, 1, new SearchSettings.Candidates(1, 1, 0)),
             false,
             1e-4f,
-            new ControllerSettings.Subject(
+            new Subject(
                 objectives,
                 id -> new StreamCursor(id, 0, new float[0]),
                 OptionalDouble.empty(),
                 Optional.empty(),
                 List.of(),
-                true,
-                new ControllerSettings.FinalsRules(
-                    new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
-            Optional.empty());
+                new ResultRules(false, true, Optional.empty(), Remedy.DIVERGED_SUPERNET),
+                new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
+            ScheduleLog.NONE);
     state.learnFrom(stepsPerUpdate);
     return state;
   }
 
-  private SearchEvent next(SearchState state, BiFunction<Architecture, Integer, Report> formula) {
-    Next next = state.next();
+  private SearchEvent next(
+      SharedWeightsSchedule state, BiFunction<Architecture, Integer, Report> formula) {
+    Next next = state.next(() -> true);
     if (next instanceof Next.Sample sample) {
       List<Architecture> drawn =
           strategy.propose(sample.firstCounter(), sample.count()).stream()
@@ -122,7 +124,7 @@ final class DriftingSearch implements AutoCloseable {
       List<Double> ones = Collections.nCopies(drawn.size(), 1.0);
       return sample.purpose() == Next.Purpose.TRAINING
           ? new SearchEvent.TrainingSampled(drawn, 3)
-          : new SearchEvent.StepSampled(state.policyVersion(), drawn, ones, ones);
+          : new SearchEvent.StepSampled(state.progress().policyVersion(), drawn, ones, ones);
     } else if (next instanceof Next.Update update) {
       advantages.addAll(update.results().advantages());
       return new SearchEvent.PolicyUpdated(

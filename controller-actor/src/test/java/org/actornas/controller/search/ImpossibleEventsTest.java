@@ -22,7 +22,7 @@ import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.PolicyUpdate;
 import org.junit.jupiter.api.Test;
 
-/** Events that {@link SearchState} rejects. */
+/** Events that {@link SharedWeightsSchedule} rejects. */
 class ImpossibleEventsTest {
   @Test
   void an_event_of_another_phase_is_rejected_and_changes_nothing() {
@@ -34,14 +34,14 @@ class ImpossibleEventsTest {
                   ScriptedSearch.state(settings, true, Optional.of(new FinalsPlan(2, 50, 900, 50))),
                   1)
               .playTo(phase);
-      Next next = search.state.next();
+      Next next = search.state.next(() -> true);
       for (SearchEvent event : eventsOutside(phase)) {
         assertThatThrownBy(() -> search.state.apply(event))
             .as("%s in %s", event, phase)
             .isInstanceOf(IllegalStateException.class)
             .hasMessageContaining(phase.name());
       }
-      assertThat(search.state.next()).isEqualTo(next);
+      assertThat(search.state.next(() -> true)).isEqualTo(next);
     }
   }
 

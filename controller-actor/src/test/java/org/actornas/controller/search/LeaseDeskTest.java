@@ -17,7 +17,7 @@ import org.slf4j.helpers.NOPLogger;
 
 class LeaseDeskTest {
   private static final long NOW = 5;
-  private static final SearchLog LOG = new SearchLog(() -> NOPLogger.NOP_LOGGER, Optional.empty());
+  private static final LeaseLog LOG = new LeaseLog(() -> NOPLogger.NOP_LOGGER);
 
   /** The desk's decisions, recorded as text. A worker's name serves as its address. */
   private final List<String> decisions = new ArrayList<>();
@@ -27,6 +27,7 @@ class LeaseDeskTest {
           new LeaseDesk.Rules("corpus-1", Duration.ofNanos(100), new Team(2, 2, false, 1000), 3, 5),
           2,
           new Scribe(),
+          new AllButC(),
           LOG,
           0);
 
@@ -211,24 +212,19 @@ class LeaseDeskTest {
         .findFirst();
   }
 
-  private final class Scribe implements LeaseDesk.Search<String> {
+  private static final class AllButC implements Placement {
     @Override
-    public boolean mayTrain(String worker, Task task) {
+    public boolean mayTrain(String worker, Task task, long now) {
       return !worker.equals("c");
     }
 
     @Override
-    public double rank(String worker, boolean forTraining) {
-      return 0;
-    }
-
-    @Override
-    public void lost(Task task) {}
-
-    @Override
-    public List<Work> lease(Task task, List<String> workers) {
+    public List<Work> lease(Task task, List<String> workers, long now) {
       return List.of(new Work.Evaluate(task.architectures(), 0));
     }
+  }
+
+  private final class Scribe implements LeaseDesk.Search<String> {
 
     @Override
     public long weightsVersion() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests {@link SearchState} when training and evaluation overlap. */
+/** Tests {@link SharedWeightsSchedule} when training and evaluation overlap. */
 class OverlappedScheduleTest {
   private static ScriptedSearch search(int lag, int maxStaleness, long seed) {
     Asynchrony asynchrony = new Asynchrony(Schedule.OVERLAPPED, lag, maxStaleness, 2);
@@ -96,7 +96,7 @@ class OverlappedScheduleTest {
       ScriptedSearch search = search(lag, 50, 1);
       List<Task> leased = new ArrayList<>();
       while (search.state.epoch() < EPOCHS) {
-        if (!(search.state.next() instanceof Next.Wait)) {
+        if (!(search.state.next(() -> true) instanceof Next.Wait)) {
           search.step();
         } else if (leased.size() < 2) {
           Optional<Task> next = waiting(search.state, leased);
@@ -117,7 +117,7 @@ class OverlappedScheduleTest {
     }
   }
 
-  private static Optional<Task> waiting(SearchState state, List<Task> leased) {
+  private static Optional<Task> waiting(SharedWeightsSchedule state, List<Task> leased) {
     return state.openTasks().stream()
         .filter(task -> !leased.contains(task))
         .min(Comparator.comparing(task -> !(task instanceof Task.Evaluation)));
@@ -145,7 +145,7 @@ class OverlappedScheduleTest {
       assertThat(search.events(SearchEvent.PolicyUpdated.class)).hasSize(STEPS * EPOCHS);
       assertThat(search.events(SearchEvent.StepSampled.class)).hasSize(STEPS * EPOCHS + given);
       assertThat(search.stale).hasSize(given).allMatch(late -> late.staleness() == 3);
-      assertThat(search.state.baseline().rewards()).isEqualTo(STEPS * EPOCHS);
+      assertThat(search.state.progress().baseline().rewards()).isEqualTo(STEPS * EPOCHS);
     }
     assertThat(stale).isPositive();
   }
@@ -159,7 +159,7 @@ class OverlappedScheduleTest {
         for (int step = 0; step < steps; step++) {
           search.step();
         }
-        SearchState restored = search(2, 2, seed).state;
+        SharedWeightsSchedule restored = search(2, 2, seed).state;
         restored.restore(search.state.snapshot(), List.of());
         Phase phase = search.state.phase();
 

@@ -16,13 +16,14 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.PolicyUpdate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests at which points {@link SearchState} uses the policy and the memory buffer. */
+/** Tests at which points {@link SharedWeightsSchedule} uses the policy and the memory buffer. */
 class PolicyScheduleTest {
   @Test
   void every_epoch_takes_as_many_updates_as_asked_each_of_as_many_cells() {
@@ -38,7 +39,7 @@ class PolicyScheduleTest {
     assertThat(search.asked(Next.Update.class))
         .extracting(Next.Update::counter)
         .containsExactlyElementsOf(range(STEPS * EPOCHS));
-    assertThat(search.state.policyVersion()).isEqualTo(STEPS * EPOCHS);
+    assertThat(search.state.progress().policyVersion()).isEqualTo(STEPS * EPOCHS);
   }
 
   @Test
@@ -78,7 +79,7 @@ class PolicyScheduleTest {
 
     assertThat(other.events).isNotEqualTo(one.events);
     assertThat(other.asked(Next.Update.class)).isEqualTo(one.asked(Next.Update.class));
-    assertThat(other.state.baseline()).isEqualTo(one.state.baseline());
+    assertThat(other.state.progress().baseline()).isEqualTo(one.state.progress().baseline());
     assertThat(other.state.best().orElseThrow().architecture())
         .isEqualTo(one.state.best().orElseThrow().architecture());
   }
@@ -94,28 +95,28 @@ class PolicyScheduleTest {
               (search.history.get(first).reward() + search.history.get(first + 1).reward()) / 2);
     }
 
-    assertThat(search.state.baseline().value()).isCloseTo(expected.value(), within(1e-12));
-    assertThat(search.state.baseline().rewards()).isEqualTo(STEPS * EPOCHS);
+    assertThat(search.state.progress().baseline().value())
+        .isCloseTo(expected.value(), within(1e-12));
+    assertThat(search.state.progress().baseline().rewards()).isEqualTo(STEPS * EPOCHS);
   }
 
   @Test
   void the_entropy_adds_to_the_reward_with_its_weight() {
     ScriptedSearch search =
         new ScriptedSearch(
-                new SearchState(
+                new SharedWeightsSchedule(
                     ScriptedSearch.settings(0),
                     false,
                     0.25f,
-                    new ControllerSettings.Subject(
+                    new Subject(
                         Objectives.PERPLEXITY,
                         id -> new StreamCursor(id, 0, new float[0]),
                         OptionalDouble.empty(),
                         Optional.empty(),
                         List.of(),
-                        false,
-                        new ControllerSettings.FinalsRules(
-                            new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
-                    Optional.empty()),
+                        ResultRules.USUAL,
+                        new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
+                    ScheduleLog.NONE),
                 1)
             .play();
 
@@ -181,7 +182,7 @@ class PolicyScheduleTest {
     ScriptedSearch search = ScriptedSearch.of(0, false, 1).playTo(Phase.CONTROLLER);
     search.step();
     search.step();
-    assertThat(search.state.next()).isInstanceOf(Next.Update.class);
+    assertThat(search.state.next(() -> true)).isInstanceOf(Next.Update.class);
 
     search.state.apply(
         new SearchEvent.PolicyUpdated(
@@ -190,10 +191,10 @@ class PolicyScheduleTest {
             1,
             1));
 
-    assertThat(search.state.policyVersion()).isZero();
-    assertThat(search.state.updatesInSearch()).isEqualTo(1);
-    assertThat(search.state.baseline().rewards()).isEqualTo(1);
-    assertThat(search.state.next()).isInstanceOf(Next.Sample.class);
+    assertThat(search.state.progress().policyVersion()).isZero();
+    assertThat(search.state.progress().policy().updatesInSearch()).isEqualTo(1);
+    assertThat(search.state.progress().baseline().rewards()).isEqualTo(1);
+    assertThat(search.state.next(() -> true)).isInstanceOf(Next.Sample.class);
   }
 
   @Test

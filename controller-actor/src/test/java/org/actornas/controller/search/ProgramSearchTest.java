@@ -27,6 +27,7 @@ import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.EpochSummary;
@@ -75,15 +76,14 @@ class ProgramSearchTest {
                 .byProgram(),
             false,
             0,
-            new ControllerSettings.Subject(
+            new Subject(
                 Objectives.REWARD,
                 id -> new StreamCursor(id, 0, new float[0]),
                 OptionalDouble.empty(),
                 Optional.empty(),
                 List.of(),
-                false,
-                new ControllerSettings.FinalsRules(
-                    new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
+                ResultRules.USUAL,
+                new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
             new LeaseDesk.Rules("", Duration.ofMinutes(1), new Team(0, 0, false, 1000), 3, 1000),
             new Checkpoints(Duration.ofDays(1), Duration.ofDays(2)),
             Optional.empty()),

@@ -63,7 +63,7 @@ class RetrainingTest {
     List<Task> trainings = search.state.openTasks();
 
     search.finish(trainings.get(1));
-    SearchState restored = ScriptedSearch.state(settings, false);
+    SharedWeightsSchedule restored = ScriptedSearch.state(settings, false);
     restored.restore(search.snapshot(), List.of());
     Trial line = search.history.get(search.history.size() - 1);
 

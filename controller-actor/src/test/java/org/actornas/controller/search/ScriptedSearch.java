@@ -20,6 +20,7 @@ import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.Asynchrony;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
@@ -27,8 +28,8 @@ import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.PolicyUpdate;
 
 /**
- * Runs a {@link SearchState} with a simulated policy, workers and memory buffer. The policy
- * proposes the numbered {@link Cells} in order, and the workers finish in random order. All
+ * Runs a {@link SharedWeightsSchedule} with a simulated policy, workers and memory buffer. The
+ * policy proposes the numbered {@link Cells} in order, and the workers finish in random order. All
  * requests and events are recorded.
  */
 public final class ScriptedSearch {
@@ -44,7 +45,7 @@ public final class ScriptedSearch {
    */
   static final MemorySchedule MEMORY = new MemorySchedule(2, 3, 7, 2, 3, 5);
 
-  final SearchState state;
+  final SharedWeightsSchedule state;
   final List<Next> asked = new ArrayList<>();
   final List<SearchEvent> events = new ArrayList<>();
   final List<Task> tasks = new ArrayList<>();
@@ -58,13 +59,13 @@ public final class ScriptedSearch {
   /**
    * @param seed determines the order in which workers finish
    */
-  ScriptedSearch(SearchState state, long seed) {
+  ScriptedSearch(SharedWeightsSchedule state, long seed) {
     this.state = state;
     this.random = new SplittableRandom(seed);
   }
 
   /** Returns a search that continues from {@code other}, a copy of the current state. */
-  ScriptedSearch with(SearchState other, long seed) {
+  ScriptedSearch with(SharedWeightsSchedule other, long seed) {
     ScriptedSearch next = new ScriptedSearch(other, seed);
     next.policyVersion = policyVersion;
     return next;
@@ -75,30 +76,29 @@ public final class ScriptedSearch {
     return new ScriptedSearch(state(lag, usesMemory), seed);
   }
 
-  static SearchState state(int lag, boolean usesMemory) {
+  static SharedWeightsSchedule state(int lag, boolean usesMemory) {
     return state(settings(lag), usesMemory);
   }
 
-  static SearchState state(SearchSettings settings, boolean usesMemory) {
+  static SharedWeightsSchedule state(SearchSettings settings, boolean usesMemory) {
     return state(settings, usesMemory, Optional.empty());
   }
 
-  static SearchState state(
+  static SharedWeightsSchedule state(
       SearchSettings settings, boolean usesMemory, Optional<FinalsPlan> finals) {
-    return new SearchState(
+    return new SharedWeightsSchedule(
         settings,
         usesMemory,
         0,
-        new ControllerSettings.Subject(
+        new Subject(
             Objectives.PERPLEXITY,
             id -> new StreamCursor(id, 0, new float[0]),
             OptionalDouble.empty(),
             finals,
             List.of(),
-            false,
-            new ControllerSettings.FinalsRules(
-                new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
-        Optional.empty());
+            ResultRules.USUAL,
+            new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
+        ScheduleLog.NONE);
   }
 
   static SearchSettings settings(int lag) {
@@ -184,7 +184,7 @@ public final class ScriptedSearch {
    * Otherwise the search receives the answer to its request.
    */
   void step() {
-    Next next = state.next();
+    Next next = state.next(() -> true);
     asked.add(next);
     if (next instanceof Next.Wait) {
       // sometimes leases other tasks first, without finishing them
@@ -272,7 +272,8 @@ public final class ScriptedSearch {
               cells.stream().map(cell -> -perplexity(cell) / 100).toList());
       case MEMORY ->
           new SearchEvent.MemoryStored(
-              sample.count(), Math.min(MEMORY.capacity(), state.bufferSize() + sample.count()));
+              sample.count(),
+              Math.min(MEMORY.capacity(), state.progress().bufferSize() + sample.count()));
       case CANDIDATES -> new SearchEvent.CandidatesSampled(policyVersion, cells, entropies);
     };
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
@@ -25,7 +26,10 @@ class SearchHealthTest {
   private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
   private final Logger logger = new LoggerContext().getLogger("search");
   private final SearchHealth health =
-      new SearchHealth(new SearchLog(() -> logger, Optional.empty()), OptionalDouble.of(2000));
+      new SearchHealth(
+          new SearchLog(() -> logger, Optional.empty()),
+          OptionalDouble.of(2000),
+          Remedy.DIVERGED_SEARCH);
 
   @BeforeEach
   void listen() {
@@ -59,7 +63,8 @@ class SearchHealthTest {
     Objectives accuracy =
         new Objectives(new Objective("accuracy", Objective.Goal.MAX, 3), Objectives.Span.STAGE);
     SearchLog log = new SearchLog(() -> logger, Optional.empty());
-    SearchHealth ofAccuracy = new SearchHealth(log, OptionalDouble.of(0.5));
+    SearchHealth ofAccuracy =
+        new SearchHealth(log, OptionalDouble.of(0.5), Remedy.DIVERGED_SUPERNET);
     EpochSummary good = epoch(accuracy, 1, 3, 0.25, 0.75, Double.POSITIVE_INFINITY);
 
     log.epochFinished(good, Duration.ZERO);

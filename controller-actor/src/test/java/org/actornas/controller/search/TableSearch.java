@@ -25,6 +25,7 @@ import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.EpochSummary;
@@ -118,23 +119,19 @@ final class TableSearch {
             budget),
         false,
         0,
-        new ControllerSettings.Subject(
+        new Subject(
             Objectives.REWARD,
             id -> new StreamCursor(id, 0, new float[0]),
             OptionalDouble.empty(),
             Optional.empty(),
             startWith,
-            false,
-            new ControllerSettings.FinalsRules(
-                new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
+            ResultRules.USUAL,
+            new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
         new LeaseDesk.Rules("", Duration.ofMinutes(1), new Team(0, 0, false, 1000), 3, 1000),
         new ControllerSettings.Checkpoints(Duration.ofDays(1), Duration.ofDays(2)),
         Optional.of(repeats)
             .filter(times -> times > 0)
-            .map(
-                times ->
-                    new ControllerSettings.Distinct(
-                        space, times, new CounterRandom(seed), isOutdated)));
+            .map(times -> new Distinct(space, times, new CounterRandom(seed), isOutdated)));
   }
 
   private void advance(Running program) {

@@ -29,6 +29,7 @@ import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.plan.Asynchrony;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
@@ -120,16 +121,15 @@ final class TimedTeam {
                 search,
                 false,
                 0,
-                new ControllerSettings.Subject(
+                new Subject(
                     Objectives.PERPLEXITY,
                     id -> new StreamCursor(id, 0, new float[0]),
                     OptionalDouble.empty(),
                     Optional.of(new FinalsPlan(2, 50, 200, 100))
                         .filter(any -> !budget.equals(Budget.NONE)),
                     List.of(),
-                    false,
-                    new ControllerSettings.FinalsRules(
-                        new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
+                    ResultRules.USUAL,
+                    new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
                 new LeaseDesk.Rules("", Duration.ofHours(1), team, 3, 5),
                 new ControllerSettings.Checkpoints(Duration.ofHours(1), Duration.ofHours(2)),
                 Optional.empty()),

@@ -179,7 +179,7 @@ final class ProjectUpload {
               .formatted(version.script().replaceFirst("@\\w+$", ""), OWN_COPY));
     }
     if (search.evaluation().program().folders().working() == ProgramSettings.WorkingDirectory.START
-        && !search.problem().hasUsersModel()) {
+        && search.hasTrialFolders()) {
       lines.accept(
           "note: the program runs in each node's copy of this folder. nas fetch brings only the files that it writes to NAS_TRIAL_DIRECTORY");
     }

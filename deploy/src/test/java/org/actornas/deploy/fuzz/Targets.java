@@ -32,9 +32,11 @@ import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.RunStorage;
-import org.actornas.controller.search.ControllerSettings;
+import org.actornas.controller.search.FinalsRules;
+import org.actornas.controller.search.ScheduleLog;
 import org.actornas.controller.search.SearchEvent;
-import org.actornas.controller.search.SearchState;
+import org.actornas.controller.search.SharedWeightsSchedule;
+import org.actornas.controller.search.Subject;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.buffer.MemorySchedule;
@@ -64,6 +66,7 @@ import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.RecurrentSupernet;
 import org.actornas.runs.plan.Asynchrony;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
@@ -241,8 +244,8 @@ final class Targets {
    * the part reaches the parser.
    */
   static Target checkpoint(Path run) throws IOException {
-    SearchState search =
-        new SearchState(
+    SharedWeightsSchedule search =
+        new SharedWeightsSchedule(
             new SearchSettings(
                 1,
                 new SearchSettings.SharedPhase(2, 1, new SearchSettings.LearningRate(1, 1, 1)),
@@ -252,16 +255,15 @@ final class Targets {
                 new SearchSettings.Candidates(1, 1, 0)),
             true,
             0,
-            new ControllerSettings.Subject(
+            new Subject(
                 Objectives.PERPLEXITY,
                 id -> new StreamCursor(id, 0, new float[0]),
                 OptionalDouble.empty(),
                 Optional.empty(),
                 List.of(),
-                false,
-                new ControllerSettings.FinalsRules(
-                    new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
-            Optional.empty());
+                ResultRules.USUAL,
+                new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
+            ScheduleLog.NONE);
     var unused = search.apply(new SearchEvent.TrainingSampled(CELLS, 1));
     Path manifest;
     try (RunStorage storage = open(run)) {

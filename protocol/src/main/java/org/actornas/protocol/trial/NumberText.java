@@ -1,5 +1,8 @@
 package org.actornas.protocol.trial;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.Locale;
 
 /** Formats numbers consistently for the console, the status and reports. */
@@ -41,5 +44,13 @@ public final class NumberText {
       return value > 0 ? "infinite" : "-infinite";
     }
     return String.format(Locale.ROOT, "%.2e", value);
+  }
+
+  /** Rounds a finite number to four significant digits. */
+  public static double roundedToFourDigits(Number number) {
+    double value = number.doubleValue();
+    return Double.isFinite(value)
+        ? new BigDecimal(value).round(new MathContext(4, RoundingMode.HALF_UP)).doubleValue()
+        : value;
   }
 }

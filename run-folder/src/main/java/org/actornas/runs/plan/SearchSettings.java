@@ -118,9 +118,7 @@ public record SearchSettings(
 
   /** The number of steps that one policy update learns from, for a team of this size. */
   public int stepsPerUpdate(int workers) {
-    if (!usesSharedWeights()) {
-      return 1;
-    }
+
     int most = Math.max(1, controller.steps() / controller.fewestUpdates());
     return controller
         .stepsPerUpdate()

@@ -12,7 +12,7 @@ import org.actornas.protocol.trial.Trial;
  * @param learningRate the learning rate of the shared weights
  * @param training the totals for shared training
  * @param statistics the totals for the controller steps
- * @param best the best architecture, as defined by {@code SearchState.best}
+ * @param best the best architecture, as defined by {@code SearchSchedule.best}
  */
 public record EpochSummary(
     int epoch,

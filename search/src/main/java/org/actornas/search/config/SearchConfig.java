@@ -173,6 +173,11 @@ public record SearchConfig(
     return !command().isEmpty();
   }
 
+  /** Whether each trial runs by itself, and has a folder for its files. */
+  public boolean hasTrialFolders() {
+    return evaluation.kind().reads(Keys.PROGRAM);
+  }
+
   public List<String> command() {
     return evaluation.program().command();
   }

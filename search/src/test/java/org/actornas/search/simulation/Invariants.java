@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.actornas.controller.search.SearchState;
+import org.actornas.controller.search.SharedWeightsSchedule;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
@@ -57,17 +57,17 @@ final class Invariants {
 
   /** Checks that the parts of a checkpoint belong together. */
   static void check(SearchPlan plan, Checkpoint saved) {
-    SearchState state = plan.restored(saved.search());
+    SharedWeightsSchedule state = plan.restored(saved.search());
     same("restored search", state.snapshot().after(saved.search().effort()), saved.search());
-    same("version of the policy", saved.policyVersion(), state.policyVersion());
-    same("size of the buffer", saved.buffer().entries().size(), state.bufferSize());
+    same("version of the policy", saved.policyVersion(), state.progress().policyVersion());
+    same("size of the buffer", saved.buffer().entries().size(), state.progress().bufferSize());
     same(
         "recorded epochs",
         saved.epochs(),
-        IntStream.rangeClosed(1, state.epochsDone()).boxed().toList());
+        IntStream.rangeClosed(1, state.progress().epochsDone()).boxed().toList());
     Map<Long, Outcome.Trained> pushes = saved.weights().lastPushes();
     long ahead = state.openTasks().stream().filter(task -> pushes.containsKey(task.id())).count();
-    same("pushes", saved.weights().version(), state.trainingTasksDone() + ahead);
+    same("pushes", saved.weights().version(), state.weightsVersion() + ahead);
     saved.history().stream()
         .filter(line -> line.stage() != Phase.RETRAINING)
         .forEach(line -> checkEvaluation(plan, line));
@@ -101,10 +101,13 @@ final class Invariants {
 
   /** Checks that the search is complete, and that each task has taken effect once. */
   static void checkEnd(SearchPlan plan, Checkpoint saved) {
-    SearchState state = plan.restored(saved.search());
+    SharedWeightsSchedule state = plan.restored(saved.search());
     int steps = plan.search().epochs() * plan.search().controller().steps();
     same("phase", state.phase(), Phase.DONE);
-    same("steps that the policy has learned from", state.baseline().rewards(), (long) steps);
+    same(
+        "steps that the policy has learned from",
+        state.progress().baseline().rewards(),
+        (long) steps);
     same(
         "candidates",
         state.scored().stream().map(Trial::step).sorted().toList(),

@@ -8,9 +8,12 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.search.ControllerSettings;
+import org.actornas.controller.search.FinalsRules;
 import org.actornas.controller.search.LeaseDesk;
+import org.actornas.controller.search.ScheduleLog;
 import org.actornas.controller.search.SearchSnapshot;
-import org.actornas.controller.search.SearchState;
+import org.actornas.controller.search.SharedWeightsSchedule;
+import org.actornas.controller.search.Subject;
 import org.actornas.controller.search.Team;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.buffer.MemorySchedule;
@@ -25,6 +28,7 @@ import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.RecurrentSupernet;
 import org.actornas.runs.plan.Asynchrony;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
@@ -63,15 +67,14 @@ record SearchPlan(ControllerSettings settings) {
                     1 + (int) world.below(5), 1 + (int) world.below(3), (int) world.below(3))),
             true,
             0,
-            new ControllerSettings.Subject(
+            new Subject(
                 Objectives.PERPLEXITY,
                 supernet(2)::start,
                 OptionalDouble.of(2000),
                 Optional.empty(),
                 List.of(),
-                false,
-                new ControllerSettings.FinalsRules(
-                    new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
+                ResultRules.USUAL,
+                new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
             new LeaseDesk.Rules(
                 CORPUS,
                 Duration.ofNanos(World.TIMEOUT),
@@ -103,8 +106,8 @@ record SearchPlan(ControllerSettings settings) {
   }
 
   /** Restores the search from a checkpoint. */
-  SearchState restored(SearchSnapshot saved) {
-    SearchState state = settings.newSearch();
+  SharedWeightsSchedule restored(SearchSnapshot saved) {
+    SharedWeightsSchedule state = (SharedWeightsSchedule) settings.newSchedule(ScheduleLog.NONE);
     state.restore(saved, List.of());
     return state;
   }

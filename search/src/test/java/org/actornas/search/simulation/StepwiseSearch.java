@@ -24,9 +24,11 @@ import org.actornas.controller.recorder.SavedSearch;
 import org.actornas.controller.search.ControllerAction;
 import org.actornas.controller.search.ControllerCore;
 import org.actornas.controller.search.ControllerSettings;
+import org.actornas.controller.search.FinalsRules;
 import org.actornas.controller.search.LeaseDesk;
 import org.actornas.controller.search.SearchLog;
 import org.actornas.controller.search.SearchSnapshot;
+import org.actornas.controller.search.Subject;
 import org.actornas.controller.search.Team;
 import org.actornas.controller.strategy.Learned;
 import org.actornas.protocol.WeightsProtocol;
@@ -51,6 +53,7 @@ import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.runs.plan.Asynchrony;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
@@ -81,15 +84,14 @@ final class StepwiseSearch implements AutoCloseable {
               new SearchSettings.Candidates(2, 1, 1)),
           true,
           0,
-          new ControllerSettings.Subject(
+          new Subject(
               Objectives.PERPLEXITY,
               SUPERNET::start,
               OptionalDouble.of(2000),
               Optional.empty(),
               List.of(),
-              false,
-              new ControllerSettings.FinalsRules(
-                  new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
+              ResultRules.USUAL,
+              new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
           new LeaseDesk.Rules("corpus", Duration.ofSeconds(1), new Team(2, 2, true, 1000), 1, 1),
           new ControllerSettings.Checkpoints(Duration.ofNanos(10), Duration.ofSeconds(1)),
           Optional.empty());

@@ -25,8 +25,10 @@ import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.RunStorage;
-import org.actornas.controller.search.ControllerSettings;
-import org.actornas.controller.search.SearchState;
+import org.actornas.controller.search.FinalsRules;
+import org.actornas.controller.search.ScheduleLog;
+import org.actornas.controller.search.SharedWeightsSchedule;
+import org.actornas.controller.search.Subject;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Answer;
 import org.actornas.protocol.WeightsProtocol.Pull;
@@ -54,6 +56,7 @@ import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.runs.plan.Asynchrony;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
@@ -250,8 +253,8 @@ class ToySupernetTest {
         architecture -> Optional.empty());
   }
 
-  private static SearchState newSearch() {
-    return new SearchState(
+  private static SharedWeightsSchedule newSearch() {
+    return new SharedWeightsSchedule(
         new SearchSettings(
             1,
             new SearchSettings.SharedPhase(2, 1, new SearchSettings.LearningRate(1, 1, 1)),
@@ -261,16 +264,15 @@ class ToySupernetTest {
             new SearchSettings.Candidates(1, 1, 0)),
         false,
         0,
-        new ControllerSettings.Subject(
+        new Subject(
             Objectives.PERPLEXITY,
             TOY::start,
             OptionalDouble.empty(),
             Optional.empty(),
             List.of(),
-            false,
-            new ControllerSettings.FinalsRules(
-                new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
-        Optional.empty());
+            ResultRules.USUAL,
+            new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
+        ScheduleLog.NONE);
   }
 
   private static float[] filled(int length, float value) {

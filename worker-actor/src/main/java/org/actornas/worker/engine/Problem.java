@@ -2,15 +2,12 @@ package org.actornas.worker.engine;
 
 import org.actornas.runs.ProblemDefinition;
 import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.plan.ResultRules;
 
 /** A problem that a search can run: its definition, and the work behind it. */
 public interface Problem extends ProblemDefinition {
-  /**
-   * Whether the shared weights are those of a user's model. Its rewards have no known scale, a
-   * failed report means divergence, and the user can mend a task that keeps failing.
-   */
-  default boolean hasUsersModel() {
-    return false;
+  default ResultRules resultRules() {
+    return ResultRules.USUAL;
   }
 
   /**

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SearchStateTest {
+class SharedWeightsScheduleTest {
   @Test
   void an_epoch_goes_through_its_phases_and_the_last_leads_to_the_derivation() {
     ScriptedSearch search = ScriptedSearch.of(0, true, 1);
@@ -55,7 +55,7 @@ class SearchStateTest {
             "3 shared")
         .endsWith("6 memory", "6 epoch-end", "6 derivation")
         .hasSize(3 + 5 * 4 + 1);
-    assertThat(search.state.next()).isEqualTo(new Next.Finish());
+    assertThat(search.state.next(() -> true)).isEqualTo(new Next.Finish());
   }
 
   @Test
@@ -170,7 +170,7 @@ class SearchStateTest {
   void candidates_race_in_tasks_of_the_chosen_size() {
     ScriptedSearch search = ScriptedSearch.of(0, false, 5).playTo(Phase.DERIVATION);
     search.step();
-    SearchState state = search.state;
+    SharedWeightsSchedule state = search.state;
     List<Task> races = state.openTasks();
 
     Effects second =
@@ -183,7 +183,7 @@ class SearchStateTest {
         .containsExactly(tuple(3L, 50.0), tuple(4L, 40.0), tuple(5L, 60.0));
     assertThat(state.best().orElseThrow().architecture())
         .isEqualTo(races.get(1).architectures().get(1));
-    SearchState restored = ScriptedSearch.state(0, false);
+    SharedWeightsSchedule restored = ScriptedSearch.state(0, false);
     restored.restore(state.snapshot(), List.of());
     assertThat(restored.openTasks()).containsExactly(races.get(0), races.get(2));
   }
@@ -281,12 +281,12 @@ class SearchStateTest {
     ScriptedSearch search = ScriptedSearch.of(lag, usesMemory, seed);
     while (search.state.phase() != Phase.DONE) {
       search.step();
-      SearchState restored = ScriptedSearch.state(lag, usesMemory);
+      SharedWeightsSchedule restored = ScriptedSearch.state(lag, usesMemory);
 
       restored.restore(search.state.snapshot(), List.of());
 
       assertThat(restored.snapshot()).isEqualTo(search.state.snapshot());
-      assertThat(restored.next()).isEqualTo(search.state.next());
+      assertThat(restored.next(() -> true)).isEqualTo(search.state.next(() -> true));
       assertThat(restored.openTasks()).isEqualTo(search.state.openTasks());
       assertThat(restored.standing()).isEqualTo(search.state.standing());
     }
@@ -300,7 +300,7 @@ class SearchStateTest {
         new ScriptedSearch(
                 ScriptedSearch.state(ScriptedSearch.settings(EPOCHS, asynchrony), true), 1)
             .playTo(end);
-    SearchState longer =
+    SharedWeightsSchedule longer =
         ScriptedSearch.state(ScriptedSearch.settings(EPOCHS + 2, asynchrony), true);
 
     longer.restore(ended.state.snapshot(), List.of());

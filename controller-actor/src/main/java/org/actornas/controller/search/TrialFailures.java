@@ -6,8 +6,8 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.SearchSettings;
 
-/** Decides with which result a search ends. */
-final class Endings {
+/** Decides when to give up a search in which no trial has succeeded, and says why. */
+final class TrialFailures {
   /** The search fails after this many failed program evaluations, unless one has succeeded. */
   private static final int HOPELESS = 10;
 
@@ -18,10 +18,9 @@ final class Endings {
   private static final int MOST_INVALID = 200;
 
   private final SearchSettings settings;
-  private final SearchState state;
 
   /** The number of policy updates before this process resumed the search. */
-  private final long earlierUpdates;
+  private long earlierUpdates;
 
   /** The number of invalid architectures since then. */
   private long invalid;
@@ -29,10 +28,13 @@ final class Endings {
   private boolean hasMalfunction;
   private String lastInvalid = "";
 
-  Endings(SearchSettings settings, SearchState state, List<Trial> history) {
+  TrialFailures(SearchSettings settings) {
     this.settings = settings;
-    this.state = state;
-    this.earlierUpdates = state.updatesInSearch();
+  }
+
+  /** Notes the trials and the policy updates of earlier processes. */
+  void restore(List<Trial> history, long updates) {
+    earlierUpdates = updates;
     history.forEach(this::note);
   }
 
@@ -54,13 +56,14 @@ final class Endings {
     }
   }
 
-  /** Gives up a search whose program always fails; empty while there is hope. */
-  Optional<SearchEnd> hopeless() {
+  /**
+   * Gives up a search whose program always fails; empty while there is hope.
+   *
+   * @param updates the number of policy updates in the whole search
+   */
+  Optional<SearchEnd> hopeless(long updates) {
     int perStep = settings.controller().architecturesPerStep();
-    long updates = state.updatesInSearch();
-    if (settings.usesSharedWeights() || best().isPresent()) {
-      return Optional.empty();
-    }
+
     if (hasMalfunction && (updates - earlierUpdates) * perStep - invalid >= HOPELESS) {
       return Optional.of(
           new SearchEnd.Failed(
@@ -81,38 +84,11 @@ final class Endings {
             .formatted(finding, lastInvalid.replaceFirst("\\.?$", ".")));
   }
 
-  /** The end of a search that has nothing left to do. */
-  SearchEnd finished() {
-    if (best().isPresent()) {
-      return new SearchEnd.Completed(best().get(), state.scored(), state.finalsResult());
-    }
-    if (!settings.usesSharedWeights() && !hasMalfunction && !lastInvalid.isEmpty()) {
-      return noneValid("every architecture was invalid");
-    }
-    return new SearchEnd.Failed(
-        settings.usesSharedWeights()
-            ? "the search diverged: none of its %d candidates has a finite %s. %s"
-                .formatted(state.scored().size(), state.objectives().main().name(), advice())
-            : "the program failed for every architecture. Correct it, and start a new search or resume this one with more epochs or a larger budget. Another command or other objectives need a new search");
-  }
-
-  private String advice() {
-    String failure =
-        state.scored().stream()
-            .map(trial -> trial.result().failure())
-            .filter(text -> !text.isEmpty())
-            .findFirst()
-            .map(text -> text.replaceFirst("\\.?$", ". "))
-            .orElse("");
-    return failure + SearchHealth.remedy(state.objectives()).sentence();
-  }
-
-  /** The end of a search that the user stops. */
-  SearchEnd stopped(String reason) {
-    return new SearchEnd.Stopped(reason, best(), state.scored());
-  }
-
-  private Optional<Trial> best() {
-    return state.best().filter(state.objectives()::succeeded);
+  /** The end of a search that has nothing left to do, and no successful trial. */
+  SearchEnd noSuccess() {
+    return !hasMalfunction && !lastInvalid.isEmpty()
+        ? noneValid("every architecture was invalid")
+        : new SearchEnd.Failed(
+            "the program failed for every architecture. Correct it, and start a new search or resume this one with more epochs or a larger budget. Another command or other objectives need a new search");
   }
 }
