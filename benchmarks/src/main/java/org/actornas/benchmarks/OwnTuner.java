@@ -46,7 +46,13 @@ final class OwnTuner implements Tuner {
     this.untried = new Untried(task.space());
     this.strategy =
         SearchStrategy.open(
-            name, POLICY, task.space(), objectives, random, SessionSettings.singleThreaded());
+            name,
+            POLICY,
+            task.space(),
+            objectives,
+            /* revisits= */ false,
+            random,
+            SessionSettings.singleThreaded());
   }
 
   @Override

@@ -73,6 +73,7 @@ final class ScalingProcess {
             config.policy(),
             config.space(),
             Objectives.REWARD,
+            /* revisits= */ false,
             parts.random(),
             config.session(Device.CPU))) {
       VirtualTime time = new VirtualTime();

@@ -144,6 +144,7 @@ final class StepProcess implements AutoCloseable {
             config.policy(),
             config.space(),
             Objectives.REWARD,
+            /* revisits= */ false,
             random,
             session);
     this.minibatch = size.randomText();

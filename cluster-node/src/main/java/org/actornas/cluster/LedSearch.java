@@ -51,7 +51,10 @@ final class LedSearch {
   private final Retries retries = new Retries();
   private HostedSearch saved;
   private State state = new Queued();
-  private boolean hasCommand;
+
+  /** Whether only nodes with {@code cluster.allow-programs} may work on the search. */
+  private boolean needsPermission;
+
   private boolean areWorkersSetAside;
 
   /**
@@ -79,7 +82,7 @@ final class LedSearch {
 
   /** Notes that the search runs a program, so that its status can warn before any node tries. */
   void onCommandFound() {
-    hasCommand = true;
+    needsPermission = true;
   }
 
   // ---- the leader
@@ -178,7 +181,10 @@ final class LedSearch {
       Optional<ControllerProtocol.Status> controller, WorkerNodes nodes, Instant now, long nanos) {
     SearchStage stage = saved.shown(hosting());
     String message = saved.statusText(hosting(), retries.trouble());
-    if (message.isEmpty() && stage != SearchStage.PAUSED && hasCommand && !nodes.allowPrograms()) {
+    if (message.isEmpty()
+        && stage != SearchStage.PAUSED
+        && needsPermission
+        && !nodes.allowPrograms()) {
       message = NO_PROGRAMS;
     }
     boolean isLed = stage == SearchStage.STARTING || stage == SearchStage.RUNNING;
@@ -206,7 +212,7 @@ final class LedSearch {
         && saved.stage() == SearchStage.RUNNING
         && (areWorkersSetAside
             || !waiting(nodes).isEmpty()
-            || (hasCommand && !nodes.allowPrograms()));
+            || (needsPermission && !nodes.allowPrograms()));
   }
 
   /**

@@ -211,7 +211,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
             .submittedBy(submit.submitter());
     if (saved(accepted, submit.replyTo())) {
       core.onAccepted(accepted);
-      if (partners.searches().hasCommand(accepted)) {
+      if (partners.searches().needsPermission(accepted)) {
         searches.search(begun.run()).ifPresent(LedSearch::onCommandFound);
       }
       submit.replyTo().tell(new Answered(true, begun.run()));

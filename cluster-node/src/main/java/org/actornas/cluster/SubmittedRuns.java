@@ -180,7 +180,7 @@ final class SubmittedRuns {
   }
 
   /** Whether a search runs a user's program, which a worker node must allow. */
-  boolean hasCommand(HostedSearch search) {
+  boolean needsPermission(HostedSearch search) {
     try {
       return settings(search.run(), search.config()).hasCommand();
     } catch (SearchFailedException e) {

@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.StrategyName;
+import org.actornas.search.ConfiguredTrials;
 import org.actornas.search.FoundDevices;
 import org.actornas.search.LifeCycle;
 import org.actornas.search.LocalRun;
 import org.actornas.search.LocalSearch;
-import org.actornas.search.ProgramWorkload;
 import org.actornas.search.RunningSearch;
 import org.actornas.search.SearchParts.JavaParts;
 import org.actornas.search.config.ConfigSources;
@@ -209,13 +209,13 @@ public final class SearchBuilder {
 
   private Workload workload(SearchConfig config) throws SearchFailedException {
     FoundDevices.require(config);
-    return new ProgramWorkload(
+    return ConfiguredTrials.workload(
         config,
         seat ->
             new EvaluatorCalls(
                 evaluator,
                 config.evaluation().program(),
-                ProgramWorkload.scoring(config),
+                ConfiguredTrials.scoring(config),
                 seat.progress()::incrementAndGet));
   }
 }

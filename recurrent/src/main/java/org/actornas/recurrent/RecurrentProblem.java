@@ -72,6 +72,11 @@ public record RecurrentProblem(
   }
 
   @Override
+  public boolean revisitsArchitectures() {
+    return false;
+  }
+
+  @Override
   public ResultRules resultRules() {
     return ResultRules.advising(Remedy.DIVERGED_SEARCH);
   }

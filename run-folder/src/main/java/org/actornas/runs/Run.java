@@ -124,7 +124,7 @@ public final class Run {
           }
           Objectives objectives = plan().problem().objectives();
           // a history that counts as a whole is cached, and only its new lines are read
-          boolean isWhole = objectives.span() == Objectives.Span.SEARCH;
+          boolean isWhole = objectives.comparesAllTrials();
           List<Trial> trials = isWhole ? history(warning -> {}) : results(objectives);
           return RunOutline.of(snapshot(state, epochs, trials), now);
         });

@@ -194,7 +194,7 @@ public record RunSnapshot(
 
   /** Whether the {@link #ranking} has all trials, and not only the latest ones. */
   public boolean ranksAllTrials() {
-    return objectives().span() == Objectives.Span.SEARCH;
+    return objectives().comparesAllTrials();
   }
 
   /** The first of the {@link #ranking}, even if its value is infinite; empty if all have failed. */

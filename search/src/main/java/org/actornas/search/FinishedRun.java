@@ -23,7 +23,6 @@ import org.actornas.controller.search.SearchEnd;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.trial.Objective;
-import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report.NamedNumber;
@@ -126,7 +125,7 @@ public final class FinishedRun {
 
   /** The trials that the result rests on. Only the history has all trials of a search. */
   private List<Trial> trials(SearchEnd end) throws SearchFailedException {
-    if (problem.objectives().span() == Objectives.Span.SEARCH) {
+    if (problem.objectives().comparesAllTrials()) {
       return history();
     }
     if (end instanceof SearchEnd.Stopped stopped) {
@@ -245,7 +244,7 @@ public final class FinishedRun {
     files.put("epochs", RunFile.EPOCHS.in(run));
     files.put("history", RunFile.HISTORY.in(run));
     files.put("TensorBoard", RunFile.CURVES.in(run));
-    if (problem.objectives().span() == Objectives.Span.SEARCH) {
+    if (parts.config().hasTrialFolders()) {
       best.ifPresent(
           trial -> files.put("output of the best", RunFile.evaluation(run, trial.step())));
     } else if (presentation.program().isPresent()) {

@@ -3,13 +3,19 @@ package org.actornas.search;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.actornas.programs.ProgramProblem;
+import org.actornas.programs.ProgramSearch;
 import org.actornas.programs.ProgramSettings;
+import org.actornas.programs.supernet.SupernetProblem;
+import org.actornas.recurrent.CellPresentation;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.CorpusWorkload;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.training.CellTrainee;
+import org.actornas.runs.Presentation;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.config.ProblemKind;
@@ -21,6 +27,9 @@ import org.actornas.worker.engine.Workload;
 
 /** The values of {@code evaluation.kind} that every installation has. */
 public final class ProblemKinds {
+  private static final String COMMAND = "nas.evaluation.command";
+  private static final String SCORE = "nas.evaluation.score";
+
   private ProblemKinds() {}
 
   private static TimeGoal timeGoal(SearchConfig config) {
@@ -28,6 +37,44 @@ public final class ProblemKinds {
         config.goals().objectives(),
         config.goals().constraints(),
         config.run().strategy().hasPolicy());
+  }
+
+  /**
+   * @param identity the keys that determine the rewards, besides the kind and the objectives
+   */
+  private static ProgramSearch programSearch(SearchConfig config, String... identity) {
+    List<String> keys =
+        new ArrayList<>(List.of("nas.evaluation.kind", "nas.objectives", "nas.constraints"));
+    keys.addAll(List.of(identity));
+    return new ProgramSearch(
+        config.writtenSpace(),
+        config.goals()::over,
+        config.search(),
+        () -> config.settings(keys),
+        config.shipping().version());
+  }
+
+  /**
+   * @param name names the program for users
+   */
+  private static Problem programProblem(
+      SearchConfig config, String name, ProgramSearch search, ProgramProblem.Loader loader) {
+    Optional<String> program = Optional.of(name);
+    if (config.searchesCells()) {
+      return new ProgramProblem(
+          search,
+          config.model().cells()::json,
+          new CellPresentation(config.model().cells(), program),
+          loader);
+    }
+    Presentation plain =
+        new Presentation() {
+          @Override
+          public Optional<String> program() {
+            return program;
+          }
+        };
+    return new ProgramProblem(search, search.space()::json, plain, loader);
   }
 
   /** Cells are evaluated in a language model with shared weights. */
@@ -86,19 +133,20 @@ public final class ProblemKinds {
 
     @Override
     public Problem problem(SearchConfig config) {
-      return new ProgramProblem(
-          config, "nas train", "nas.corpus.vocabulary", "nas.search-space", "nas.from-scratch") {
+      ProgramSearch search =
+          programSearch(
+              config, SCORE, "nas.corpus.vocabulary", "nas.search-space", "nas.from-scratch");
+      return programProblem(config, "nas train", search, () -> load(config));
+    }
+
+    private static Workload load(SearchConfig config) throws SearchFailedException {
+      Corpus corpus = config.corpus().load();
+      ConfiguredCorpus.requireForTraining(config.scratch(), config.model().cells(), corpus);
+      Workload programs = ConfiguredTrials.ofProgram(config);
+      return new CorpusWorkload(corpus) {
         @Override
-        public Workload load() throws SearchFailedException {
-          Corpus corpus = config.corpus().load();
-          ConfiguredCorpus.requireForTraining(config.scratch(), config.model().cells(), corpus);
-          Workload programs = super.load();
-          return new CorpusWorkload(corpus) {
-            @Override
-            public Engine engine(Seat seat) {
-              return programs.engine(seat);
-            }
-          };
+        public Engine engine(Seat seat) {
+          return programs.engine(seat);
         }
       };
     }
@@ -112,8 +160,11 @@ public final class ProblemKinds {
 
     @Override
     public Problem problem(SearchConfig config) {
-      String command = String.join(" ", config.evaluation().program().command());
-      return new ProgramProblem(config, command, "nas.evaluation.command");
+      return programProblem(
+          config,
+          String.join(" ", config.command()),
+          programSearch(config, SCORE, COMMAND),
+          () -> ConfiguredTrials.ofProgram(config));
     }
   }
 
@@ -125,7 +176,18 @@ public final class ProblemKinds {
 
     @Override
     public Problem problem(SearchConfig config) {
-      return new SupernetProblem(config);
+      return new SupernetProblem(
+          programSearch(config, COMMAND),
+          String.join(" ", config.command()),
+          seat -> SearchProgram.supervisor(config, seat),
+          new SupernetProblem.Training(
+              config.run().seed(),
+              config.study().retrainMinibatches(),
+              config.weights().ownOptimizers()),
+          config.finals(),
+          config
+              .ownYardstick()
+              .map(any -> () -> config.yardstickPoint().orElseThrow().architecture()));
     }
   }
 
@@ -137,14 +199,15 @@ public final class ProblemKinds {
 
     @Override
     public Problem problem(SearchConfig config) {
-      return new ProgramProblem(config, "", "nas.evaluation.command") {
-        @Override
-        public Workload load() throws SearchFailedException {
-          throw new SearchFailedException(
-              Reason.CONFIGURATION,
-              "nas.evaluation.kind is java: a Java program evaluates the architectures of this search. Only that program can start or resume it");
-        }
-      };
+      return programProblem(
+          config,
+          "",
+          programSearch(config, SCORE, COMMAND),
+          () -> {
+            throw new SearchFailedException(
+                Reason.CONFIGURATION,
+                "nas.evaluation.kind is java: a Java program evaluates the architectures of this search. Only that program can start or resume it");
+          });
     }
   }
 }

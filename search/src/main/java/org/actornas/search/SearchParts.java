@@ -269,6 +269,7 @@ public final class SearchParts {
                         config.policy(),
                         problem.space(),
                         objectivesOfStrategy(),
+                        problem.revisitsArchitectures(),
                         random(),
                         config.session(Device.CPU)));
     try {

@@ -140,6 +140,19 @@ public final class SettingNotes {
                     "%s has no matrix units for bfloat16, so %s".formatted(device, effect)));
   }
 
+  private void addFinals() {
+    boolean areOn = config.finals().budget() > 0;
+    idle(!areOn, "finals.minibatches", "with finals.budget = 0, which turns the finals off");
+    idle(
+        areOn && config.finals().minibatches().isPresent(),
+        "finals.budget",
+        "with a number for finals.minibatches");
+    idle(
+        areOn && !config.search().budget().time().isZero(),
+        "finals.budget finals.minibatches finals.rounds",
+        "with budget.time, which decides the length of the finals");
+  }
+
   private void addKind() {
     ProblemKind kind = config.evaluation().kind();
     String withKind = "with evaluation.kind = " + kind;
@@ -154,22 +167,9 @@ public final class SettingNotes {
           "with search-space.decisions, but only on recurrent cells");
       addRecipe();
     }
-    idle(
-        kind.reads(Keys.RETRAINING) && config.finals().budget() == 0,
-        "finals.minibatches",
-        "with finals.budget = 0, which turns the finals off");
-    idle(
-        kind.reads(Keys.RETRAINING)
-            && config.finals().budget() > 0
-            && config.finals().minibatches().isPresent(),
-        "finals.budget",
-        "with a number for finals.minibatches");
-    idle(
-        kind.reads(Keys.RETRAINING)
-            && config.finals().budget() > 0
-            && !config.search().budget().time().isZero(),
-        "finals.budget finals.minibatches finals.rounds",
-        "with budget.time, which decides the length of the finals");
+    if (kind.reads(Keys.RETRAINING)) {
+      addFinals();
+    }
     idle(
         config.hasCommand()
             && config.evaluation().program().folders().working() == WorkingDirectory.START,
@@ -307,9 +307,7 @@ public final class SettingNotes {
 
   /** Whether a key of the shared model also sets the size of the cells that train from scratch. */
   private boolean sizesTrainingFromScratch(String key) {
-    return key.equals("nas.model.hidden-size")
-        && config.evaluation().kind().reads(Keys.CORPUS)
-        && inheritsHiddenSize();
+    return key.equals("nas.model.hidden-size") && config.text().isPresent() && inheritsHiddenSize();
   }
 
   /** Whether from-scratch.hidden-size has its default, which is model.hidden-size. */
@@ -372,7 +370,7 @@ public final class SettingNotes {
                     visible
                         .map(ids -> "CUDA_VISIBLE_DEVICES is " + ids)
                         .orElse("this machine has a GPU"),
-                    config.hasCommand() || config.evaluation().kind().reads(Keys.PROGRAM)
+                    config.delegatesComputing()
                         ? ", so the program gets an empty CUDA_VISIBLE_DEVICES and sees no GPU"
                         : "")));
   }

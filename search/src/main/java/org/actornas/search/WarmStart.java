@@ -19,7 +19,6 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.random.CounterRandom;
-import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.SearchFailedException;
@@ -129,7 +128,7 @@ public final class WarmStart {
     }
     boolean hasPopulation =
         !strategy.hasPolicy() && !strategy.learnsFromGradients() && strategy != StrategyName.JAVA;
-    boolean isComparable = config.problem().objectives().span() == Objectives.Span.SEARCH;
+    boolean isComparable = config.problem().objectives().comparesAllTrials();
     if (hasPopulation && !isComparable) {
       throw new IOException(
           "the strategy %s learns from earlier results, but rewards under the shared weights of two searches cannot be compared. Only a policy can be taken over, such as that of enas"
@@ -264,6 +263,7 @@ public final class WarmStart {
             config.policy(),
             config.space(),
             config.problem().objectives(),
+            config.problem().revisitsArchitectures(),
             new CounterRandom(config.run().seed()),
             SessionSettings.singleThreaded())) {
       Lessons.teach(

@@ -65,7 +65,7 @@ public final class TradeOffs {
 
   /** The adjective for compared architectures. A final candidate's value may be an estimate. */
   public static String evaluated(Objectives objectives) {
-    return objectives.span() == Objectives.Span.SEARCH ? "fully evaluated" : "scored";
+    return objectives.comparesAllTrials() ? "fully evaluated" : "scored";
   }
 
   /** Picks evenly spaced items of a long list, including its first and its last. */

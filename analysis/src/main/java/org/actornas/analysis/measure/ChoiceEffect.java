@@ -83,7 +83,7 @@ public record ChoiceEffect(
    * search, so shares are used if all values are positive.
    */
   public static boolean areRelative(Objectives objectives, List<Trial> history) {
-    return objectives.span() == Objectives.Span.STAGE
+    return !objectives.comparesAllTrials()
         && history.stream().noneMatch(trial -> objectives.of(trial) <= 0);
   }
 

@@ -12,7 +12,6 @@ import java.util.function.Function;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.analysis.evidence.StrategyRuns;
-import org.actornas.protocol.trial.Objectives;
 
 /**
  * The measures of all runs of a study. Strategies are compared by their best trials if all trials
@@ -48,7 +47,7 @@ public record StudyFindings(
       }
     }
     SearchTerms terms = runs.get(0).terms();
-    if (terms.objectives().span() == Objectives.Span.SEARCH) {
+    if (terms.objectives().comparesAllTrials()) {
       BestSoFar best = BestSoFar.of(runs);
       return new StudyFindings(
           findings,

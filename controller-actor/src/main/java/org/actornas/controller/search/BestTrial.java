@@ -22,7 +22,7 @@ final class BestTrial {
   }
 
   void add(Trial trial) {
-    if (objectives.span() == Objectives.Span.SEARCH) {
+    if (objectives.comparesAllTrials()) {
       var unused = ranking.add(trial);
       best = ranking.best().map(Ranking.Entry::trial);
     } else if (best.filter(earlier -> earlier.epoch() == trial.epoch()).isEmpty()
@@ -40,7 +40,7 @@ final class BestTrial {
    */
   void restore(Optional<Trial> saved, List<Trial> history) {
     best = saved;
-    if (objectives.span() == Objectives.Span.SEARCH) {
+    if (objectives.comparesAllTrials()) {
       history.forEach(this::add);
     }
   }

@@ -60,7 +60,7 @@ final class ControllerSteps {
 
     /** Whether a reward is replaced with its rank. */
     boolean areRanked() {
-      return drift || objectives.span() == Objectives.Span.SEARCH;
+      return drift || objectives.comparesAllTrials();
     }
 
     /** Returns {@code reward + entropyWeight * entropy}. A reward of NaN counts as 0. */

@@ -61,7 +61,7 @@ final class PopulationStrategy implements SearchStrategy {
   @Override
   public List<SampledArchitecture> best(long firstCounter, int count) {
     List<Member> members = population;
-    if (objectives.span() == Objectives.Span.SEARCH) {
+    if (objectives.comparesAllTrials()) {
       // Equal results are those of one model with several names, which would crowd out the others.
       Set<Object> seen = new HashSet<>();
       members =

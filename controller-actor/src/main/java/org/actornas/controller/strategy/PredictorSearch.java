@@ -41,23 +41,24 @@ final class PredictorSearch implements Explorer {
   private static final int MOST_RUNNING = 100;
   private static final int PARENTS = 10;
 
-  /**
-   * The number of results after which a supernet's architecture may be proposed again. Its space
-   * may be so small that only bad ones are left to train. That of cells is not.
-   */
+  /** The number of results after which an architecture may be revisited. */
   private static final int REST = 10;
 
   private final SearchSpace space;
   private final Objectives objectives;
+  private final boolean revisits;
   private final boolean isProgressive;
   private final RewardPredictor predictor;
 
   /**
+   * @param revisits whether shared weights may be trained on an architecture again
    * @param isProgressive whether the predictor at first chooses only the first decisions, and
    *     gradually more (Liu et al., 2018). The others are random
    */
-  PredictorSearch(SearchSpace space, Objectives objectives, boolean isProgressive) {
+  PredictorSearch(
+      SearchSpace space, Objectives objectives, boolean revisits, boolean isProgressive) {
     this.space = space;
+    this.revisits = revisits;
     this.objectives = objectives;
     this.isProgressive = isProgressive;
     this.predictor = new RewardPredictor(space, objectives);
@@ -107,12 +108,12 @@ final class PredictorSearch implements Explorer {
   }
 
   private boolean sharesWeights() {
-    return objectives.span() == Objectives.Span.STAGE;
+    return !objectives.comparesAllTrials();
   }
 
   @Override
   public Function<RandomGenerator, Architecture> explore(List<Member> population) {
-    boolean repeats = sharesWeights() && !objectives.main().ofPaper();
+    boolean repeats = sharesWeights() && revisits;
     Set<Architecture> known =
         population.stream()
             .skip(repeats ? Math.max(0, population.size() - REST) : 0)

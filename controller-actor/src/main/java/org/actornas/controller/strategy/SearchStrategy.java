@@ -24,6 +24,7 @@ public interface SearchStrategy extends AutoCloseable {
   /**
    * Opens an untrained strategy.
    *
+   * @param revisits whether shared weights may be trained on an architecture again
    * @param random the run's seeded generator, which determines all proposals
    * @param session the settings for the TensorFlow session of a strategy with a neural network
    */
@@ -32,6 +33,7 @@ public interface SearchStrategy extends AutoCloseable {
       PolicySettings settings,
       SearchSpace space,
       Objectives objectives,
+      boolean revisits,
       CounterRandom random,
       SessionSettings session) {
     Function<Explorer, SearchStrategy> of =
@@ -42,8 +44,8 @@ public interface SearchStrategy extends AutoCloseable {
       case RANDOM -> of.apply(new UniformSampling(space));
       case EVOLUTION -> of.apply(new Evolution(space));
       case DIFFERENTIAL_EVOLUTION -> of.apply(new DifferentialEvolution(space));
-      case PREDICTOR -> of.apply(new PredictorSearch(space, objectives, false));
-      case PROGRESSIVE -> of.apply(new PredictorSearch(space, objectives, true));
+      case PREDICTOR -> of.apply(new PredictorSearch(space, objectives, revisits, false));
+      case PROGRESSIVE -> of.apply(new PredictorSearch(space, objectives, revisits, true));
       case NAO -> of.apply(new Nao(space, EmbeddingNetwork.open(space.binned(), random, session)));
       case DARTS -> new Darts(space, random, settings.learningRate());
       case JAVA ->

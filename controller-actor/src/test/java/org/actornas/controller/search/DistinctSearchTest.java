@@ -58,6 +58,7 @@ class DistinctSearchTest {
             new PolicySettings.ReconstructionTerm(ReconstructionForm.RECALL, 0)),
         SPACE,
         Objectives.REWARD,
+        /* revisits= */ false,
         new CounterRandom(1),
         SessionSettings.singleThreaded());
   }

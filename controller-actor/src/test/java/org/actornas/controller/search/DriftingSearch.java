@@ -67,6 +67,7 @@ final class DriftingSearch implements AutoCloseable {
                 new PolicySettings.ReconstructionTerm(ReconstructionForm.RECALL, 1)),
             new SearchSpace(SPACE.decisions().subList(0, decisions)),
             objectives,
+            /* revisits= */ true,
             new CounterRandom(seed),
             SessionSettings.singleThreaded());
   }

@@ -88,6 +88,7 @@ class RangeSearchTest {
             new PolicySettings.ReconstructionTerm(ReconstructionForm.RECALL, 0.1f)),
         SPACE,
         objectives,
+        /* revisits= */ false,
         random,
         SessionSettings.singleThreaded());
   }
@@ -209,7 +210,7 @@ class RangeSearchTest {
     SearchSpace wide =
         new SearchSpace(
             IntStream.range(0, 10).mapToObj(i -> new Decision("x" + i, UNIT, List.of())).toList());
-    Explorer search = new PredictorSearch(wide, Objectives.REWARD, false);
+    Explorer search = new PredictorSearch(wide, Objectives.REWARD, false, false);
     Random draws = new Random(1);
     List<Member> population = List.of();
     for (int trial = 0; trial < 280; trial++) {

@@ -190,6 +190,7 @@ class SearchStrategyTest {
         settings,
         space,
         Objectives.REWARD,
+        /* revisits= */ false,
         new CounterRandom(seed),
         SessionSettings.singleThreaded());
   }

@@ -13,8 +13,8 @@ import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
+import org.actornas.search.FittedDefaults;
 import org.actornas.search.RunDirectory;
-import org.actornas.search.TextFit;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
@@ -40,7 +40,7 @@ final class CorpusChecks {
   /** Fits the defaults of a new search on this machine to its text. */
   static ResolvedConfig fitted(ResolvedConfig written, Consumer<String> lines)
       throws CommandException, SearchFailedException {
-    return TextFit.of(written, here(written).settings().workers().count(), lines);
+    return FittedDefaults.of(written, here(written).settings().workers().count(), lines);
   }
 
   /**

@@ -50,8 +50,7 @@ final class ProjectUpload {
   String send(SearchConfig search, Path project)
       throws CommandException, ClusterException, InterruptedException {
     try {
-      Optional<ProjectFiles> files =
-          search.hasCommand() && search.shipping().snapshot() ? chosen(project) : Optional.empty();
+      Optional<ProjectFiles> files = search.sendsSnapshot() ? chosen(project) : Optional.empty();
       List<Path> taken = files.map(ProjectFiles::taken).orElse(List.of());
       ScriptHash script =
           new ScriptHash(
@@ -103,7 +102,7 @@ final class ProjectUpload {
     StartFolder start = new StartFolder(search);
     Path project = start.ofCode();
     boolean isOwn = project.equals(search.evaluation().program().folders().start());
-    if (isAsked && !(search.hasCommand() && search.shipping().snapshot())) {
+    if (isAsked && !search.sendsSnapshot()) {
       throw new CommandException(
           ExitCode.USAGE,
           search.hasCommand()

@@ -12,9 +12,9 @@ import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.WaitScreen;
 import org.actornas.runs.SearchFailedException;
+import org.actornas.search.FittedDefaults;
 import org.actornas.search.SettingNotes;
 import org.actornas.search.StartFolder;
-import org.actornas.search.TextFit;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
@@ -128,7 +128,8 @@ final class SubmitCommand implements Callable<Integer> {
     ResolvedConfig resolved = StartFolder.record(sources.forCluster()).resolve();
     PrintWriter err = spec.commandLine().getErr();
     try {
-      resolved = TextFit.of(resolved, 2, err::println); // a worker each for the winner and the LSTM
+      resolved =
+          FittedDefaults.of(resolved, 2, err::println); // a worker each for the winner and the LSTM
     } catch (SearchFailedException e) {
       err.println(
           "note: this machine cannot read the text, so size, vocabulary and dropout are not fitted to it");

@@ -121,7 +121,7 @@ public final class ProgressView {
   private static void add(
       FittedLine line, Metric metric, Progress progress, UnaryOperator<String> colour) {
     Objectives objectives = progress.standing().objectives();
-    if (metric == Metric.best(objectives) && objectives.span() == Objectives.Span.STAGE) {
+    if (metric == Metric.best(objectives) && !objectives.comparesAllTrials()) {
       boolean isOfSplit = progress.standing().bestMeasuredOn().equals("whole-split");
       String name = isOfSplit ? "best on split" : "minibatch best";
       line.field(name, text(metric, progress), BEST_FIELD, colour);

@@ -112,7 +112,7 @@ public final class WaitScreen {
     Objectives objectives = now.objectives();
     double best = Metric.best(objectives).of(now).doubleValue();
     boolean isNoisy =
-        objectives.span() == Objectives.Span.STAGE && !now.bestMeasuredOn().equals("whole-split");
+        !objectives.comparesAllTrials() && !now.bestMeasuredOn().equals("whole-split");
     return Double.isFinite(best)
         ? "%s, best %s %s%s"
             .formatted(

@@ -50,6 +50,11 @@ public record Objectives(
     this(main, span, List.of(), List.of());
   }
 
+  /** Whether the values of any two trials of a search can be compared. */
+  public boolean comparesAllTrials() {
+    return span == Span.SEARCH;
+  }
+
   /** The main objective and the others. */
   public List<Objective> all() {
     return Stream.concat(Stream.of(main), others.stream()).toList();
@@ -118,7 +123,7 @@ public record Objectives(
 
   /** Whether a trial's value still holds when the search has ended. */
   public boolean isResult(Trial trial) {
-    return span == Span.SEARCH || trial.stage() != Phase.CONTROLLER;
+    return comparesAllTrials() || trial.stage() != Phase.CONTROLLER;
   }
 
   /**
@@ -155,7 +160,7 @@ public record Objectives(
 
   /** The number of a trial's group. Groups with higher numbers say more about the result. */
   int group(Trial trial) {
-    return span == Span.SEARCH ? 0 : trial.epoch() * STAGES.size() + STAGES.indexOf(trial.stage());
+    return comparesAllTrials() ? 0 : trial.epoch() * STAGES.size() + STAGES.indexOf(trial.stage());
   }
 
   /**
@@ -166,7 +171,7 @@ public record Objectives(
    * @param epochs the number of finished epochs. More epochs outdate earlier candidates
    */
   public List<Trial> deciding(List<Trial> history, int epochs) {
-    if (span == Span.SEARCH || history.isEmpty()) {
+    if (comparesAllTrials() || history.isEmpty()) {
       return history;
     }
     int last = history.get(history.size() - 1).epoch();

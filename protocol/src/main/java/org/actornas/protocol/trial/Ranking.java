@@ -81,7 +81,7 @@ public final class Ranking {
     Entry before = entries.get(trial.architecture());
     List<Trial> rivals = before == null ? all : List.of(before.trial(), trial);
     Entry entry =
-        objectives.span() == Objectives.Span.SEARCH
+        objectives.comparesAllTrials()
             ? mean(fresh(all))
             : new Entry(Collections.min(rivals, objectives.bestFirst()), all.size(), 1, false);
     Optional.ofNullable(entries.put(trial.architecture(), entry)).ifPresent(bestFirst::remove);
@@ -179,7 +179,7 @@ public final class Ranking {
   public Optional<Entry> meanOf(Trial trial) {
     return Optional.ofNullable(entries.get(trial.architecture()))
         .filter(entry -> entry.trial().confirms() == trial.confirms())
-        .filter(entry -> objectives.span() == Objectives.Span.SEARCH && objectives.succeeded(trial))
+        .filter(entry -> objectives.comparesAllTrials() && objectives.succeeded(trial))
         .filter(entry -> entry.report().progress() == trial.result().progress());
   }
 

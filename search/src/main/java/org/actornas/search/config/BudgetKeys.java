@@ -82,19 +82,17 @@ final class BudgetKeys {
   /** Reports each broken rule to the reader of these settings. */
   static void check(SearchConfig config, SettingsReader keys) {
     Budget budget = config.search().budget();
+    boolean trainsInEpochs = config.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS);
     if (budget.replacesEpochs() && budget.parts().isEmpty()) {
       keys.reject(
           EPOCHS.path(),
           "nothing would end the search: set --epochs, --evaluations, --time, --target or --patience");
-    } else if (budget.replacesEpochs()
-        && !budget.has(Budget.Part.EVALUATIONS)
-        && config.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS)) {
+    } else if (budget.replacesEpochs() && !budget.has(Budget.Part.EVALUATIONS) && trainsInEpochs) {
       keys.reject(
           EPOCHS.path(),
           "expected a number, or --evaluations: the learning rate of shared weights falls with each epoch, so their number needs a limit");
     }
-    if (budget.patience() > 0
-        && config.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS)) {
+    if (budget.patience() > 0 && trainsInEpochs) {
       keys.reject(
           "budget.patience",
           "expected 0 with shared weights, whose trials can't be compared across epochs");
@@ -115,7 +113,7 @@ final class BudgetKeys {
 
   private static Optional<String> whyNoConfirmations(SearchConfig config, Budget budget) {
     if (config.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS)
-        || config.evaluation().kind().reads(ProblemKind.Keys.CORPUS)) {
+        || config.text().isPresent()) {
       return Optional.of("expected 0 unless nas.evaluation.kind is command or java");
     } else if (config.goals().objectives().size() > 1) {
       return Optional.of(

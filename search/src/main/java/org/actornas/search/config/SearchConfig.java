@@ -173,6 +173,16 @@ public record SearchConfig(
     return !command().isEmpty();
   }
 
+  /** Whether a submitted search takes a snapshot of the user's code along. */
+  public boolean sendsSnapshot() {
+    return hasCommand() && shipping.snapshot();
+  }
+
+  /** Whether the computing is done by a program or a Java method, and not by the worker's graph. */
+  public boolean delegatesComputing() {
+    return hasCommand() || hasTrialFolders();
+  }
+
   /** Whether each trial runs by itself, and has a folder for its files. */
   public boolean hasTrialFolders() {
     return evaluation.kind().reads(Keys.PROGRAM);

@@ -5,6 +5,7 @@ import static org.actornas.search.config.Key.decisions;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import org.actornas.programs.CommandTemplate;
 import org.actornas.programs.DirectoryPlaceholder;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
@@ -56,46 +57,49 @@ final class SearchRules {
         "evaluation.kind",
         (List<String> command, ProblemKind kind) -> command.isEmpty() == !kind.reads(Keys.COMMAND),
         "does not fit nas.evaluation.kind = %s: set a command only with kind = command or supernet, each of which requires one");
-    keys.compare(
+    ifRead(
+        keys,
+        Keys.CORPUS,
         "search-space.decisions",
-        "evaluation.kind",
-        (List<Decision> decisions, ProblemKind kind) ->
-            decisions.isEmpty() || !kind.reads(Keys.CORPUS),
+        (List<Decision> decisions) -> decisions.isEmpty(),
         "does not fit nas.evaluation.kind = %s, which is for recurrent cells. Set it to command, with a program that evaluates these decisions");
-    keys.compare(
+    ifRead(
+        keys,
+        Keys.SUPERNET,
         "search-space.decisions",
-        "evaluation.kind",
-        (List<Decision> decisions, ProblemKind kind) ->
-            !decisions.isEmpty() || !kind.reads(Keys.SUPERNET),
+        (List<Decision> decisions) -> !decisions.isEmpty(),
         "expected the decisions of your model with nas.evaluation.kind = %s, such as [{ name = kernel, choices = [3, 5, 7] }]");
-    keys.compare(
+    ifRead(
+        keys,
+        Keys.SUPERNET,
         "evaluation.compare-from-step",
-        "evaluation.kind",
-        (Integer from, ProblemKind kind) -> from == 0 || !kind.reads(Keys.SUPERNET),
+        (Integer from) -> from == 0,
         "expected 0 with nas.evaluation.kind = %s: a trial trains nothing, so it can't be stopped early");
-    keys.compare(
+    unlessRead(
+        keys,
+        Keys.JAVA,
         "run.strategy",
-        "evaluation.kind",
-        (StrategyName strategy, ProblemKind kind) ->
-            strategy != StrategyName.JAVA || kind.reads(Keys.JAVA),
+        (StrategyName strategy) -> strategy != StrategyName.JAVA,
         "does not fit nas.evaluation.kind = %s: only a Java program that runs the search itself can bring a strategy");
-    keys.compare(
+    unlessRead(
+        keys,
+        Keys.GRADIENTS,
         "run.strategy",
-        "evaluation.kind",
-        (StrategyName strategy, ProblemKind kind) ->
-            !strategy.learnsFromGradients() || kind.reads(Keys.GRADIENTS),
+        (StrategyName strategy) -> !strategy.learnsFromGradients(),
         "does not fit nas.evaluation.kind = %s: this strategy needs gradients, which only shared weights give with kind = shared");
-    keys.compare(
+    ifRead(
+        keys,
+        Keys.CORPUS,
         "objectives",
-        "evaluation.kind",
-        (List<Goals.Entry<Objective>> objectives, ProblemKind kind) ->
-            !kind.reads(Keys.CORPUS) || TimeGoal.allowsObjectives(Goals.goals(objectives)),
+        (List<Goals.Entry<Objective>> objectives) ->
+            TimeGoal.allowsObjectives(Goals.goals(objectives)),
         "does not fit nas.evaluation.kind = %s: expected { name = perplexity, goal = min } first, and then at most { name = microseconds_per_token, goal = min }");
-    keys.compare(
+    ifRead(
+        keys,
+        Keys.CORPUS,
         "constraints",
-        "evaluation.kind",
-        (List<Goals.Entry<Constraint>> constraints, ProblemKind kind) ->
-            !kind.reads(Keys.CORPUS) || TimeGoal.allowsConstraints(Goals.goals(constraints)),
+        (List<Goals.Entry<Constraint>> constraints) ->
+            TimeGoal.allowsConstraints(Goals.goals(constraints)),
         "does not fit nas.evaluation.kind = %s: expected only a positive upper bound on the time, such as { name = microseconds_per_token, max = 40 }");
     keys.compare(
         "search.retrained-cells",
@@ -185,22 +189,40 @@ final class SearchRules {
         "expected at least nas.workers.retry-delay, which is %s");
   }
 
+  /** Checks a key if the kind of search reads a group of keys. */
+  private static <T> void ifRead(
+      SettingsReader keys, Keys group, String key, Predicate<T> fits, String mistake) {
+    keys.compare(
+        key,
+        "evaluation.kind",
+        (T value, ProblemKind kind) -> !kind.reads(group) || fits.test(value),
+        mistake);
+  }
+
+  /** Checks a key unless the kind of search reads a group of keys. */
+  private static <T> void unlessRead(
+      SettingsReader keys, Keys group, String key, Predicate<T> fits, String mistake) {
+    keys.compare(
+        key,
+        "evaluation.kind",
+        (T value, ProblemKind kind) -> kind.reads(group) || fits.test(value),
+        mistake);
+  }
+
   private static void checkSupernet(SettingsReader keys) {
     String onlySupernet = "does not fit nas.evaluation.kind = %s: only a supernet has it";
-    keys.compare(
+    unlessRead(
+        keys,
+        Keys.SUPERNET,
         "search.pretrained",
-        "evaluation.kind",
-        (Boolean pretrained, ProblemKind kind) -> !pretrained || kind.reads(Keys.SUPERNET),
+        (Boolean pretrained) -> !pretrained,
         onlySupernet);
-    keys.compare(
-        "finals.front",
-        "evaluation.kind",
-        (Integer models, ProblemKind kind) -> models == 1 || kind.reads(Keys.SUPERNET),
-        onlySupernet);
-    keys.compare(
+    unlessRead(keys, Keys.SUPERNET, "finals.front", (Integer models) -> models == 1, onlySupernet);
+    unlessRead(
+        keys,
+        Keys.SUPERNET,
         "finals.bounds",
-        "evaluation.kind",
-        (List<Double> bounds, ProblemKind kind) -> bounds.isEmpty() || kind.reads(Keys.SUPERNET),
+        (List<Double> bounds) -> bounds.isEmpty(),
         onlySupernet);
     keys.compare(
         "finals.bounds",
@@ -213,11 +235,11 @@ final class SearchRules {
         "search.pretrained",
         (Integer minibatches, Boolean pretrained) -> minibatches > 0 || pretrained,
         "expected at least 1, unless a supernet begins with trained weights and nas.search.pretrained is true");
-    keys.compare(
+    ifRead(
+        keys,
+        Keys.CORPUS,
         "workers.devices",
-        "evaluation.kind",
-        (List<Device> devices, ProblemKind kind) ->
-            !devices.contains(Device.MPS) || !kind.reads(Keys.CORPUS),
+        (List<Device> devices) -> !devices.contains(Device.MPS),
         "does not fit nas.evaluation.kind = %s: only your own program can use mps, and TensorFlow cannot");
   }
 
@@ -256,7 +278,7 @@ final class SearchRules {
   /** Rejects deleting files if any architecture can still become the best. */
   static void checkKeptFiles(SearchConfig config, SettingsReader keys) {
     if (config.shipping().keepFiles().isPresent()
-        && config.evaluation().kind().reads(Keys.PROGRAM)
+        && config.hasTrialFolders()
         && config.evaluation().repeats() == 0) {
       keys.reject(
           "evaluation.keep-files",

@@ -17,10 +17,7 @@ public final class TrialResources {
     this.machineCores = machineCores;
     this.allGpus = workers.devices().stream().filter(Device::isGpu).distinct().toList();
     this.gpus = config.hasCommand() ? config.evaluation().trial().gpus() : 1;
-    this.cores =
-        config.hasCommand() || config.evaluation().kind().reads(ProblemKind.Keys.PROGRAM)
-            ? config.evaluation().trial().cores()
-            : 0;
+    this.cores = config.delegatesComputing() ? config.evaluation().trial().cores() : 0;
   }
 
   /** Divides this machine. */

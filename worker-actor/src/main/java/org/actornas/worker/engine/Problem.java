@@ -6,6 +6,14 @@ import org.actornas.runs.plan.ResultRules;
 
 /** A problem that a search can run: its definition, and the work behind it. */
 public interface Problem extends ProblemDefinition {
+  /**
+   * Whether a strategy may propose an architecture again for shared training. A small search space
+   * needs that, or only bad architectures would be left to train.
+   */
+  default boolean revisitsArchitectures() {
+    return true;
+  }
+
   default ResultRules resultRules() {
     return ResultRules.USUAL;
   }

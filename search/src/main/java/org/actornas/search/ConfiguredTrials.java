@@ -12,7 +12,7 @@ import org.actornas.programs.EvaluationMethod;
 import org.actornas.programs.LinePattern;
 import org.actornas.programs.PortableProgram;
 import org.actornas.programs.Program;
-import org.actornas.programs.ProgramEngine;
+import org.actornas.programs.ProgramWorkload;
 import org.actornas.programs.Scoring;
 import org.actornas.programs.SharedFiles;
 import org.actornas.programs.StepWatch;
@@ -22,24 +22,26 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.Run;
 import org.actornas.runs.results.HistoryFile;
 import org.actornas.search.config.SearchConfig;
-import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.Problem;
 import org.actornas.worker.engine.Workload;
 
-/** Lets a program or a Java method evaluate each architecture. */
-public final class ProgramWorkload implements Workload {
-  private final SearchConfig config;
-  private final Function<Seat, EvaluationMethod> methods;
-  private final StepWatch steps;
+/** Assembles what runs the trials of a program or a Java method from the configuration. */
+public final class ConfiguredTrials {
+  private ConfiguredTrials() {}
 
   /**
-   * @param methods opens the method of a worker. It must advance the seat's counter at least once a
-   *     second during an evaluation
+   * Returns the workload in which each worker calls a method.
+   *
+   * @param methods opens the method of a worker
    */
-  public ProgramWorkload(SearchConfig config, Function<Seat, EvaluationMethod> methods) {
-    this.config = config;
-    this.methods = methods;
-    this.steps = new StepWatch(config.evaluation().compareFromStep(), scoring(config));
+  public static Workload workload(
+      SearchConfig config, Function<Workload.Seat, EvaluationMethod> methods) {
+    return new ProgramWorkload(
+        methods,
+        config.problem()::json,
+        new StepWatch(config.evaluation().compareFromStep(), scoring(config)),
+        System::currentTimeMillis,
+        System::nanoTime);
   }
 
   /** Returns which numbers count in the trials of a search. */
@@ -60,25 +62,16 @@ public final class ProgramWorkload implements Workload {
   }
 
   /** Runs the {@link SearchProgram} of a configuration. */
-  static Workload of(SearchConfig config) {
+  static Workload ofProgram(SearchConfig config) {
     AtomicBoolean works = new AtomicBoolean();
     SharedFiles shared = new SharedFiles(config.evaluation().program());
-    return new ProgramWorkload(
+    return workload(
         config,
         seat -> shared.watching(program(config, seat, works), RunFile.EVALUATIONS.in(seat.run())));
   }
 
-  @Override
-  public Engine engine(Seat seat) {
-    return new ProgramEngine(
-        methods.apply(seat),
-        config.problem()::json,
-        steps,
-        System::currentTimeMillis,
-        System::nanoTime);
-  }
-
-  private static EvaluationMethod program(SearchConfig config, Seat seat, AtomicBoolean works) {
+  private static EvaluationMethod program(
+      SearchConfig config, Workload.Seat seat, AtomicBoolean works) {
     Runnable progress = seat.progress()::incrementAndGet;
     Program program =
         new Program(

@@ -1,17 +1,16 @@
-package org.actornas.search;
+package org.actornas.programs.supernet;
 
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.search.StartingPoint;
+import org.actornas.programs.ProgramSearch;
 import org.actornas.programs.SupernetChannel;
+import org.actornas.programs.Supervisor;
 import org.actornas.programs.TrialFiles;
-import org.actornas.programs.supernet.SupernetEngine;
-import org.actornas.programs.supernet.SupernetModels;
-import org.actornas.programs.supernet.SupernetPresentation;
-import org.actornas.programs.supernet.SupernetWords;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Objective;
@@ -24,13 +23,34 @@ import org.actornas.runs.RemainingTime;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.SearchSettings;
-import org.actornas.search.config.SearchConfig;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.Problem;
 import org.actornas.worker.engine.Workload;
 
-/** Finds the best architecture in a user's model whose weights all architectures share. */
-record SupernetProblem(SearchConfig config) implements Problem, Workload {
+/**
+ * Finds the best architecture in a user's model whose weights all architectures share.
+ *
+ * @param command the user's command, as it is shown
+ * @param supervisors returns the supervisor of a worker's program
+ * @param limits the size of the finals
+ * @param yardstick reads the architecture with which the user wants the result compared
+ */
+public record SupernetProblem(
+    ProgramSearch search,
+    String command,
+    Function<Seat, Supervisor> supervisors,
+    Training training,
+    FinalsPlan.Limits limits,
+    Optional<Supplier<Architecture>> yardstick)
+    implements Problem, Workload {
+  /**
+   * How the program trains.
+   *
+   * @param retrainMinibatches the length of a training from scratch in a study
+   * @param ownOptimizers whether each lease of a round has an optimizer's state of its own
+   */
+  public record Training(long seed, int retrainMinibatches, boolean ownOptimizers) {}
+
   private static final Objectives LOSS =
       new Objectives(new Objective("loss", Objective.Goal.MIN, -1), Objectives.Span.STAGE);
 
@@ -45,24 +65,22 @@ record SupernetProblem(SearchConfig config) implements Problem, Workload {
 
   @Override
   public SearchSpace space() {
-    return config.writtenSpace();
+    return search.space();
   }
 
   @Override
   public Objectives objectives() {
-    return config.goals().over(LOSS);
+    return search.goals().apply(LOSS);
   }
 
   @Override
   public SearchSettings schedule() {
-    return config.search().withoutRaces();
+    return search.schedule().withoutRaces();
   }
 
   @Override
   public Map<String, String> identity() {
-    return config.settings(
-        List.of(
-            "nas.evaluation.kind", "nas.evaluation.command", "nas.objectives", "nas.constraints"));
+    return search.identity().get();
   }
 
   @Override
@@ -87,17 +105,16 @@ record SupernetProblem(SearchConfig config) implements Problem, Workload {
   @Override
   public Engine engine(Seat seat) {
     SupernetChannel program =
-        new SupernetChannel(
-            SearchProgram.supervisor(config, seat), RunFile.EVALUATIONS.in(seat.run()));
+        new SupernetChannel(supervisors.apply(seat), RunFile.EVALUATIONS.in(seat.run()));
     seat.copier().ifPresent(leader -> program.sendTo(new TrialFiles(leader, 0)));
     return new SupernetEngine(
         program,
         new SupernetEngine.Settings(
-            config.run().seed(),
+            training.seed(),
             objectives(),
             this::json,
-            config.study().retrainMinibatches(),
-            config.weights().ownOptimizers(),
+            training.retrainMinibatches(),
+            training.ownOptimizers(),
             seat.shelf(),
             seat.progress()::incrementAndGet));
   }
@@ -113,36 +130,34 @@ record SupernetProblem(SearchConfig config) implements Problem, Workload {
         1,
         EVALUATION,
         VALIDATION,
-        config.study().retrainMinibatches(),
+        training.retrainMinibatches(),
         (double) finals().map(FinalsPlan::minibatches).orElse(0L));
   }
 
   @Override
   public Optional<FinalsPlan> finals() {
-    SearchSettings search = config.search();
-    boolean trains = !search.hasFixedWeights();
-    int models = objectives().others().isEmpty() ? 1 : config.finals().front().size();
+    SearchSettings schedule = search.schedule();
+    boolean trains = !schedule.hasFixedWeights();
+    int models = objectives().others().isEmpty() ? 1 : limits.front().size();
     return FinalsPlan.withoutYardstick(
-            config.finals(),
-            trains ? (double) search.epochs() * search.shared().minibatches() : UNIT_OF_BUDGET)
+            limits,
+            trains ? (double) schedule.epochs() * schedule.shared().minibatches() : UNIT_OF_BUDGET)
         // without shared training, the yardstick is the trained model as it is
-        .map(plan -> plan.withYardstick(trains && config.ownYardstick().isPresent()))
+        .map(plan -> plan.withYardstick(trains && yardstick.isPresent()))
         .map(plan -> plan.withBrackets(Collections.nCopies(models, Integer.MAX_VALUE)));
   }
 
   @Override
   public Presentation presentation() {
-    SearchSettings.SharedPhase shared = config.search().shared();
+    SearchSettings.SharedPhase shared = search.schedule().shared();
     return new SupernetPresentation(
-        String.join(" ", config.evaluation().program().command()),
+        command,
         SupernetWords.of(shared.pretrained(), shared.minibatches() > 0),
-        new SupernetModels.Wishes(
-            config.yardstickPoint().map(StartingPoint::architecture),
-            config.finals().front().bounds()));
+        new SupernetModels.Wishes(yardstick.map(Supplier::get), limits.front().bounds()));
   }
 
   @Override
   public CodeVersion code() {
-    return config.shipping().version();
+    return search.code();
   }
 }

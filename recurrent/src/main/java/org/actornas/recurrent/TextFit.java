@@ -1,22 +1,16 @@
-package org.actornas.search;
+package org.actornas.recurrent;
 
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.actornas.recurrent.CorpusWorkload;
-import org.actornas.recurrent.RecurrentProblem;
-import org.actornas.recurrent.TextRules;
 import org.actornas.recurrent.cell.Dropouts;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.FinalsPlan;
-import org.actornas.search.config.ResolvedConfig;
-import org.actornas.search.config.SearchConfig;
 
 /**
  * Fits the defaults of a new search for cells to its text and its time, by the {@link TextRules}.
@@ -34,46 +28,46 @@ public final class TextFit {
   private static final int LEAST_PER_WORD = 40;
   private static final int USEFUL_PASSES = 100;
 
-  private ResolvedConfig config;
+  /** The configuration of a new search. */
+  public interface Keys {
+    /** The problem as the keys describe it now. */
+    RecurrentProblem problem();
 
-  private TextFit(ResolvedConfig config) {
-    this.config = config;
+    /** The problem as it would be if a key had another value. */
+    RecurrentProblem problemWith(String key, Number value);
+
+    /** Whether the user has left a key at its default. */
+    boolean isDefault(String key);
+
+    /** Changes a key, unless the user has set it. */
+    void set(String key, Number value);
+  }
+
+  private final Keys keys;
+
+  public TextFit(Keys keys) {
+    this.keys = keys;
   }
 
   /**
-   * Returns the fitted configuration.
+   * Sets the keys. Returns the line that says what was chosen, or why nothing was.
    *
    * @param workers the number of workers that the search will have
-   * @param lines receives the line that says what was chosen
    * @throws SearchFailedException if the text cannot be read
    */
-  public static ResolvedConfig of(ResolvedConfig written, int workers, Consumer<String> lines)
-      throws SearchFailedException {
-    SearchConfig settings = written.settings();
-    TextFit fit = new TextFit(written);
-    WarmStart.nodes(settings).ifPresent(nodes -> fit.set("nas.search-space.nodes", nodes));
-    if (settings.problem() instanceof RecurrentProblem problem
-        && settings.scratch().sizes().parameters() > 0
-        && settings.finals().budget() > 0) {
-      fit.apply(problem, workers).ifPresent(lines);
-    } else if (settings.problem() instanceof RecurrentProblem
-        && !settings.search().budget().time().isZero()
-        && !settings.corpus().isGlosses()
-        && fit.isDefault(VOCABULARY)) {
-      lines.accept(
-          "note: this search has fixed sizes or no finals, so model and vocabulary do not follow from --time. See docs/finals.md");
+  public Optional<String> apply(int workers, boolean onGpu) throws SearchFailedException {
+    RecurrentProblem given = keys.problem();
+    Duration time = given.schedule().budget().time();
+    boolean fitsVocabulary =
+        !time.isZero() && !given.corpus().isGlosses() && keys.isDefault(VOCABULARY);
+    if (parameters() == 0 || given.recipe().limits().budget() == 0) {
+      return Optional.of(
+              "note: this search has fixed sizes or no finals, so model and vocabulary do not follow from --time. See docs/finals.md")
+          .filter(any -> fitsVocabulary);
     }
-    return fit.config;
-  }
-
-  private Optional<String> apply(RecurrentProblem problem, int workers)
-      throws SearchFailedException {
-    SearchConfig given = config.settings();
-    Duration time = given.search().budget().time();
-    boolean fitsVocabulary = !time.isZero() && !given.corpus().isGlosses() && isDefault(VOCABULARY);
-    Corpus text = (fitsVocabulary ? config.with(VOCABULARY, 0).settings() : given).corpus().load();
+    Corpus text = (fitsVocabulary ? keys.problemWith(VOCABULARY, 0) : given).corpus().load();
     int tokens = text.tokens(Split.TRAIN).length;
-    Optional<FinalsPlan> plan = problem.finals(CorpusWorkload.factsOf(text));
+    Optional<FinalsPlan> plan = given.finals(CorpusWorkload.factsOf(text));
     if (plan.isEmpty()) {
       return Optional.empty();
     }
@@ -81,25 +75,27 @@ public final class TextFit {
     int least = fitsVocabulary ? 0 : LEAST_PER_WORD * text.vocabulary().size();
     TextRules rules;
     if (time.isZero()) {
-      set(PARAMETERS, Math.max(least, parameters()));
+      keys.set(PARAMETERS, Math.max(least, parameters()));
       rules =
           new TextRules(
               tokens,
-              (double) plan.get().total() * given.scratch().sizes().tokens() * parameters());
+              (double) plan.get().total()
+                  * given.recipe().settings().sizes().tokens()
+                  * parameters());
     } else {
-      int cores = given.workers().device(0).isGpu() ? CORES_OF_GPU : 1;
+      int cores = onGpu ? CORES_OF_GPU : 1;
       rules = TextRules.within(tokens, time, workers > 1 ? cores : cores / 2.0);
 
-      set(PARAMETERS, Math.max(least, rules.parameters()));
+      keys.set(PARAMETERS, Math.max(least, rules.parameters()));
     }
     int words = text.vocabulary().size();
     if (fitsVocabulary) {
       int most = TextRules.vocabulary(text, parameters());
-      set(VOCABULARY, most);
+      keys.set(VOCABULARY, most);
       words = most == 0 ? words : Math.min(most, words);
     }
     if (Stream.of("embedding", "input", "state", "output", "weights")
-        .allMatch(place -> isDefault(DROPOUT + place))) {
+        .allMatch(place -> keys.isDefault(DROPOUT + place))) {
       Dropouts rates = Dropouts.around(rules.dropout(parameters()));
       Map.of(
               "embedding",
@@ -110,10 +106,10 @@ public final class TextFit {
               rates.state(),
               "output",
               rates.output())
-          .forEach((place, rate) -> set(DROPOUT + place, Double.valueOf(rate.toString())));
+          .forEach((place, rate) -> keys.set(DROPOUT + place, Double.valueOf(rate.toString())));
     }
-    set(DECAY, rules.weightDecay(parameters()));
-    ScratchSettings fitted = config.settings().scratch();
+    keys.set(DECAY, rules.weightDecay(parameters()));
+    ScratchSettings fitted = keys.problem().recipe().settings();
     return Optional.of(
         String.format(
             Locale.ROOT,
@@ -131,15 +127,6 @@ public final class TextFit {
   }
 
   private int parameters() {
-    return config.settings().scratch().sizes().parameters();
-  }
-
-  private void set(String key, Number value) {
-    config = isDefault(key) ? config.with(key, value) : config;
-  }
-
-  private boolean isDefault(String key) {
-    return Stream.of("reference.conf", "bounded-defaults.conf")
-        .anyMatch(config.source(key)::startsWith);
+    return keys.problem().recipe().settings().sizes().parameters();
   }
 }
