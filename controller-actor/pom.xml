@@ -32,10 +32,6 @@
     </dependency>
     <dependency>
       <groupId>org.actornas</groupId>
-      <artifactId>analysis</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.actornas</groupId>
       <artifactId>tensorflow</artifactId>
     </dependency>
     <dependency>

@@ -8,6 +8,26 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.actornas.benchmarks.checkpoints.CheckpointProcess;
+import org.actornas.benchmarks.checkpoints.RecoveryProcess;
+import org.actornas.benchmarks.demo.GainsProcess;
+import org.actornas.benchmarks.demo.WorthProcess;
+import org.actornas.benchmarks.harness.ForkedJvm;
+import org.actornas.benchmarks.harness.Result;
+import org.actornas.benchmarks.ranking.RaceProcess;
+import org.actornas.benchmarks.ranking.RankingProcess;
+import org.actornas.benchmarks.steps.ActorsProcess;
+import org.actornas.benchmarks.steps.ControllerProcess;
+import org.actornas.benchmarks.steps.StepProcess;
+import org.actornas.benchmarks.transfers.SnapshotCost;
+import org.actornas.benchmarks.transfers.TransferProcess;
+import org.actornas.benchmarks.workers.IdleLoad;
+import org.actornas.benchmarks.workers.IdleProcess;
+import org.actornas.benchmarks.workers.JointProcess;
+import org.actornas.benchmarks.workers.LinksProcess;
+import org.actornas.benchmarks.workers.NodesProcess;
+import org.actornas.benchmarks.workers.ScalingProcess;
+import org.actornas.benchmarks.workers.WorkersProcess;
 
 /** The parts of the benchmarks. Each variant of a part runs in a JVM of its own. */
 enum Part {

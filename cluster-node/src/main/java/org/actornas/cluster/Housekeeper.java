@@ -5,7 +5,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import java.time.Duration;
 import org.actornas.protocol.HostProtocol;
-import org.actornas.search.WorkFolders;
+import org.actornas.search.lifecycle.WorkFolders;
 
 /**
  * Frees a worker node's disk of runs that are over. It keeps asking the host, because the node may

@@ -37,8 +37,8 @@ import org.actornas.runs.RemainingTime;
 import org.actornas.runs.RunOutline;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.Summary;
-import org.actornas.search.FinishedRun;
 import org.actornas.search.SearchCore;
+import org.actornas.search.lifecycle.FinishedRun;
 import org.actornas.search.logging.RunLogging;
 
 /**

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.actornas.cluster.SearchLeader.HandOver;
 import org.actornas.controller.Controller.Ended;
-import org.actornas.controller.search.SearchEnd;
+import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.runs.HostedSearch;

@@ -12,8 +12,8 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.Sha256;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.SearchFailedException;
-import org.actornas.search.LifeCycle;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.lifecycle.LifeCycle;
 
 /**
  * The snapshots that wait for their search. They are too large for a message, so they reach the

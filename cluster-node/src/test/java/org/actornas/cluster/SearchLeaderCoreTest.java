@@ -12,7 +12,7 @@ import org.actornas.cluster.SearchLeaderCore.ReportFailure;
 import org.actornas.cluster.SearchLeaderCore.TellController;
 import org.actornas.cluster.SearchLeaderCore.WriteFiles;
 import org.actornas.controller.Controller.Ended;
-import org.actornas.controller.search.SearchEnd;
+import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.protocol.ControllerProtocol.ContinueSearch;
 import org.actornas.protocol.ControllerProtocol.PauseSearch;
 import org.actornas.protocol.ControllerProtocol.StopSearch;

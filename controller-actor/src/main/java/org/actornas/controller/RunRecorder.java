@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 import org.actornas.checkpoint.FencedOffException;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.RunStorage;
-import org.actornas.controller.search.SearchSnapshot;
+import org.actornas.controller.schedule.SearchSnapshot;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.trial.Trial;

@@ -10,8 +10,8 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.results.Metric;
-import org.actornas.search.Progress;
-import org.actornas.search.ProgressListener;
+import org.actornas.search.lifecycle.Progress;
+import org.actornas.search.lifecycle.ProgressListener;
 
 /**
  * Holds the events of a search until the user's thread takes them, so that a slow listener does not

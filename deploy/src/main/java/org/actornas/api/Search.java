@@ -6,8 +6,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import org.actornas.runs.Summary;
-import org.actornas.search.FolderLock;
-import org.actornas.search.RunningSearch;
+import org.actornas.search.lifecycle.FolderLock;
+import org.actornas.search.lifecycle.RunningSearch;
 
 /**
  * A running search. The search writes its files when it ends. {@link #close} stops a search that

@@ -1,6 +1,7 @@
 package org.actornas.deploy;
 
 import static com.tngtech.archunit.base.DescribedPredicate.allElements;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasModifiers.Predicates.modifier;
@@ -29,6 +30,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -67,6 +69,7 @@ class ArchitectureRulesTest {
     "org.actornas.weights",
     "org.actornas.buffer",
     "org.actornas.search",
+    "org.actornas.search.local",
     "org.actornas.web",
     "org.actornas.cluster..",
     "org.actornas.deploy.."
@@ -126,7 +129,7 @@ class ArchitectureRulesTest {
           .whereLayer("analysis")
           .mayOnlyAccessLayers("checkpoint", "protocol")
           .whereLayer("controller")
-          .mayOnlyAccessLayers("tensorflow", "runs", "analysis", "checkpoint", "protocol")
+          .mayOnlyAccessLayers("tensorflow", "runs", "checkpoint", "protocol")
           .whereLayer("worker")
           .mayOnlyAccessLayers("tensorflow", "runs", "checkpoint", "protocol")
           .whereLayer("weights")
@@ -252,6 +255,23 @@ class ArchitectureRulesTest {
   @ArchTest
   static final ArchRule packages_have_no_cycles =
       slices().matching("org.actornas.(**)").should().beFreeOfCycles();
+
+  /** The commands, the graph of a cell and the configuration have many classes of one sort. */
+  @ArchTest
+  static void no_other_package_has_more_than_35_classes(JavaClasses all) {
+    Map<String, Long> sizes =
+        all.stream()
+            .filter(type -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
+            .filter(not(resideInAPackage(GENERATED)))
+            .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
+
+    assertThat(sizes.keySet())
+        .filteredOn(name -> sizes.get(name) > 35)
+        .isSubsetOf(
+            "org.actornas.deploy.command",
+            "org.actornas.recurrent.cell",
+            "org.actornas.search.config");
+  }
 
   @ArchTest
   static final ArchRule names_say_what_a_class_is =

@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.actornas.programs.command.ProgramMissingException;
+import org.actornas.programs.trial.EvaluationMethod;
 import org.actornas.protocol.work.Report;
 
 /**

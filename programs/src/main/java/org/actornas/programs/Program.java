@@ -13,6 +13,18 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.actornas.checkpoint.Disk;
+import org.actornas.programs.command.CommandTemplate;
+import org.actornas.programs.command.ProgramMissingException;
+import org.actornas.programs.command.ProgramSettings;
+import org.actornas.programs.output.OutputReading;
+import org.actornas.programs.process.AttemptOutput;
+import org.actornas.programs.process.ControlSocket;
+import org.actornas.programs.process.Launch;
+import org.actornas.programs.process.MarkedStream;
+import org.actornas.programs.process.Supervisor;
+import org.actornas.programs.trial.EvaluationMethod;
+import org.actornas.programs.trial.Scoring;
+import org.actornas.programs.trial.TrialFileNames;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.work.Report;
@@ -32,11 +44,6 @@ import org.slf4j.LoggerFactory;
  * that it has started.
  */
 public final class Program implements EvaluationMethod {
-  /** The file with the architecture that a program evaluates. */
-  public static final String ARCHITECTURE = "architecture.json";
-
-  static final String STDOUT = "stdout.txt";
-  static final String STDERR = "stderr.txt";
 
   private static final Logger LOG = LoggerFactory.getLogger(Program.class);
 
@@ -90,7 +97,7 @@ public final class Program implements EvaluationMethod {
     return isIdle.get() && (name.equals(latest) || supervisor.livesIn(folder(name)));
   }
 
-  Report run(String name, String architectureJson) {
+  public Report run(String name, String architectureJson) {
     return run(name, architectureJson, (step, result) -> {});
   }
 
@@ -131,14 +138,14 @@ public final class Program implements EvaluationMethod {
     }
   }
 
-  static UncheckedIOException unwritable(Path own, IOException e) {
+  public static UncheckedIOException unwritable(Path own, IOException e) {
     return new UncheckedIOException("%s can't be written: %s".formatted(own, e.getMessage()), e);
   }
 
   private Report run(
       String name, String architectureJson, StepListener steps, ProgramSettings limits) {
     Path own = folder(name);
-    Path file = own.resolve(ARCHITECTURE);
+    Path file = own.resolve(TrialFileNames.ARCHITECTURE);
     template.doubts(architectureJson).forEach(steps::doubted);
     Launch filled = supervisor.launch().filled(template, architectureJson, isOnCluster);
     try {

@@ -2,6 +2,9 @@ package org.actornas.programs;
 
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.actornas.programs.trial.EvaluationMethod;
+import org.actornas.programs.trial.ProgramEngine;
+import org.actornas.programs.trial.StepWatch;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.Workload;

@@ -14,8 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
-import org.actornas.programs.ProgramSettings.Folders;
-import org.actornas.programs.ProgramSettings.WorkingDirectory;
+import org.actornas.programs.command.ProgramMissingException;
+import org.actornas.programs.command.ProgramSettings;
+import org.actornas.programs.command.ProgramSettings.Folders;
+import org.actornas.programs.command.ProgramSettings.WorkingDirectory;
+import org.actornas.programs.process.Launch;
+import org.actornas.programs.process.MarkedStream;
+import org.actornas.programs.process.PythonPackage;
+import org.actornas.programs.trial.EvaluationMethod;
 import org.actornas.protocol.work.Report;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -194,7 +200,7 @@ class KeptProgramTest {
             "c");
     Folders folders = new Folders(dir, WorkingDirectory.TRIAL, true);
     ProgramSettings settings = new ProgramSettings(List.of("sh"), LONG, 1, 1000, folders);
-    Launch launch = new Launch(settings, Launch.commands(settings, outer), outer);
+    Launch launch = new Launch(settings, settings.commandLine(outer), outer);
 
     assertThat(launch.builder(dir).environment().keySet())
         .doesNotContainAnyElementsOf(outer.keySet());

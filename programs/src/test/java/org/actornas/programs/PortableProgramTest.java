@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import org.actornas.checkpoint.Disk;
+import org.actornas.programs.command.ProgramSettings;
+import org.actornas.programs.files.TrialFiles;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.transfer.FolderCopier;
 import org.actornas.protocol.transfer.LeaderFolder;

@@ -5,36 +5,38 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.actornas.programs.files.CodeArchive;
+import org.actornas.programs.files.ProjectFiles;
 
 /** A folder of files for a test. */
-record Project(Path folder) {
-  Path write(String name, String text) throws IOException {
+public record Project(Path folder) {
+  public Path write(String name, String text) throws IOException {
     Files.createDirectories(folder.resolve(name).resolveSibling(""));
     return Files.writeString(folder.resolve(name), text);
   }
 
-  Project with(String... names) throws IOException {
+  public Project with(String... names) throws IOException {
     for (String name : names) {
       write(name, folder.getFileName() + "'s " + name);
     }
     return this;
   }
 
-  void large(String name, int mebibytes) throws IOException {
+  public void large(String name, int mebibytes) throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(write(name, "").toFile(), "rw")) {
       file.setLength((long) mebibytes << 20);
     }
   }
 
-  ProjectFiles files() throws IOException {
+  public ProjectFiles files() throws IOException {
     return new ProjectFiles(folder, file -> file.endsWith("lab.txt"));
   }
 
-  List<String> taken() throws IOException {
+  public List<String> taken() throws IOException {
     return files().taken().stream().map(file -> folder.relativize(file).toString()).toList();
   }
 
-  byte[] archive() throws IOException {
+  public byte[] archive() throws IOException {
     return CodeArchive.of(folder, files().taken());
   }
 }

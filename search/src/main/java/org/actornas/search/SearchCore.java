@@ -33,6 +33,10 @@ import org.actornas.runs.KeptFiles;
 import org.actornas.runs.KeptModel;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.results.HistoryFile;
+import org.actornas.search.journal.JournalImport;
+import org.actornas.search.problem.SearchParts;
+import org.actornas.search.warmstart.WarmStart;
+import org.actornas.search.warmstart.WiderSpace;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.NativeResources;
 import org.actornas.weights.WeightsStore;
@@ -167,7 +171,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
   }
 
   /** Tells the user that a search that had begun has no checkpoint to continue from. */
-  static void logRestart() {
+  public static void logRestart() {
     LogEvent.SEARCH_RESTARTED.log(
         LOG,
         "the search ended before its first checkpoint, so it starts again from the beginning and"

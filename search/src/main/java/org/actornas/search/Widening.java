@@ -31,7 +31,11 @@ import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ProblemKind;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.problem.SearchParts;
 import org.actornas.search.text.Printable;
+import org.actornas.search.warmstart.EarlierResults;
+import org.actornas.search.warmstart.Lessons;
+import org.actornas.search.warmstart.WiderSpace;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -41,13 +45,13 @@ import org.slf4j.LoggerFactory;
  * its lines name their choices. A checkpoint has only levels, so the configuration that explains
  * them is copied first. Whenever a search opens such a checkpoint, it translates it in memory.
  */
-final class Widening {
-  static final String KEY = "nas.search-space.decisions";
+public final class Widening {
+  public static final String KEY = "nas.search-space.decisions";
 
   private Widening() {}
 
   /** Whether two configurations have other decisions. Cells have no written decisions. */
-  static boolean differs(SearchConfig before, SearchConfig now) {
+  public static boolean differs(SearchConfig before, SearchConfig now) {
     return now.text().isEmpty()
         && !(EarlierResults.isSame(before.space(), now.space())
             && Objects.equals(before.values().get(KEY), now.values().get(KEY)));
@@ -58,7 +62,7 @@ final class Widening {
    *
    * @throws SearchFailedException if the space is neither the same nor wider
    */
-  static void prepare(Path run, SearchConfig before, SearchParts now, FileChanges changes)
+  public static void prepare(Path run, SearchConfig before, SearchParts now, FileChanges changes)
       throws SearchFailedException, IOException {
     if (!EarlierResults.isSame(before.space(), now.config().space())) {
       requireWider(run, before.space(), now.config());

@@ -25,6 +25,7 @@ import org.actornas.protocol.weights.WeightsAddress;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.config.TrialResources;
+import org.actornas.search.problem.SearchParts;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.NativeResources;
 import org.actornas.worker.Worker;

@@ -1,4 +1,4 @@
-/** Starts and stops searches, and manages the folders of their runs. */
+/** Starts the actors of a search, on one machine or on the nodes of a cluster. */
 @NullMarked
 package org.actornas.search;
 

@@ -11,8 +11,14 @@ import java.util.stream.Stream;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.lifecycle.Progress;
+import org.actornas.search.lifecycle.ProgressListener;
+import org.actornas.search.lifecycle.RunDirectory;
+import org.actornas.search.lifecycle.SearchRequest;
+import org.actornas.search.local.LocalSearch;
 import org.actornas.search.logging.LogOrigin;
 import org.actornas.search.logging.RunLogging;
+import org.actornas.search.problem.StartFolder;
 import org.actornas.search.text.Style;
 
 /** Runs real searches on a corpus of a few words, without the command line. */

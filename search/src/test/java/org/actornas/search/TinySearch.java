@@ -9,13 +9,15 @@ import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.problem.ProblemKinds;
+import org.actornas.search.problem.SearchParts;
 
 /** A search over four-node cells, with a 300-word corpus. */
-final class TinySearch {
+public final class TinySearch {
   private TinySearch() {}
 
   /** Returns the parts of the search, with the given configuration overrides. */
-  static SearchParts parts(String... assignments) throws InvalidConfigException {
+  public static SearchParts parts(String... assignments) throws InvalidConfigException {
     SearchConfig config = config(assignments);
     return new SearchParts(
         config, Path.of(""), new ProblemKinds.Shared().problem(config).on(corpus()));

@@ -3,7 +3,7 @@ package org.actornas.web;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.actornas.controller.search.SampledDecisions;
+import org.actornas.controller.policy.SampledDecisions;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.runs.RunSnapshot;
 

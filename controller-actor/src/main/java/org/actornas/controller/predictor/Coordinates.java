@@ -7,11 +7,11 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import org.actornas.analysis.gaussian.Kernel;
-import org.actornas.analysis.gaussian.Points;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.Levels;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.gaussian.Kernel;
+import org.actornas.protocol.gaussian.Points;
 
 /**
  * Turns architectures into {@link Points}. Decisions that list the same choices, such as the layers

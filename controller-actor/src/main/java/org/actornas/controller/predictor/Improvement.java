@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import org.actornas.analysis.gaussian.GaussianProcess.Prediction;
+import org.actornas.protocol.gaussian.GaussianProcess.Prediction;
 import org.hipparchus.util.MathArrays;
 
 /** What a search expects to gain from a result, given the costs that it has reached. */

@@ -9,11 +9,11 @@ import java.util.random.RandomGenerator;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.actornas.analysis.gaussian.GaussianProcess;
-import org.actornas.analysis.gaussian.Kernel;
-import org.actornas.analysis.gaussian.Points;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.gaussian.GaussianProcess;
+import org.actornas.protocol.gaussian.Kernel;
+import org.actornas.protocol.gaussian.Points;
 import org.hipparchus.stat.StatUtils;
 import org.hipparchus.util.MathArrays;
 

@@ -21,7 +21,7 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.SavedParts;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
-import org.actornas.controller.search.SearchSnapshot;
+import org.actornas.controller.schedule.SearchSnapshot;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.buffer.BufferSnapshot;

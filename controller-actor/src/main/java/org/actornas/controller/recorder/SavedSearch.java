@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.actornas.checkpoint.Extent;
 import org.actornas.controller.policy.PolicySnapshot;
-import org.actornas.controller.search.SearchSnapshot;
+import org.actornas.controller.schedule.SearchSnapshot;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.weights.WeightsSnapshot;
 

@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import org.actornas.analysis.gaussian.GaussianProcess;
-import org.actornas.analysis.gaussian.GaussianProcess.Prediction;
-import org.actornas.analysis.gaussian.Kernel;
-import org.actornas.analysis.gaussian.KernelFit;
-import org.actornas.analysis.gaussian.Points;
 import org.actornas.controller.predictor.Coordinates;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.gaussian.GaussianProcess;
+import org.actornas.protocol.gaussian.GaussianProcess.Prediction;
+import org.actornas.protocol.gaussian.Kernel;
+import org.actornas.protocol.gaussian.KernelFit;
+import org.actornas.protocol.gaussian.Points;
 
 /**
  * Builds Gaussian processes. It fits a kernel again whenever the results have grown by a tenth, and

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import org.actornas.analysis.gaussian.GaussianProcess.Prediction;
-import org.actornas.analysis.gaussian.Points;
 import org.actornas.controller.predictor.CostScale;
 import org.actornas.controller.predictor.Improvement;
 import org.actornas.controller.strategy.Models.Model;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.gaussian.GaussianProcess.Prediction;
+import org.actornas.protocol.gaussian.Points;
 import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objectives;
 

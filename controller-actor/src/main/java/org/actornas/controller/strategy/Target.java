@@ -9,10 +9,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.actornas.analysis.gaussian.Points;
 import org.actornas.controller.predictor.Coordinates;
 import org.actornas.controller.predictor.CostScale;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.gaussian.Points;
 
 /**
  * What one Gaussian process learns: a scaled value for each of some architectures.

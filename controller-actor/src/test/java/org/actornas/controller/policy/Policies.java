@@ -2,7 +2,7 @@ package org.actornas.controller.policy;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import org.actornas.controller.search.CellSpace;
+import org.actornas.controller.CellSpace;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import org.actornas.controller.search.CellSpace;
+import org.actornas.controller.CellSpace;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.runs.plan.EntropyUse;
 import org.actornas.runs.plan.PolicySettings;

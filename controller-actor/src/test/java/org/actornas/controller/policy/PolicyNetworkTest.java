@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.actornas.controller.search.CellSpace;
+import org.actornas.controller.CellSpace;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.runs.plan.AuxiliaryTask;
 import org.actornas.runs.plan.EntropyUse;

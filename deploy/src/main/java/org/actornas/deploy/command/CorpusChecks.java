@@ -13,11 +13,11 @@ import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
-import org.actornas.search.FittedDefaults;
-import org.actornas.search.RunDirectory;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
+import org.actornas.search.lifecycle.FittedDefaults;
+import org.actornas.search.lifecycle.RunDirectory;
 
 /** Checks the corpus of a command before the command writes anything. */
 final class CorpusChecks {

@@ -3,9 +3,9 @@ package org.actornas.deploy.command;
 import org.actornas.cluster.client.ClusterException;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.UnreadableRunException;
-import org.actornas.search.OutOfMemoryEnd;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.evidence.IncomparableRunsException;
+import org.actornas.search.problem.OutOfMemoryEnd;
 import org.actornas.tensorflow.NativeCache;
 
 /** The exit codes of the process. Scripts rely on them. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.cluster.client.ClusterException;
 import org.actornas.deploy.terminal.SuggestedCommand;
-import org.actornas.programs.TrialFiles;
+import org.actornas.programs.files.TrialFiles;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Printable;
 import org.jspecify.annotations.Nullable;

@@ -8,10 +8,10 @@ import java.util.function.Predicate;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.runs.Run;
 import org.actornas.runs.SearchFailedException;
-import org.actornas.search.LifeCycle;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.lifecycle.LifeCycle;
 
 /**
  * A run on the command line: its folder, or its name as {@code nas ls} shows it. Commands that read

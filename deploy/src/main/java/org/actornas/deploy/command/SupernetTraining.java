@@ -19,9 +19,9 @@ import org.actornas.protocol.work.Work;
 import org.actornas.runs.LockFile;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.json.JsonText;
-import org.actornas.search.LocalTraining;
 import org.actornas.search.config.ProblemKind;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.local.LocalTraining;
 import org.actornas.search.text.Printable;
 
 /** The terminal's side of {@code nas train} for an architecture of a user's supernet. */

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.runs.Run;
 import org.actornas.runs.SearchFailedException;
-import org.actornas.search.RunDirectory;
 import org.actornas.search.config.Runs;
+import org.actornas.search.lifecycle.RunDirectory;
 import org.actornas.search.text.Printable;
 import org.actornas.web.TrialOutput;
 

@@ -19,7 +19,7 @@ import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.Summary;
 import org.actornas.runs.json.JsonText;
 import org.actornas.runs.results.Metric;
-import org.actornas.search.Progress;
+import org.actornas.search.lifecycle.Progress;
 
 /** Shows progress and summary as single-line JSON objects. */
 final class JsonView {

@@ -4,7 +4,7 @@ import java.io.PrintStream;
 import java.util.List;
 import org.actornas.runs.Summary;
 import org.actornas.runs.results.Metric;
-import org.actornas.search.Progress;
+import org.actornas.search.lifecycle.Progress;
 import org.actornas.search.text.Style;
 
 /**

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
 import org.actornas.runs.Summary;
 import org.actornas.runs.results.Metric;
-import org.actornas.search.Progress;
+import org.actornas.search.lifecycle.Progress;
 import org.actornas.search.text.Style;
 import org.jspecify.annotations.Nullable;
 

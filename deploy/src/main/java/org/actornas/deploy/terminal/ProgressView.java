@@ -11,7 +11,7 @@ import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.plan.BudgetUse;
 import org.actornas.runs.results.Metric;
-import org.actornas.search.Progress;
+import org.actornas.search.lifecycle.Progress;
 import org.actornas.search.text.Printable;
 import org.actornas.search.text.Style;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package org.actornas.deploy.terminal;
 
 import org.actornas.runs.Summary;
-import org.actornas.search.ProgressListener;
+import org.actornas.search.lifecycle.ProgressListener;
 
 /** Shows the progress, the log and the summary of a search. */
 public interface Screen extends ProgressListener, AutoCloseable {

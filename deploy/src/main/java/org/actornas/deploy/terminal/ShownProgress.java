@@ -1,7 +1,7 @@
 package org.actornas.deploy.terminal;
 
 import org.actornas.runs.results.ShownObjectives;
-import org.actornas.search.Progress;
+import org.actornas.search.lifecycle.Progress;
 
 /** Gives progress the {@linkplain ShownObjectives objectives for people}. */
 final class ShownProgress {

@@ -12,7 +12,7 @@ import org.actornas.cluster.client.ClusterStatus.WorkerRow;
 import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.runs.results.ShownObjectives;
-import org.actornas.search.Progress;
+import org.actornas.search.lifecycle.Progress;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Style;
 

@@ -10,7 +10,7 @@ import org.actornas.runs.Summary;
 import org.actornas.runs.plan.BudgetUse;
 import org.actornas.runs.results.Metric;
 import org.actornas.runs.results.ShownObjectives;
-import org.actornas.search.Progress;
+import org.actornas.search.lifecycle.Progress;
 import org.actornas.search.text.Printable;
 import org.actornas.search.text.Style;
 

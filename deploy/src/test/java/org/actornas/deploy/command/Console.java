@@ -3,7 +3,7 @@ package org.actornas.deploy.command;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import org.actornas.search.SearchRunner;
+import org.actornas.search.lifecycle.SearchRunner;
 
 /** Runs commands in this process and records what they print. */
 final class Console {

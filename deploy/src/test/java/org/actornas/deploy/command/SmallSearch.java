@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.actornas.search.LocalSearch;
 import org.actornas.search.SmallRuns;
+import org.actornas.search.local.LocalSearch;
 
 /** Runs real commands on a corpus of a few words, which takes seconds. */
 public final class SmallSearch {

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
-import org.actornas.search.Progress;
+import org.actornas.search.lifecycle.Progress;
 
 /** Sample progress values for tests. */
 final class ExampleProgress {

@@ -10,7 +10,7 @@ import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.results.Metric;
-import org.actornas.search.Progress;
+import org.actornas.search.lifecycle.Progress;
 import org.actornas.search.text.Style;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import org.actornas.programs.SupernetChannel;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.work.Course;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.Set;
-import org.actornas.programs.ProgramSettings;
+import org.actornas.programs.command.ProgramSettings;
 import org.actornas.tensorflow.Device;
 import org.actornas.worker.engine.Problem;
 

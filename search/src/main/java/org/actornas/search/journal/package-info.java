@@ -1,6 +1,4 @@
-/**
- * Reads the shared weights of a search that has a journal, by merging its pushes as its store did.
- */
+/** Imports a search that has a journal. Its shared weights are merged as its store merged them. */
 @NullMarked
 package org.actornas.search.journal;
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.actornas.checkpoint.Disk;
 import org.actornas.controller.recorder.SavedSearch;
-import org.actornas.controller.search.SearchSnapshot;
+import org.actornas.controller.schedule.SearchSnapshot;
 import org.actornas.runs.results.Effort;
 import org.actornas.search.InMemory;
 import org.actornas.search.simulation.FailingDisk.PowerFailure;

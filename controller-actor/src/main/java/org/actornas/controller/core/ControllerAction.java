@@ -1,0 +1,127 @@
+package org.actornas.controller.core;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.actornas.controller.policy.SampledArchitecture;
+import org.actornas.controller.schedule.SearchEnd;
+import org.actornas.controller.schedule.SearchSnapshot;
+import org.actornas.controller.strategy.Explorer;
+import org.actornas.controller.strategy.Results;
+import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.controller.strategy.UntriedProposals;
+import org.actornas.protocol.WorkerProtocol;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.results.Effort;
+import org.actornas.runs.results.EpochSummary;
+
+/**
+ * An instruction from {@link ControllerCore} to the actor that owns it.
+ *
+ * @param <W> the type of a worker's address, for example {@code ActorRef}
+ */
+public sealed interface ControllerAction<W> {
+
+  /** Send a message to a worker. */
+  record Tell<W>(W worker, WorkerProtocol message) implements ControllerAction<W> {}
+
+  /** Call {@link ControllerCore#onWorkerGone} when this worker has ended. */
+  record Watch<W>(String workerId, W worker) implements ControllerAction<W> {}
+
+  /**
+   * Let the strategy propose architectures; answered by {@link ControllerCore#onDrawn}.
+   *
+   * @param isLast whether these are the final candidates, one of which becomes the result
+   * @param given architectures that take the place of the first proposals
+   * @param untried empty if the strategy may propose any architecture
+   */
+  record Draw<W>(
+      long firstCounter,
+      int count,
+      boolean isLast,
+      List<Architecture> given,
+      List<Architecture> running,
+      Optional<UntriedProposals> untried)
+      implements ControllerAction<W> {
+    /** Asks the strategy, which may take long. */
+    public List<SampledArchitecture> from(SearchStrategy strategy) {
+
+      List<SampledArchitecture> samples =
+          new ArrayList<>(given.stream().map(strategy::describe).toList());
+      long counter = firstCounter + given.size();
+      if (isLast) {
+        samples.addAll(strategy.best(counter, count - given.size()));
+      } else if (untried.isPresent()) {
+        int left = (int) untried.get().untried().stream().limit(count).count();
+        samples.addAll(untried.get().from(strategy, counter, left - given.size()));
+      } else if (count - given.size() == 1 && !running.isEmpty()) {
+        samples.add(
+            strategy.propose(
+                counter, new Explorer.Context(running, one -> !running.contains(one))));
+      } else {
+        samples.addAll(strategy.propose(counter, count - given.size()));
+      }
+      return samples;
+    }
+  }
+
+  /** Store cells in the memory buffer; answered by {@link ControllerCore#onStored}. */
+  record Store<W>(int epoch, List<Architecture> cells) implements ControllerAction<W> {}
+
+  /** Sample cells from the memory buffer; answered by {@link ControllerCore#onRemembered}. */
+  record Remember<W>(long counter, int count) implements ControllerAction<W> {}
+
+  /** Let the strategy begin its next update. No answer is expected. */
+  record Prepare<W>(List<Architecture> remembered) implements ControllerAction<W> {}
+
+  /** Let the strategy learn; answered by {@link ControllerCore#onLearned}. */
+  record Learn<W>(Results results, List<Architecture> remembered) implements ControllerAction<W> {}
+
+  /** Let the store merge the pushes of the round. No answer is expected. */
+  record MergeRound<W>() implements ControllerAction<W> {}
+
+  /** Call {@link ControllerCore#onTick} after a delay. A later delay replaces this one. */
+  record Wake<W>(Duration delay) implements ControllerAction<W> {}
+
+  /** Add lines to the history. */
+  record RecordHistory<W>(List<Trial> lines) implements ControllerAction<W> {}
+
+  /** Record an epoch's metrics and duration. */
+  record RecordEpoch<W>(EpochSummary epoch, Standing standing, Duration took)
+      implements ControllerAction<W> {}
+
+  /**
+   * Save a checkpoint of the search, together with the current state of the policy, the memory
+   * buffer, the weights and the files. Answered by {@link ControllerCore#onSaved} or {@link
+   * ControllerCore#onNotSaved}.
+   *
+   * @param isLast whether the search is over
+   */
+  record Save<W>(SearchSnapshot search, boolean isLast) implements ControllerAction<W> {}
+
+  /** Report that the search is paused. Issued after the checkpoint attempt, even if it failed. */
+  record Rest<W>() implements ControllerAction<W> {}
+
+  /**
+   * Report that the search is over. Its final state is not saved yet.
+   *
+   * @param epochs the number of finished epochs
+   * @param effort the cost of the whole search
+   */
+  record End<W>(SearchEnd how, int epochs, Effort effort) implements ControllerAction<W> {}
+
+  /**
+   * Report that nothing more will be saved: the final checkpoint is on disk, or the search has
+   * failed.
+   */
+  record Finish<W>() implements ControllerAction<W> {}
+
+  /**
+   * Fail, because the final checkpoint cannot be saved. The search can be resumed from its last
+   * checkpoint.
+   */
+  record Break<W>(String reason) implements ControllerAction<W> {}
+}

@@ -1,0 +1,597 @@
+package org.actornas.controller.core;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
+import org.actornas.controller.lease.LeaseDesk;
+import org.actornas.controller.lease.Leases;
+import org.actornas.controller.policy.SampledArchitecture;
+import org.actornas.controller.scaling.Scaling;
+import org.actornas.controller.schedule.SearchEnd;
+import org.actornas.controller.schedule.SearchProgress;
+import org.actornas.controller.schedule.SearchSchedule;
+import org.actornas.controller.schedule.SearchSnapshot;
+import org.actornas.controller.strategy.Learned;
+import org.actornas.controller.task.Effects;
+import org.actornas.controller.task.Next;
+import org.actornas.controller.task.SearchEvent;
+import org.actornas.controller.task.Task;
+import org.actornas.controller.task.TaskResult;
+import org.actornas.protocol.ControllerProtocol.Status;
+import org.actornas.protocol.WorkerProtocol;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Lease.LeaseId;
+import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.WorkerDescription;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.ResultRules;
+import org.actornas.runs.results.Effort;
+import org.actornas.runs.results.EpochSummary;
+
+/**
+ * The decision logic of the controller. The caller reports each event, and then carries out the
+ * resulting {@link #actions}.
+ *
+ * <p>The core sends the policy and the memory buffer one request at a time, and waits for the
+ * answer. It takes a checkpoint only when no request is pending, so that the saved parts are
+ * consistent. The saved weights may already contain updates from unfinished tasks. The weight store
+ * remembers the outcomes of these tasks, so repeating one does not change the weights again.
+ *
+ * <p>Times are nanoseconds from a monotonic clock.
+ *
+ * @param <W> the type of a worker's address, for example {@code ActorRef}
+ */
+public final class ControllerCore<W> {
+  private final SearchSchedule schedule;
+  private final SearchProgress progress;
+  private final Optional<String> ifTaskFails;
+  private final Budget budget;
+
+  private final FirstRemarks remarks;
+  private final LeaseDesk<W> desk;
+  private final Scaling scaling;
+  private final SearchLog log;
+  private final SearchHealth health;
+  private final PhaseClock clock;
+  private final CheckpointSchedule checkpoints;
+  private final List<ControllerAction<W>> actions = new ArrayList<>();
+
+  private final StrategyRequests<W> requests = new StrategyRequests<>();
+  private Effort effort;
+  private boolean isPaused;
+  private boolean isBudgetLogged;
+
+  private Stage stage = Stage.SEARCHING;
+  private long now;
+
+  /** The time of the tick that was last asked for, until the next one arrives. */
+  private OptionalLong alarm = OptionalLong.empty();
+
+  /** Whether the search has ended, and whether its final state is saved. */
+  private enum Stage {
+    SEARCHING,
+    /** The search is over, but its final state is not saved. */
+    OVER,
+    /** The final checkpoint is being written. */
+    SAVING_END,
+    FINISHED
+  }
+
+  /**
+   * @param term the leadership term
+   * @param saved the state to resume from; empty for a new search
+   * @param history the lines that a program's evaluations had recorded when the state was saved
+   */
+  public ControllerCore(
+      ControllerSettings settings,
+      long term,
+      Optional<SearchSnapshot> saved,
+      List<Trial> history,
+      SearchLog log,
+      long now) {
+    this.log = log;
+    this.now = now;
+    this.schedule = settings.newSchedule(log.ofSchedule());
+    this.progress = schedule.progress();
+    ResultRules rules = settings.subject().resultRules();
+    this.ifTaskFails = rules.ifTaskFails();
+    this.budget = settings.search().budget();
+    saved.ifPresent(snapshot -> schedule.restore(snapshot, history));
+    this.remarks = new FirstRemarks(history, log);
+    this.scaling =
+        Scaling.of(schedule, settings.leases().team(), settings.search(), log.ofScaling());
+    this.desk = new LeaseDesk<>(settings.leases(), term, new Tasks(), scaling, log.ofLeases(), now);
+    this.health = new SearchHealth(log, settings.subject().guessing(), rules.ifDiverged());
+    this.effort = saved.map(SearchSnapshot::effort).orElse(Effort.NONE);
+    this.clock = new PhaseClock(schedule.phase(), effort.nanos(), now);
+    this.checkpoints = new CheckpointSchedule(settings.checkpoints(), log, now);
+    if (saved.isPresent()) {
+      log.searchResumed(term, schedule);
+    }
+    log.phaseStarted(schedule.epoch(), schedule.phase());
+    schedule.openTasks().forEach(desk::add);
+    proceed();
+  }
+
+  /** Gives the lease desk access to the search. */
+  private final class Tasks implements LeaseDesk.Search<W> {
+
+    @Override
+    public long weightsVersion() {
+      return schedule.weightsVersion();
+    }
+
+    @Override
+    public void tell(W worker, WorkerProtocol message) {
+      actions.add(new ControllerAction.Tell<>(worker, message));
+    }
+
+    @Override
+    public void giveUp(String reason) {
+      fail(reason);
+    }
+
+    @Override
+    public void exhausted(Leases.Lost lost, String reason) {
+      if (ifTaskFails.isPresent()) {
+        fail(reason + ". " + ifTaskFails.get());
+        return;
+      }
+      schedule
+          .reportOfAbandoned(lost.task(), reason)
+          .map(report -> Outcome.Evaluated.of(List.of(report)))
+          .ifPresentOrElse(
+              outcome -> onDone(lost.id(), lost.worker(), outcome, Duration.ZERO, now),
+              () -> fail(reason));
+    }
+  }
+
+  /** Returns the actions since the last call, in order. */
+  public List<ControllerAction<W>> actions() {
+    List<ControllerAction<W>> all = List.copyOf(actions);
+    actions.clear();
+    return all;
+  }
+
+  // ---- workers
+
+  /**
+   * Handles a request for work.
+   *
+   * @param currentLease the lease that the worker is about to finish; empty if the worker is idle
+   */
+  public void onRequest(WorkerDescription worker, Optional<LeaseId> currentLease, W ref, long now) {
+    this.now = now;
+    if (desk.request(worker, currentLease, ref, now)) {
+      actions.add(new ControllerAction.Watch<>(worker.id(), ref));
+    }
+    proceed();
+  }
+
+  /** Handles a worker that withdraws its request for work. */
+  public void onWithdraw(String workerId, Optional<LeaseId> currentLease, W ref) {
+    desk.withdraw(workerId, currentLease, ref);
+  }
+
+  /** Extends a lease. */
+  public void onRenew(LeaseId lease, String workerId, W ref, long now) {
+    this.now = now;
+    desk.renew(lease, workerId, ref, now);
+  }
+
+  /**
+   * Handles a result.
+   *
+   * @param transfer how long the worker has waited for the store since its last result
+   */
+  public void onDone(LeaseId lease, String workerId, Outcome outcome, Duration transfer, long now) {
+    this.now = now;
+    Optional<Report> failed = schedule.suspectFailure(outcome);
+    if (failed.isPresent() && desk.repeats(lease, workerId, failed.get().failure(), now)) {
+      proceed();
+      return;
+    }
+    Optional<Task> task = desk.complete(lease, workerId, outcome);
+    if (task.isPresent()) {
+      desk.ended(task.get(), workerId, failed.isEmpty(), now);
+      scaling
+          .finished(new TaskResult(task.get(), workerId, outcome), transfer, now)
+          .forEach(this::count);
+      proceed();
+    }
+  }
+
+  private void count(TaskResult result) {
+    effort = effort.plus(result.outcome());
+    if (!progress.hasEpochsLeft()) {
+      reviewBudget(); // the result may end a round of the finals
+    }
+    happened(SearchEvent.ofResult(result.task(), result.worker(), result.outcome()));
+  }
+
+  private void endRoundIfOver() {
+    List<TaskResult> results = stage == Stage.SEARCHING ? scaling.endRoundIfOver(now) : List.of();
+    if (!results.isEmpty()) {
+      actions.add(new ControllerAction.MergeRound<>());
+      results.forEach(this::count);
+    }
+  }
+
+  /**
+   * Handles a program that has reached a rung. If too many other programs had better rewards at
+   * that rung, the worker is told to stop the program. If the worker has lost the lease, nothing
+   * happens.
+   *
+   * @param report the program's report so far. The lease has only one architecture
+   */
+  public void onRung(LeaseId lease, String workerId, int rung, Report report, W ref) {
+    if (desk.isHeld(lease, workerId)
+        && !schedule.goesOn(lease.taskId(), workerId, rung, report.reward())) {
+      actions.add(new ControllerAction.Tell<>(ref, new WorkerProtocol.StopEvaluation(lease)));
+    }
+  }
+
+  /**
+   * Handles a lease that a worker gives back.
+   *
+   * @param isLost whether the failure is unrelated to the task, for example because the store does
+   *     not answer. Such a failure does not count towards the attempt limit
+   */
+  public void onFailed(LeaseId lease, String workerId, String reason, boolean isLost, long now) {
+    this.now = now;
+    desk.fail(lease, workerId, reason, isLost, now);
+    proceed();
+  }
+
+  /** Handles the nodes that work on the search or prepare for it, and their number of workers. */
+  public void onExpected(List<String> nodes, int workers, long now) {
+    this.now = now;
+    scaling.expect(workers);
+    desk.expect(nodes);
+    proceed();
+  }
+
+  /** Handles a worker's termination. */
+  public void onWorkerGone(String workerId, W ref, long now) {
+    this.now = now;
+    desk.leave(workerId, ref, now);
+    proceed();
+  }
+
+  /** Checks whether leases have expired, and whether a checkpoint or the end of a round is due. */
+  public void onTick(long now) {
+    this.now = now;
+    alarm = OptionalLong.empty();
+    desk.checkDeadlines(now);
+    if (budget.has(Budget.Part.TIME) && stage == Stage.SEARCHING && desk.busyCount() > 0) {
+      checkpoints.changed(); // the time of a long trial must survive a crash
+    }
+    reviewCheckpoints();
+    proceed();
+  }
+
+  // ---- the policy and the memory buffer
+
+  /** The policy has sampled cells. */
+  public void onDrawn(List<SampledArchitecture> samples, long policyVersion, long now) {
+    this.now = now;
+    Next.Sample asked = requests.close(Next.Sample.class);
+    List<Architecture> cells = samples.stream().map(SampledArchitecture::architecture).toList();
+    List<Double> entropies = samples.stream().map(SampledArchitecture::entropy).toList();
+    switch (asked.purpose()) {
+      case TRAINING -> happened(new SearchEvent.TrainingSampled(cells, scaling.planLeases()));
+      case STEP -> {
+        reviewBudget(); // it may have been reached while the strategy was busy
+        if (schedule.admits(asked)) {
+          happened(
+              new SearchEvent.StepSampled(
+                  policyVersion,
+                  cells,
+                  entropies,
+                  samples.stream().map(SampledArchitecture::logProbability).toList()));
+        }
+      }
+      case CANDIDATES -> {
+        health.sampled(
+            schedule.epoch(),
+            entropies.stream().mapToDouble(Double::doubleValue).average().orElseThrow());
+        happened(new SearchEvent.CandidatesSampled(policyVersion, cells, entropies));
+      }
+      case MEMORY -> actions.add(requests.store(asked, schedule.epoch(), cells));
+    }
+    proceed();
+  }
+
+  /** The memory buffer has stored the cells that were sampled for it. */
+  public void onStored(int size, long now) {
+    this.now = now;
+    happened(new SearchEvent.MemoryStored(requests.close(Next.Sample.class).count(), size));
+    proceed();
+  }
+
+  /** Handles the memory buffer's sample of cells for the policy to reconstruct. */
+  public void onRemembered(List<Architecture> cells, long now) {
+    this.now = now;
+    actions.add(requests.remembered(cells));
+    proceed();
+  }
+
+  /** The policy has learned from a step. */
+  public void onLearned(Learned learned, long now) {
+    this.now = now;
+    Next.Update update = requests.close(Next.Update.class);
+    happened(
+        new SearchEvent.PolicyUpdated(
+            learned.update(), learned.meanWeight(), update.results().steps()));
+    log.policyUpdated(update.counter(), learned.update(), progress);
+    proceed();
+  }
+
+  /** The policy has failed, so the search ends. */
+  public void onPolicyFailed(String reason) {
+    fail("the policy failed: " + reason);
+  }
+
+  // ---- checkpoints
+
+  /** The checkpoint that was being written is on disk. */
+  public void onSaved(long now) {
+    this.now = now;
+    checkpoints.succeeded();
+    if (stage == Stage.SAVING_END) {
+      stage = Stage.FINISHED;
+      actions.add(new ControllerAction.Finish<>());
+    }
+    saveEnded();
+  }
+
+  /** The checkpoint that was being written could not be saved. The previous one still exists. */
+  public void onNotSaved(String reason, long now) {
+    this.now = now;
+    checkpoints.failed(reason, now);
+    if (stage == Stage.SAVING_END) {
+      stage = Stage.FINISHED;
+      actions.add(new ControllerAction.Break<>("its end cannot be saved: " + reason));
+    }
+    saveEnded();
+  }
+
+  private void saveEnded() {
+    reviewCheckpoints();
+    if (isPaused && !checkpoints.isRequested()) {
+      actions.add(new ControllerAction.Rest<>());
+    }
+    proceed();
+  }
+
+  private void reviewCheckpoints() {
+    if (checkpoints.review(now)) {
+      updateLeasing();
+    }
+  }
+
+  private void saveIfDue() {
+    if (requests.isOpen() || stage == Stage.FINISHED || !checkpoints.isDue(now)) {
+      return;
+    }
+    checkpoints.begin(now);
+    if (stage == Stage.OVER) {
+      stage = Stage.SAVING_END;
+    }
+    actions.add(
+        new ControllerAction.Save<>(
+            schedule.snapshot().after(effort.lasting(clock.spent(now))),
+            stage == Stage.SAVING_END));
+  }
+
+  // ---- users
+
+  /** Stops leasing until {@link #onContinue}. */
+  public void onPause(long now) {
+    this.now = now;
+    isPaused = true;
+    checkpoints.request();
+    updateLeasing();
+    proceed();
+  }
+
+  /** Resumes leasing. */
+  public void onContinue(long now) {
+    this.now = now;
+    isPaused = false;
+    updateLeasing();
+    proceed();
+  }
+
+  private void updateLeasing() {
+    if (isPaused || checkpoints.holdsWork()) {
+      desk.pause();
+    } else {
+      desk.goOn(now);
+    }
+  }
+
+  /** Ends the search early and keeps its best result so far. */
+  public void onStop(String reason, long now) {
+    this.now = now;
+    if (stage == Stage.SEARCHING) {
+      log.searchStopped(schedule, reason);
+      end(schedule.stopped(reason));
+      saveIfDue();
+    }
+  }
+
+  /** The progress of the search and of its workers. */
+  public Status status() {
+    Optional<String> trouble = checkpoints.trouble(now);
+    return new Status(
+        schedule.standing(),
+        desk.statuses(),
+        trouble.orElse(desk.lastFailure()),
+        trouble.isPresent() ? 0 : desk.sinceLastFailure(now).toSeconds(),
+        checkpoints.age(now).toSeconds(),
+        trouble.isPresent(),
+        scaling.limit(),
+        stage == Stage.SEARCHING && !isPaused ? scaling.usefulWorkers() : 0);
+  }
+
+  /** The status with the time until now, which a long trial would otherwise leave outdated. */
+  public Status status(long now) {
+    if (!budget.parts().isEmpty()) {
+      this.now = now;
+      proceed();
+    }
+    return status();
+  }
+
+  /** The current epoch, from 1. */
+  public int epoch() {
+    return schedule.epoch();
+  }
+
+  // ---- the search
+
+  private void happened(SearchEvent event) {
+    desk.moved(now);
+    checkpoints.changed();
+
+    Effects effects = schedule.apply(event);
+    effects.tasks().forEach(desk::add);
+    if (!effects.history().isEmpty()) {
+
+      actions.add(
+          new ControllerAction.RecordHistory<>(
+              effects.history().stream().map(remarks::sift).toList()));
+    }
+    if (event instanceof SearchEvent.RewardAccepted accepted) {
+      Objective objective = progress.objectives().main();
+      effects.history().forEach(line -> log.rewardAccepted(accepted.taskId(), line, objective));
+      effects.history().forEach(line -> checkpoints.evaluated(line.result()));
+    } else if (event instanceof SearchEvent.TrainedFromScratch) {
+      checkpoints.request(); // save now, because training from scratch is expensive to repeat
+    }
+    effects.newBest().ifPresent(best -> log.bestImproved(best, progress.objectives()));
+    effects.stale().forEach(log::rewardStale);
+  }
+
+  /**
+   * Starts all work that is ready. Granting leases can empty the task queue, so the policy is then
+   * asked for more architectures.
+   */
+  private void proceed() {
+    scaling.count(desk.present());
+    endRoundIfOver();
+    askPolicy();
+    desk.grant(now);
+    askPolicy();
+    if (!budget.parts().isEmpty()) { // a search that is paused or waits for workers spends nothing
+      clock.hold(desk.workerCount() == 0 || (desk.isPaused() && desk.busyCount() == 0), now);
+    }
+    if (stage != Stage.SEARCHING || desk.isPaused()) {
+      scaling.rest(now);
+    } else {
+      scaling.observe(desk.busyCount(), requests.isOpen(), now);
+    }
+    if (stage == Stage.SEARCHING) {
+      LongStream.concat(scaling.roundDeadline().stream(), desk.nextChance(now).stream())
+          .min()
+          .ifPresent(this::wakeAt);
+    }
+  }
+
+  private void wakeAt(long time) {
+    if (alarm.isEmpty() || time - alarm.getAsLong() < 0) {
+      alarm = OptionalLong.of(time);
+      actions.add(new ControllerAction.Wake<>(Duration.ofNanos(Math.max(1, time - now))));
+    }
+  }
+
+  private void reviewBudget() {
+    if (budget.parts().isEmpty() || stage != Stage.SEARCHING) {
+      return;
+    }
+    Optional<Budget.Part> reached =
+        schedule.reviewBudget(effort.lasting(clock.spent(now)), desk.workerCount());
+    if (reached.isPresent() && !isBudgetLogged) {
+      isBudgetLogged = true;
+      log.budgetReached(budget, reached.get(), progress.runningTrials());
+    }
+  }
+
+  private void askPolicy() {
+    schedule.hopeless().filter(any -> stage == Stage.SEARCHING).ifPresent(this::end);
+    while (stage == Stage.SEARCHING && !requests.isOpen()) {
+      reviewBudget();
+      if (clock.enter(schedule.phase(), now)) {
+        log.phaseStarted(schedule.epoch(), schedule.phase());
+      }
+      saveIfDue();
+      Optional<Next> due = next();
+      if (due.isEmpty()) {
+        return;
+      }
+      Next next = due.get();
+      if (next instanceof Next.EndEpoch end) {
+        endEpoch(end.epoch());
+      } else if (next instanceof Next.Finish) {
+        end(schedule.finished());
+      } else {
+        actions.add(requests.open(next, schedule));
+      }
+    }
+    saveIfDue();
+  }
+
+  /**
+   * Returns the next action; empty if the controller must wait for workers. Idle time is used to
+   * prepare the strategy's next update.
+   */
+  private Optional<Next> next() {
+    Next next = schedule.next(desk::lacksTasks);
+    return next instanceof Next.Wait
+        ? progress
+            .preparation()
+            .filter(each -> !requests.isPrepared(each.counter()))
+            .map(Next.class::cast)
+        : Optional.of(next);
+  }
+
+  private void endEpoch(EpochSummary epoch) {
+    Duration took = clock.epochEnded(now);
+    actions.add(new ControllerAction.RecordEpoch<>(epoch, schedule.standing(), took));
+    log.epochFinished(epoch, took);
+    health.epochEnded(epoch);
+    scaling.epochEnded(epoch.epoch());
+    happened(new SearchEvent.EpochEnded());
+    checkpoints.request();
+  }
+
+  private void fail(String reason) {
+    if (stage == Stage.SEARCHING) {
+      end(new SearchEnd.Failed(reason));
+    }
+  }
+
+  /**
+   * Ends the search. A failed search gets no final checkpoint, so that it can be resumed from a
+   * checkpoint before the failure.
+   */
+  private void end(SearchEnd how) {
+    stage = Stage.OVER;
+    desk.close();
+    actions.add(
+        new ControllerAction.End<>(how, progress.epochsDone(), effort.lasting(clock.spent(now))));
+    if (how instanceof SearchEnd.Failed) {
+      stage = Stage.FINISHED;
+      actions.add(new ControllerAction.Finish<>());
+    } else {
+      checkpoints.request();
+    }
+  }
+}

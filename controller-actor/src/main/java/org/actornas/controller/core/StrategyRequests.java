@@ -1,0 +1,81 @@
+package org.actornas.controller.core;
+
+import java.util.List;
+import java.util.Optional;
+import org.actornas.controller.schedule.SearchSchedule;
+import org.actornas.controller.task.Next;
+import org.actornas.protocol.architecture.Architecture;
+
+/**
+ * The requests to the search strategy and to the memory buffer. Only one request is pending at a
+ * time.
+ *
+ * @param <W> the type of a worker's address
+ */
+final class StrategyRequests<W> {
+  private Optional<Next> open = Optional.empty();
+
+  /** The number of the last update that the strategy was told to begin, or -1. */
+  private long prepared = -1;
+
+  /** Whether a request to the strategy or the memory buffer is pending. */
+  boolean isOpen() {
+    return open.isPresent();
+  }
+
+  /** Opens a request. Returns the action that sends it. */
+  ControllerAction<W> open(Next next, SearchSchedule schedule) {
+    open = Optional.of(next);
+    if (next instanceof Next.Sample sample) {
+      Next.Guidance guidance = schedule.guidance(sample);
+      return new ControllerAction.Draw<>(
+          sample.firstCounter(),
+          sample.count(),
+          sample.purpose() == Next.Purpose.CANDIDATES,
+          guidance.given(),
+          guidance.running(),
+          guidance.untried());
+    } else if (next instanceof Next.Preparation preparation) {
+      return new ControllerAction.Remember<>(preparation.counter(), preparation.remembered());
+    }
+    Next.Update update = (Next.Update) next;
+    return update.remembered() == 0
+        ? new ControllerAction.Learn<>(update.results(), List.of())
+        : new ControllerAction.Remember<>(update.counter(), update.remembered());
+  }
+
+  /** Ends the open request, because it was answered. */
+  <N extends Next> N close(Class<N> type) {
+    Next asked = open.orElseThrow(() -> new IllegalStateException("no request is open"));
+    open = Optional.empty();
+    return type.cast(asked);
+  }
+
+  /**
+   * Passes sampled architectures to the memory buffer. The request stays open until the buffer
+   * answers.
+   */
+  ControllerAction<W> store(Next.Sample sample, int epoch, List<Architecture> architectures) {
+    open = Optional.of(sample);
+    return new ControllerAction.Store<>(epoch, architectures);
+  }
+
+  /**
+   * Passes the memory buffer's sample to the strategy. An update request stays open until the
+   * strategy answers.
+   */
+  ControllerAction<W> remembered(List<Architecture> architectures) {
+    Next asked = close(Next.class);
+    if (asked instanceof Next.Update update) {
+      open = Optional.of(update);
+      return new ControllerAction.Learn<>(update.results(), architectures);
+    }
+    prepared = ((Next.Preparation) asked).counter();
+    return new ControllerAction.Prepare<>(architectures);
+  }
+
+  /** Whether the strategy has begun the update with this number. */
+  boolean isPrepared(long counter) {
+    return prepared == counter;
+  }
+}

@@ -1,0 +1,97 @@
+package org.actornas.controller.finals;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.actornas.controller.task.Finalist;
+import org.actornas.controller.task.Task;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Ranking;
+import org.actornas.protocol.trial.Trial;
+
+/**
+ * Trains some candidates from scratch, at the end of a search that belongs to a study. The results
+ * show whether the shared weights rank cells reliably, and whether the controller's cells are
+ * better than random ones.
+ */
+public final class Retraining {
+  private final Objectives objectives;
+  private final int count;
+  private final List<Chosen> open = new ArrayList<>();
+  private int planned;
+
+  /** A candidate and the number of its task. */
+  public record Chosen(long id, Trial candidate) {
+    public Task.ScratchTraining task() {
+      return new Task.ScratchTraining(
+          id, Finalist.entering(candidate, false, Optional.empty()), 0, 0);
+    }
+  }
+
+  Retraining(Objectives objectives, int count) {
+    this.objectives = objectives;
+    this.count = count;
+  }
+
+  /**
+   * Chooses the candidates to train from scratch, and creates a task for each.
+   *
+   * @param scored the candidates with their scores
+   * @param first the number of the first task
+   */
+  List<Task.ScratchTraining> plan(List<Trial> scored, long first) {
+    for (Trial candidate : choose(objectives.rank(scored), count)) {
+      open.add(new Chosen(first + open.size(), candidate));
+    }
+    planned = open.size();
+    return openTasks();
+  }
+
+  /**
+   * Chooses at most {@code count} candidates: the best, the worst, and others evenly spaced between
+   * them in the ranking. Leaves out those without a finite value.
+   */
+  static List<Trial> choose(Ranking scored, int count) {
+    List<Trial> ranked = scored.best(Integer.MAX_VALUE).stream().map(Ranking.Entry::trial).toList();
+    if (ranked.size() <= count) {
+      return ranked;
+    }
+    List<Trial> chosen = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      int rank = count == 1 ? 0 : (int) ((long) i * (ranked.size() - 1) / (count - 1));
+      chosen.add(ranked.get(rank));
+    }
+    return chosen;
+  }
+
+  /** Ends a task. Returns false if it is not an open one of the retraining. */
+  boolean finish(Task task) {
+    return open.removeIf(one -> one.id() == task.id());
+  }
+
+  /** The tasks that are not done, in the order of planning. */
+  List<Task.ScratchTraining> openTasks() {
+    return open.stream().map(Chosen::task).toList();
+  }
+
+  int planned() {
+    return planned;
+  }
+
+  /**
+   * A snapshot of the retraining.
+   *
+   * @param open the tasks that are not done
+   * @param planned the total number of tasks
+   */
+  public record Snapshot(List<Chosen> open, int planned) {}
+
+  Snapshot snapshot() {
+    return new Snapshot(List.copyOf(open), planned);
+  }
+
+  void restore(Snapshot snapshot) {
+    open.addAll(snapshot.open());
+    planned = snapshot.planned();
+  }
+}

@@ -1,0 +1,227 @@
+package org.actornas.controller.lease;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.actornas.controller.task.Task;
+import org.actornas.protocol.WorkerProtocol;
+import org.actornas.protocol.work.Lease;
+import org.actornas.protocol.work.Work;
+
+/**
+ * Decides for a {@link LeaseDesk} which workers get which task. Times are nanoseconds from a
+ * monotonic clock.
+ *
+ * @param <W> the type of a worker's address
+ */
+final class Grants<W> {
+  /** After this many attempts, one worker does a task, because a broken one spoils them all. */
+  private static final int JOINT_ATTEMPTS = 2;
+
+  /** How long an elastic team waits for enough idle workers to share a lease. */
+  private static final Duration GATHERING = Duration.ofSeconds(2);
+
+  final Leases leases;
+  final Assistants assistants;
+
+  private final LeaseDesk.Rules rules;
+  private final LeaseDesk.Search<W> search;
+  private final Placement placement;
+  private final Workers<W> workers;
+  private final SecondOpinions opinions;
+  private final LeaseLog log;
+
+  private final Map<String, Set<Lease.LeaseId>> overtaken = new HashMap<>();
+
+  /** The time of the latest {@link #make}. */
+  private long granting;
+
+  /** Since when a task has waited for enough idle workers. */
+  private OptionalLong gatheringSince = OptionalLong.empty();
+
+  Grants(
+      LeaseDesk.Rules rules,
+      long term,
+      LeaseDesk.Search<W> search,
+      Placement placement,
+      Workers<W> workers,
+      SecondOpinions opinions,
+      LeaseLog log) {
+    long timeout = rules.leaseTimeout().toNanos();
+    this.leases = new Leases(term, timeout, rules.maxAttempts(), this::mayTake);
+    this.assistants = new Assistants(timeout);
+    this.rules = rules;
+    this.search = search;
+    this.placement = placement;
+    this.workers = workers;
+    this.opinions = opinions;
+    this.log = log;
+  }
+
+  /** The workers that have a lease, or a part in one. */
+  Set<String> busy() {
+    Set<String> busy = new HashSet<>(leases.holders());
+    busy.addAll(assistants.held().keySet());
+    return busy;
+  }
+
+  /** Leases waiting tasks to waiting workers, idle workers first, and then overdue ones. */
+  void make(long now) {
+    granting = now;
+    while (leases.waitingCount() > 0) {
+      Set<String> busy = busy();
+      Optional<Workers.Entry<W>> worker =
+          workers.firstWaiting(
+              busy,
+              id -> busy.isEmpty() || !placement.holdsBack(id, leases.waitingCount()),
+              leases::hasTaskFor,
+              this::rank);
+      if (worker.isEmpty()) {
+        break;
+      }
+      give(worker.get());
+    }
+    leases.granted().stream()
+        .filter(held -> due(held).anyMatch(due -> now - due >= 0))
+        .forEach(this::overtake);
+  }
+
+  /** A task that is overdue twice is just long. */
+  private LongStream due(Leases.Held held) {
+    return held.id().attempt() == 1 ? placement.due(held.task()).stream() : LongStream.empty();
+  }
+
+  /**
+   * Whether a worker may finish a lease that another one has taken over. An interruption would end
+   * its program, which may be slow only because it is starting.
+   */
+  boolean tolerates(Lease.LeaseId lease, String worker) {
+    return overtaken.getOrDefault(worker, Set.of()).contains(lease);
+  }
+
+  /** Forgets the overtaken leases of a worker that has no lease any more. */
+  void rests(String worker) {
+    overtaken.remove(worker);
+  }
+
+  /** Leases a task again if an idle worker can do it. The first result counts, as always. */
+  private void overtake(Leases.Held held) {
+    idle()
+        .filter(worker -> !placement.holdsBack(worker.description.id(), 1))
+        .filter(worker -> !leases.hasTaskFor(worker.description.id()))
+        .filter(worker -> mayTake(worker.description.id(), held.task()))
+        .findFirst()
+        .ifPresent(
+            worker -> {
+              log.leaseOvertaken(leases.giveBack(held.id(), held.worker()).orElseThrow());
+              workers.taskLost(held.worker(), held.task().id());
+              placement.overtaken(held.task(), granting);
+              overtaken.computeIfAbsent(held.worker(), any -> new HashSet<>()).add(held.id());
+              if (leases.hasTaskFor(worker.description.id())) {
+                give(worker);
+              }
+            });
+  }
+
+  /** The next time at which {@link #make} may lease a task although nothing has happened. */
+  OptionalLong nextChance(long now) {
+    LongStream gathered = gatheringSince.stream().map(since -> since + gatheringNanos());
+    return LongStream.concat(leases.granted().stream().flatMapToLong(this::due), gathered)
+        .filter(time -> time - now > 0)
+        .min();
+  }
+
+  private Stream<Workers.Entry<W>> idle() {
+    return workers.idle(busy(), this::rank).stream();
+  }
+
+  /** A worker that has lost a task may be broken or silent, however fast it was. */
+  private double rank(String worker) {
+    boolean forTraining = leases.hasWaitingTraining();
+    return workers.lostTask(worker).isPresent()
+        ? Double.POSITIVE_INFINITY
+        : placement.rank(worker, forTraining);
+  }
+
+  private boolean mayTake(String worker, Task task) {
+    return opinions.allows(worker, task.id(), granting)
+        && (!(task instanceof Task.Training) || mayTrain(worker, task))
+        && (parts(task, leases.attempts(task) + 1) == 1 || hasGathered(worker, task));
+  }
+
+  private int parts(Task task, int attempt) {
+    return attempt > JOINT_ATTEMPTS ? 1 : placement.parts(task);
+  }
+
+  /** The workers that could share the lease of a task now. */
+  private List<Workers.Entry<W>> freeFor(Task task) {
+    return idle()
+        .filter(worker -> !placement.isSlow(worker.description.id()))
+        .filter(worker -> opinions.allows(worker.description.id(), task.id(), granting))
+        .toList();
+  }
+
+  /**
+   * Whether a task need not wait for further workers. On one machine their number decides the
+   * result, so the task waits for all that are not stuck.
+   */
+  private boolean hasGathered(String worker, Task task) {
+    List<Workers.Entry<W>> free = freeFor(task);
+    if (gatheringSince.isEmpty() || (!rules.team().isElastic() && !busy().isEmpty())) {
+      gatheringSince = OptionalLong.of(granting);
+    }
+    boolean isLate = granting - gatheringSince.getAsLong() >= gatheringNanos();
+    return free.stream().anyMatch(one -> one.description.id().equals(worker))
+        ? isLate || free.size() >= placement.parts(task)
+        : isLate && busy().isEmpty();
+  }
+
+  private long gatheringNanos() {
+    return (rules.team().isElastic() ? GATHERING : rules.leaseTimeout()).toNanos();
+  }
+
+  /** A lost task waits for the busy workers, so that a broken one cannot use up its attempts. */
+  private boolean mayTrain(String worker, Task task) {
+    boolean hasLostIt = workers.lostTask(worker).equals(OptionalLong.of(task.id()));
+    return !(hasLostIt && !busy().isEmpty()) && placement.mayTrain(worker, task, granting);
+  }
+
+  private void give(Workers.Entry<W> holder) {
+    String id = holder.description.id();
+    Leases.NewLease leased = leases.grant(id, granting).orElseThrow();
+    workers.waitsNoMore(id);
+    int parts = parts(leased.task(), leased.id().attempt());
+    List<Workers.Entry<W>> all = new ArrayList<>(List.of(holder));
+    if (parts > 1) {
+      freeFor(leased.task()).stream().limit(parts - 1L).forEach(all::add);
+    }
+    gatheringSince = OptionalLong.empty();
+    List<String> ids = all.stream().map(worker -> worker.description.id()).toList();
+    placement.count(opinions.trustedWorkers());
+    List<Work> works = placement.lease(leased.task(), ids, granting);
+    for (int part = 0; part < all.size(); part++) {
+      if (part > 0) {
+        workers.waitsNoMore(ids.get(part));
+        assistants.add(
+            new Assistants.Seat(ids.get(part), leased.id(), id, leased.task()), granting);
+      }
+      Lease lease =
+          new Lease(
+              leased.id(),
+              rules.leaseTimeout(),
+              works.get(part),
+              leased.task().policyVersion(),
+              search.weightsVersion());
+      search.tell(all.get(part).ref, new WorkerProtocol.LeaseGranted(lease));
+      log.leaseGranted(leased, ids.get(part));
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package org.actornas.controller.scaling;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.actornas.controller.schedule.TrialSchedule;
+import org.actornas.controller.task.Task;
+import org.actornas.controller.task.TaskResult;
+import org.actornas.protocol.status.Limit;
+import org.actornas.protocol.work.Work;
+
+/** Lets each worker run one trial at a time. No worker waits for another one. */
+final class IndependentTrials implements Scaling {
+  private final TrialSchedule schedule;
+  private final ScalingLog log;
+  private final TimeUse time = new TimeUse();
+  private int workers;
+
+  IndependentTrials(TrialSchedule schedule, ScalingLog log) {
+    this.schedule = schedule;
+    this.log = log;
+  }
+
+  @Override
+  public void count(List<String> present) {
+    workers = present.size();
+  }
+
+  @Override
+  public List<Work> lease(Task task, List<String> holders, long now) {
+    return List.of(((Task.Evaluation) task).work());
+  }
+
+  @Override
+  public int planLeases() {
+    throw new IllegalStateException("independent trials have no shared training");
+  }
+
+  @Override
+  public List<TaskResult> finished(TaskResult result, Duration transfer, long now) {
+    time.finished(transfer);
+    return List.of(result);
+  }
+
+  @Override
+  public void observe(int busy, boolean isPolicyBusy, long now) {
+    Limit.Cause idleFor =
+        isPolicyBusy || busy == 0 ? Limit.Cause.POLICY : Limit.Cause.SLOWEST_WORKER;
+    time.enter(new TimeUse.Moment(workers, busy, idleFor), now);
+  }
+
+  @Override
+  public void rest(long now) {
+    time.rest(now);
+  }
+
+  @Override
+  public int usefulWorkers() {
+    return Math.max(1, schedule.trialsLeft(PhasePlan.MOST));
+  }
+
+  @Override
+  public Optional<Limit> limit() {
+    return time.limit(
+        schedule.progress().hasEpochsLeft() ? Limit.Cause.COMPUTING : Limit.Cause.FEW_TASKS);
+  }
+
+  @Override
+  public void epochEnded(int epoch) {
+    limit().ifPresent(limit -> log.epochLimited(epoch, limit));
+    time.epochEnded();
+  }
+}

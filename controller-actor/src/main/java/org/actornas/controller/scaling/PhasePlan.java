@@ -1,0 +1,116 @@
+package org.actornas.controller.scaling;
+
+import java.util.Optional;
+import org.actornas.controller.lease.Team;
+import org.actornas.protocol.work.Share;
+import org.actornas.runs.plan.SearchSettings;
+
+/**
+ * Chooses how many workers pay in each phase, and how long their leases are. With n workers, a
+ * phase with the work W takes {@code W / n + c n}, where c is the time for which each worker
+ * occupies the core node. That is shortest for {@code n = sqrt(W / c)}. Times are nanoseconds.
+ *
+ * @param cost empty until a round has ended
+ * @param perStep the time to evaluate a controller step; 0 until it is measured
+ */
+record PhasePlan(
+    Team team, SearchSettings settings, Optional<LeaseCosts.Cost> cost, double perStep) {
+  /** The most workers that a search asks for. */
+  static final int MOST = 1024;
+
+  /** The workers that begin with large weights. A resumed search must send each of them all. */
+  private static final int AT_FIRST = 16;
+
+  /** A lease should compute this many times as long as it moves weights. */
+  private static final double COMPUTING_PER_TRANSFER = 4;
+
+  /** A training step computes this many times as much as an evaluation. */
+  private static final double EVALUATIONS_PER_STEP = 3;
+
+  /** A pull occupies the core node for less time than a push, which the store must also sum. */
+  private static final double PULL_PER_PUSH = 2.0 / 3;
+
+  /**
+   * The most workers that pay in shared training. Fewer than one for each of the longest leases
+   * would save no transfer.
+   */
+  int trainers() {
+    int minibatches = settings.shared().minibatches();
+    int leases = Math.min(MOST, (minibatches - 1) / team.longestLease() + 1);
+    return cost.map(usual -> Math.max(leases, paying(minibatches * usual.perMinibatch(), usual)))
+        .orElseGet(this::unmeasured);
+  }
+
+  /** The most workers that pay in the controller steps. */
+  int evaluators() {
+    return cost.map(
+            usual -> paying(settings.controller().steps() * step(usual) / PULL_PER_PUSH, usual))
+        .orElseGet(this::unmeasured);
+  }
+
+  private double step(LeaseCosts.Cost usual) {
+    return perStep > 0
+        ? perStep
+        : settings.controller().architecturesPerStep()
+            * usual.perMinibatch()
+            / EVALUATIONS_PER_STEP;
+  }
+
+  private int unmeasured() {
+    return team.hasLargeWeights() ? AT_FIRST : MOST;
+  }
+
+  /** Two workers always stay, so that one can take over the task of the other. */
+  private int paying(double work, LeaseCosts.Cost usual) {
+    return team.isElastic() && usual.movesSlowly()
+        ? (int) Math.max(2, Math.min(MOST, Math.round(Math.sqrt(work / usual.perWorker()))))
+        : MOST;
+  }
+
+  /**
+   * Returns the minibatches of a lease, so that moving the weights is a small part of it and all
+   * rounds are full. The leases of one worker never grow, so that its search is repeatable.
+   */
+  int leaseLength(int workers) {
+    double wanted =
+        cost.map(
+                usual ->
+                    usual.movesSlowly()
+                        ? COMPUTING_PER_TRANSFER * usual.transfer() / usual.perMinibatch()
+                        : 0)
+            .orElse(team.hasLargeWeights() ? Double.POSITIVE_INFINITY : 0);
+    int shortest = settings.shared().minibatchesPerLease();
+    double length = Math.min(wanted, team.longestLease());
+    if (length <= shortest || workers == 1) {
+      return shortest;
+    }
+    double perWorker = (double) settings.shared().minibatches() / workers;
+    double fullRounds =
+        Math.max(Math.ceil(perWorker / team.longestLease()), Math.rint(perWorker / length));
+    return Math.max(shortest, (int) Math.ceil(perWorker / fullRounds));
+  }
+
+  /**
+   * Returns how many of some workers train a model of the finals soonest.
+   *
+   * @param period the steps between two averages, each of which costs about as much as a round
+   */
+  int perModel(int available, int period) {
+    LeaseCosts.Cost usual =
+        cost.filter(each -> team.isElastic() && each.movesSlowly()).orElse(null);
+    if (usual == null) {
+      return available;
+    }
+    int best = 1;
+    double shortest = 1;
+    for (int parts = 2; parts <= available; parts++) {
+      double time =
+          Share.cost(parts) * (1 + parts * usual.perWorker() / (period * usual.perMinibatch()));
+      if (time < shortest) {
+        best = parts;
+        shortest = time;
+      }
+    }
+    return best;
+  }
+}

@@ -1,0 +1,72 @@
+package org.actornas.controller.scaling;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.actornas.controller.lease.Placement;
+import org.actornas.controller.lease.Team;
+import org.actornas.controller.schedule.SearchSchedule;
+import org.actornas.controller.schedule.SharedWeightsSchedule;
+import org.actornas.controller.schedule.TrialSchedule;
+import org.actornas.controller.task.TaskResult;
+import org.actornas.protocol.status.Limit;
+import org.actornas.runs.plan.SearchSettings;
+
+/**
+ * Lets a search use several workers: places its tasks, says when their results count, and measures
+ * what limits the speed. Times are nanoseconds from a monotonic clock.
+ */
+public sealed interface Scaling extends Placement permits Teamwork, IndependentTrials {
+  /** Returns the scaling that suits a schedule. */
+  static Scaling of(SearchSchedule schedule, Team team, SearchSettings settings, ScalingLog log) {
+    return schedule instanceof SharedWeightsSchedule shared
+        ? new Teamwork(team, settings, shared, log)
+        : new IndependentTrials((TrialSchedule) schedule, log);
+  }
+
+  /** Notes the number of workers of the nodes that work on the search, or prepare for it. */
+  default void expect(int workers) {}
+
+  /** Chooses the minibatches in each lease of the shared training that is planned now. */
+  int planLeases();
+
+  /**
+   * Takes a result. Returns the results that count now, in order.
+   *
+   * @param transfer how long the worker has waited for the store
+   */
+  List<TaskResult> finished(TaskResult result, Duration transfer, long now);
+
+  /**
+   * Begins the next round of shared training if this one is over. Returns its results in task
+   * order; else none.
+   */
+  default List<TaskResult> endRoundIfOver(long now) {
+    return List.of();
+  }
+
+  /** When the round ends if no further result arrives; empty if it waits for one. */
+  default OptionalLong roundDeadline() {
+    return OptionalLong.empty();
+  }
+
+  /**
+   * Notes what the workers do from now on.
+   *
+   * @param busy the number of workers with a lease
+   * @param isPolicyBusy whether a request to the strategy is open
+   */
+  void observe(int busy, boolean isPolicyBusy, long now);
+
+  /** Stops measuring while no task may be leased. */
+  void rest(long now);
+
+  /** The most workers that would make the search end sooner now. */
+  int usefulWorkers();
+
+  /** What limits the speed; empty until the present workers have finished a task. */
+  Optional<Limit> limit();
+
+  void epochEnded(int epoch);
+}

@@ -1,0 +1,55 @@
+package org.actornas.controller.scaling;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.actornas.controller.task.Task;
+import org.actornas.protocol.work.Share;
+
+/**
+ * Halves the teams of the finals if their workers wait so long for each other that smaller teams
+ * would be faster. Times are nanoseconds from a monotonic clock.
+ */
+final class TeamLimit {
+  /** One lease may be slow because a teammate's program was starting. */
+  private static final int STRIKES = 2;
+
+  private final Map<Long, Start> starts = new HashMap<>();
+  private int most = Integer.MAX_VALUE;
+  private int strikes;
+
+  private record Start(int parts, long time) {}
+
+  /** The most workers of a team. */
+  int most() {
+    return most;
+  }
+
+  void leased(Task task, int parts, long now) {
+    starts.put(task.id(), new Start(parts, now));
+  }
+
+  /**
+   * @param waited how long the lease's holder has waited for the store and its teammates
+   */
+  void finished(Task task, Duration waited, long now) {
+    Start start = starts.remove(task.id());
+    if (start == null || start.parts() == 1) {
+      return;
+    }
+    double overhead =
+        (double) waited.toNanos() / Math.max(1, now - start.time() - waited.toNanos());
+    int half = start.parts() / 2;
+    double ofHalf = Share.cost(half) * (half == 1 ? 1 : 1 + overhead / 2);
+    strikes = ofHalf < Share.cost(start.parts()) * (1 + overhead) ? strikes + 1 : 0;
+    if (strikes == STRIKES) {
+      most = Math.min(most, half);
+      strikes = 0;
+    }
+  }
+
+  /** Lifts the limit, because the worker that has left may have been the slow one. */
+  void workerLeft() {
+    most = Integer.MAX_VALUE;
+  }
+}

@@ -1,0 +1,322 @@
+package org.actornas.controller.scaling;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import org.actornas.controller.lease.Team;
+import org.actornas.controller.schedule.SharedWeightsSchedule;
+import org.actornas.controller.task.Task;
+import org.actornas.controller.task.TaskResult;
+import org.actornas.protocol.status.Limit;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.work.Share;
+import org.actornas.protocol.work.Work;
+import org.actornas.runs.plan.SearchSettings;
+
+/**
+ * Lets several workers train shared weights and finalists. It forms the rounds of shared training,
+ * puts results into an order that does not depend on timing, and measures what limits the speed.
+ * Results wait here until they count. A checkpoint does not contain them, so a resumed search
+ * repeats their tasks. Times are nanoseconds from a monotonic clock.
+ */
+final class Teamwork implements Scaling {
+
+  private final Team team;
+  private final SearchSettings settings;
+  private final SharedWeightsSchedule schedule;
+  private final ScalingLog log;
+  private final Round round;
+  private final LeaseCosts costs = new LeaseCosts();
+  private final TimeUse time = new TimeUse();
+  private final Crew crew = new Crew();
+  private final TeamLimit teamLimit = new TeamLimit();
+
+  /** The evaluations that wait for the result of an earlier task. */
+  private final Map<Long, TaskResult> early = new HashMap<>();
+
+  private PhasePlan plan;
+  private int workers;
+  private int slowWorkers;
+  private int expected;
+  private int perModel = 1;
+  private int minibatchesPerLease;
+
+  Teamwork(Team team, SearchSettings settings, SharedWeightsSchedule schedule, ScalingLog log) {
+    this.team = team;
+    this.settings = settings;
+    this.schedule = schedule;
+    this.log = log;
+    this.plan = new PhasePlan(team, settings, Optional.empty(), 0);
+    this.round = Round.of(team, crew.training(), schedule::openTraining, () -> plan.trainers());
+    this.minibatchesPerLease = settings.shared().minibatchesPerLease();
+    schedule.divideFinals(models -> partsAmong(fastWorkers(), models));
+  }
+
+  @Override
+  public boolean mayTrain(String worker, Task task, long now) {
+    return round.admits(worker, task, now);
+  }
+
+  @Override
+  public OptionalLong roundDeadline() {
+    return round.deadline();
+  }
+
+  @Override
+  public void count(List<String> present) {
+    workers = present.size();
+    slowWorkers = team.isElastic() ? (int) present.stream().filter(crew::isSlow).count() : 0;
+    schedule.learnFrom(stepsPerUpdate());
+  }
+
+  @Override
+  public void expect(int count) {
+    expected = count;
+  }
+
+  private int fastWorkers() {
+    return Math.max(1, workers - slowWorkers);
+  }
+
+  private int stepsPerUpdate() {
+    return settings.stepsPerUpdate(team.sizeWith(Math.min(fastWorkers(), plan.evaluators())));
+  }
+
+  /** The most workers that pay in any phase of an epoch. */
+  private int crewSize() {
+    long steps =
+        settings.asynchrony().isOverlapped()
+            ? PhasePlan.MOST
+            : (long) settings.stepsPerUpdate(team.sizeWith(PhasePlan.MOST))
+                + settings.asynchrony().maxLag();
+    int tasks = (settings.shared().minibatches() - 1) / settings.shared().minibatchesPerLease() + 1;
+    return (int)
+        Math.max(
+            Math.min(plan.evaluators(), steps),
+            Math.min(plan.trainers(), team.sizeWith(Math.min(tasks, PhasePlan.MOST))));
+  }
+
+  private boolean movesSlowly() {
+    return costs.usual().map(LeaseCosts.Cost::movesSlowly).orElse(team.hasLargeWeights());
+  }
+
+  /** Whether a worker would only slow the search down, because it lacks the weights. */
+  private boolean isSpare(String worker) {
+    return team.isElastic()
+        && schedule.phase().compareTo(Phase.DERIVATION) <= 0
+        && movesSlowly()
+        && !crew.hasRoomFor(worker, Math.max(2, crewSize()));
+  }
+
+  @Override
+  public boolean holdsBack(String worker, int waiting) {
+    return isSpare(worker)
+        || (team.isElastic()
+            && schedule.phase() == Phase.CONTROLLER
+            && crew.wouldDelay(worker, waiting));
+  }
+
+  /** Training goes to the fastest worker. */
+  @Override
+  public double rank(String worker, boolean forTraining) {
+    if (isSpare(worker) || (team.isElastic() && crew.isSlow(worker))) {
+      return Double.MAX_VALUE;
+    }
+    if (team.isElastic() && movesSlowly() && !crew.has(worker)) {
+      return Double.MAX_VALUE / 2;
+    }
+    return forTraining ? crew.training().of(worker) : 0;
+  }
+
+  @Override
+  public OptionalLong due(Task task) {
+    return team.isElastic()
+        ? crew.due(task, costs.usual().map(LeaseCosts.Cost::transfer).orElse(0.0))
+        : OptionalLong.empty();
+  }
+
+  @Override
+  public boolean isSlow(String worker) {
+    return team.isElastic() && crew.isSlow(worker);
+  }
+
+  @Override
+  public int parts(Task task) {
+    return task instanceof Task.ScratchTraining leg && leg.stage() == Phase.FINALS
+        ? partsAmong(fastWorkers(), schedule.modelsInFinals())
+        : 1;
+  }
+
+  private int partsAmong(int available, int models) {
+    return plan.perModel(
+        Math.min(teamLimit.most(), team.perModelWith(available, models)), period());
+  }
+
+  private int period() {
+    return Math.max(Share.SHORTEST_PERIOD, minibatchesPerLease);
+  }
+
+  @Override
+  public List<Work> lease(Task task, List<String> holders, long now) {
+    if (task instanceof Task.ScratchTraining leg) {
+      if (leg.stage() == Phase.FINALS && holders.size() != perModel) {
+        perModel = holders.size();
+        log.teamsResized(perModel);
+      }
+      if (team.isElastic()) {
+        teamLimit.leased(task, holders.size(), now);
+      }
+      return holders.size() == 1
+          ? List.of(leg.work())
+          : IntStream.range(0, holders.size())
+              .<Work>mapToObj(
+                  part -> leg.work().sharedAs(new Share(part, holders.size(), period())))
+              .toList();
+    }
+    crew.leased(task, holders.get(0), now);
+    if (task instanceof Task.Training) {
+      round.leased(task, holders.get(0), now);
+    }
+    // A lease outside a round would make each worker that is about to join pull all weights.
+    int size = Math.max(workers, expected);
+    return List.of(schedule.workFor(task, team.usesRoundsWith(size), team.compressesWith(size)));
+  }
+
+  @Override
+  public void lost(Task task) {
+    round.lost(task);
+    crew.lost(task);
+  }
+
+  @Override
+  public void overtaken(Task task, long now) {
+    crew.overtaken(task, now);
+    lost(task);
+  }
+
+  @Override
+  public void left(String worker) {
+    crew.left(worker);
+    teamLimit.workerLeft();
+  }
+
+  @Override
+  public int planLeases() {
+    int trainers = costs.usual().isEmpty() ? Math.max(fastWorkers(), expected) : fastWorkers();
+    int length =
+        plan.leaseLength(team.isElastic() ? Math.min(team.sizeWith(trainers), plan.trainers()) : 1);
+    if (length != minibatchesPerLease) {
+      log.leasesResized(schedule.epoch(), length);
+      minibatchesPerLease = length;
+    }
+    return length;
+  }
+
+  @Override
+  public List<TaskResult> endRoundIfOver(long now) {
+    List<TaskResult> results = round.endIfOver(now);
+    if (!results.isEmpty()) {
+      costs.roundEnded();
+      plan = new PhasePlan(team, settings, costs.usual(), plan.perStep());
+    }
+    return results;
+  }
+
+  /** The results of training count when their round ends. */
+  @Override
+  public List<TaskResult> finished(TaskResult result, Duration transfer, long now) {
+    time.finished(transfer);
+    Task task = result.task();
+    teamLimit.finished(task, transfer, now);
+    OptionalLong took = crew.finished(task, result.worker(), transfer, now);
+    if (task instanceof Task.Training) {
+      took.ifPresent(nanos -> costs.finished(task, nanos, transfer));
+      round.finished(result, now);
+      return List.of();
+    }
+    // Training from scratch is too expensive to repeat, so its result never waits.
+    if (team.isElastic()
+        || settings.asynchrony().isOverlapped()
+        || task instanceof Task.ScratchTraining) {
+      return List.of(result);
+    }
+    early.put(task.id(), result);
+    List<TaskResult> due =
+        schedule.openTasks().stream()
+            .map(Task::id)
+            .takeWhile(early::containsKey)
+            .map(early::get)
+            .toList();
+    due.forEach(each -> early.remove(each.task().id()));
+    return due;
+  }
+
+  @Override
+  public void observe(int busy, boolean isPolicyBusy, long now) {
+    time.enter(new TimeUse.Moment(workers, busy, idleFor(busy, isPolicyBusy)), now);
+  }
+
+  @Override
+  public void rest(long now) {
+    time.rest(now);
+  }
+
+  private Limit.Cause idleFor(int busy, boolean isPolicyBusy) {
+    boolean trains = schedule.openTraining().findAny().isPresent();
+    if (!trains && (isPolicyBusy || busy == 0)) {
+      return Limit.Cause.POLICY;
+    }
+    if (team.isFullWith(workers - 1) && schedule.progress().hasEpochsLeft()) {
+
+      return Limit.Cause.TRAIN_AT_ONCE;
+    }
+    if (team.isElastic() && workers > (trains ? plan.trainers() : plan.evaluators())) {
+      return Limit.Cause.TRANSFER;
+    }
+    long atATime =
+        trains
+            ? (settings.shared().minibatches() - 1) / minibatchesPerLease + 1
+            : schedule.progress().hasEpochsLeft()
+                ? (long) stepsPerUpdate() + settings.asynchrony().maxLag()
+                : busy;
+    return atATime < workers ? Limit.Cause.FEW_TASKS : Limit.Cause.SLOWEST_WORKER;
+  }
+
+  @Override
+  public int usefulWorkers() {
+    if (schedule.phase() == Phase.FINALS) {
+      int models = schedule.modelsInFinals();
+      return Math.max(1, schedule.openTasks().size() * partsAmong(PhasePlan.MOST, models));
+    }
+    if (schedule.phase() == Phase.RETRAINING) {
+      return Math.max(1, schedule.openTasks().size());
+    }
+    return crewSize();
+  }
+
+  @Override
+  public Optional<Limit> limit() {
+    if (!schedule.progress().hasEpochsLeft()) {
+      return time.limit(
+          (schedule.phase() == Phase.FINALS ? usefulWorkers() : schedule.openTasks().size())
+                  > workers
+              ? Limit.Cause.COMPUTING
+              : Limit.Cause.FEW_TASKS);
+    }
+    return time.limit(team.isFullWith(workers) ? Limit.Cause.TRAIN_AT_ONCE : Limit.Cause.COMPUTING);
+  }
+
+  @Override
+  public void epochEnded(int epoch) {
+    limit().ifPresent(limit -> log.epochLimited(epoch, limit));
+    time.epochEnded();
+    costs.epochEnded();
+    double perStep = crew.evaluating().usual() * settings.controller().architecturesPerStep();
+    plan = new PhasePlan(team, settings, costs.usual(), perStep);
+    crew.epochEnded(Math.max(2, crewSize()));
+  }
+}

@@ -1,0 +1,93 @@
+package org.actornas.controller.scaling;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.actornas.protocol.status.Limit;
+
+/**
+ * Adds up what the workers spend their time on, over the current and the previous epoch. Times are
+ * nanoseconds from a monotonic clock.
+ */
+final class TimeUse {
+  /** The workers are the limit if they compute at least this share of their time. */
+  private static final double BUSY = 2.0 / 3;
+
+  private Map<Limit.Cause, Double> previous = Map.of();
+  private Map<Limit.Cause, Double> current = new EnumMap<>(Limit.Cause.class);
+  private Moment moment = new Moment(0, 0, Limit.Cause.POLICY);
+  private long since;
+  private boolean hasResult;
+
+  /**
+   * What the workers do at one time.
+   *
+   * @param busy the number of workers with a lease
+   * @param idleFor why the other workers have none
+   */
+  record Moment(int workers, int busy, Limit.Cause idleFor) {}
+
+  /**
+   * Notes what the workers do from now on. If their number changes, the measurement starts anew.
+   */
+  void enter(Moment next, long now) {
+    double passed = (double) (now - since);
+    add(Limit.Cause.COMPUTING, passed * moment.busy());
+    add(moment.idleFor(), passed * (moment.workers() - moment.busy()));
+    if (next.workers() != moment.workers()) {
+      previous = Map.of();
+      current.clear();
+      hasResult = false;
+    }
+    moment = next;
+    since = now;
+  }
+
+  /** Stops measuring until the next {@link #enter}. */
+  void rest(long now) {
+    enter(new Moment(0, 0, Limit.Cause.POLICY), now);
+  }
+
+  /** Notes a result, and how much of its lease the worker has waited for the store. */
+  void finished(Duration transfer) {
+    add(Limit.Cause.COMPUTING, (double) -transfer.toNanos());
+    add(Limit.Cause.TRANSFER, (double) transfer.toNanos());
+    hasResult = true;
+  }
+
+  void epochEnded() {
+    previous = current;
+    current = new EnumMap<>(Limit.Cause.class);
+  }
+
+  private void add(Limit.Cause cause, double nanos) {
+    current.merge(cause, nanos, Double::sum);
+  }
+
+  private double spent(Limit.Cause cause) {
+    return Math.max(0, previous.getOrDefault(cause, 0.0) + current.getOrDefault(cause, 0.0));
+  }
+
+  /**
+   * Returns the limit; empty until the present workers have finished a task.
+   *
+   * @param ifBusy the cause if the workers compute most of the time
+   */
+  Optional<Limit> limit(Limit.Cause ifBusy) {
+    double all = Stream.of(Limit.Cause.values()).mapToDouble(this::spent).sum();
+    if (!hasResult || all == 0) {
+      return Optional.empty();
+    }
+    double computing = spent(Limit.Cause.COMPUTING) / all;
+    if (computing >= BUSY) {
+      return Optional.of(new Limit(ifBusy, computing));
+    }
+    return Stream.of(Limit.Cause.values())
+        .filter(cause -> cause != Limit.Cause.COMPUTING)
+        .max(Comparator.comparingDouble(this::spent))
+        .map(cause -> new Limit(cause, computing));
+  }
+}

@@ -1,0 +1,84 @@
+package org.actornas.controller.schedule;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.actornas.controller.strategy.UntriedProposals;
+import org.actornas.controller.task.StartingPoint;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.Untried;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Trial;
+
+/**
+ * Keeps a search from trying an architecture twice, if its settings ask for that. An architecture
+ * counts as tried as soon as it is sampled. Also knows which starting points are still untried.
+ */
+final class Coverage {
+  private final Optional<Distinct> settings;
+  private Optional<Untried> untried;
+
+  private final List<StartingPoint> startWith;
+  private List<StartingPoint> waiting;
+
+  Coverage(Optional<Distinct> settings, List<StartingPoint> startWith) {
+    this.startWith = startWith;
+    this.waiting = new ArrayList<>(startWith);
+    this.settings = settings;
+    this.untried = settings.map(distinct -> new Untried(distinct.space()));
+  }
+
+  void tried(List<Architecture> architectures) {
+    untried.ifPresent(left -> architectures.forEach(left::remove));
+    waiting.removeIf(point -> architectures.stream().anyMatch(point::isMetBy));
+  }
+
+  /** The architectures of the next untried starting points. */
+  List<Architecture> startingPoints(int most) {
+    return StartingPoint.architecturesOf(waiting, most);
+  }
+
+  /**
+   * Marks what a resumed search has tried. If the search had no success, or nothing left to try,
+   * its failed architectures get a new chance, because the user may have removed the cause. An
+   * outdated failure always gets one.
+   *
+   * @param running the architectures of the steps that have no result yet
+   */
+  void restore(Objectives objectives, List<Trial> history, List<Architecture> running) {
+    List<Architecture> succeeded =
+        history.stream().filter(objectives::succeeded).map(Trial::architecture).toList();
+    tried(history.stream().filter(line -> !isOutdated(line)).map(Trial::architecture).toList());
+    if (succeeded.isEmpty() || (isComplete() && running.isEmpty())) {
+      untried = settings.map(distinct -> new Untried(distinct.space()));
+      waiting = new ArrayList<>(startWith);
+      tried(succeeded);
+    }
+    tried(running);
+  }
+
+  private boolean isOutdated(Trial line) {
+    return settings.filter(distinct -> distinct.isOutdated().test(line.result())).isPresent();
+  }
+
+  /** Whether the whole search space has been tried. */
+  boolean isComplete() {
+    return untried.filter(Untried::isEmpty).isPresent();
+  }
+
+  /** The number of architectures that have been tried. */
+  int size() {
+    return untried.map(Untried::tried).orElse(0);
+  }
+
+  /** The source of the next step's architectures; empty if the strategy may repeat itself. */
+  Optional<UntriedProposals> proposals(List<Architecture> running) {
+    return untried.map(
+        left -> new UntriedProposals(left, running, settings.orElseThrow().random()));
+  }
+
+  /** How often a step evaluates each of its architectures. */
+  int repeats() {
+    return settings.map(Distinct::repeats).orElse(1);
+  }
+}

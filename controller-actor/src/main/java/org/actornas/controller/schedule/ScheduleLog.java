@@ -1,0 +1,99 @@
+package org.actornas.controller.schedule;
+
+import java.math.BigDecimal;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.actornas.controller.finals.Finals;
+import org.actornas.controller.task.Finalist;
+import org.actornas.controller.task.SearchEvent;
+import org.actornas.controller.task.Task;
+import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report;
+import org.slf4j.Logger;
+import org.slf4j.helpers.NOPLogger;
+
+/** Logs the events that only one of the schedules has. */
+public record ScheduleLog(Supplier<Logger> logger) {
+  /** Logs nothing. */
+  public static final ScheduleLog NONE = new ScheduleLog(() -> NOPLogger.NOP_LOGGER);
+
+  private void log(LogEvent event, Object... values) {
+    event.log(logger.get(), values);
+  }
+
+  // ---- shared weights
+
+  /** Logs a final candidate that was scored or retrained. */
+  void candidate(long task, Trial trial, Objective objective) {
+    log(
+        trial.stage() == Phase.DERIVATION
+            ? LogEvent.CANDIDATE_SCORED
+            : LogEvent.CANDIDATE_RETRAINED,
+        task,
+        trial.step(),
+        trial.origin().worker(),
+        new Report.NamedNumber(objective.name(), objective.of(trial.result())),
+        trial.architecture().text());
+  }
+
+  void finalist(
+      SearchEvent.TrainedFromScratch event,
+      Finals.Position position,
+      Objective objective,
+      boolean failsIfDiverged) {
+    Task.ScratchTraining task = event.task();
+    long number = task.finalist().number();
+    double value = objective.of(event.report());
+    log(
+        LogEvent.FINALIST_TRAINED,
+        task.id(),
+        number,
+        event.worker(),
+        task.until(),
+        new Report.NamedNumber(objective.name(), value),
+        position.round(),
+        position.rounds(),
+        position.goal(),
+        task.finalist().variant().map(any -> settings(task.finalist())));
+    if (!Double.isFinite(value) && (failsIfDiverged || !event.report().hasFailed())) {
+      log(LogEvent.FINALIST_DIVERGED, task.id(), number, task.until(), task.finalist().restarts());
+    }
+  }
+
+  private static String settings(Finalist one) {
+    return (one.yardstick() ? "" : one.trial().architecture() + ", ")
+        + one.settings().stream()
+            .map(
+                number ->
+                    number.name()
+                        + " "
+                        + BigDecimal.valueOf(number.value()).stripTrailingZeros().toPlainString())
+            .collect(Collectors.joining(", "));
+  }
+
+  void winnerMissing(String reason) {
+    log(LogEvent.WINNER_MISSING, reason);
+  }
+
+  // ---- trials
+
+  void evaluationCompared(long task, String worker, int rung, double reward, boolean goesOn) {
+    log(
+        goesOn ? LogEvent.EVALUATION_PROMOTED : LogEvent.EVALUATION_STOPPED,
+        task,
+        worker,
+        rung,
+        reward);
+  }
+
+  void confirmationsStarted(int trials) {
+    log(LogEvent.CONFIRMATIONS_STARTED, trials);
+  }
+
+  void spaceExhausted(int architectures, int epoch) {
+    log(LogEvent.SPACE_EXHAUSTED, architectures, epoch);
+  }
+}

@@ -1,0 +1,508 @@
+package org.actornas.controller.schedule;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntUnaryOperator;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.actornas.controller.finals.FinalStages;
+import org.actornas.controller.finals.Finals;
+import org.actornas.controller.finals.FinalsPace;
+import org.actornas.controller.task.Effects;
+import org.actornas.controller.task.Next;
+import org.actornas.controller.task.SearchEvent;
+import org.actornas.controller.task.StartingPoint;
+import org.actornas.controller.task.Subject;
+import org.actornas.controller.task.Task;
+import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.Work;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.results.Effort;
+import org.actornas.runs.results.EpochSummary;
+
+/**
+ * The loop of the paper (Adam and Lorraine, 2019). Each epoch trains the shared weights and then
+ * the policy, as ENAS does (section 2.3), and lets the memory buffer store architectures (section
+ * 3.3).
+ *
+ * <pre>
+ *   SHARED ------> CONTROLLER ------> MEMORY ------> EPOCH_END ---> SHARED of the next epoch
+ *   train S        C steps of         store cells     record the     or, after the last epoch,
+ *   minibatches    the policy                         epoch          DERIVATION, RETRAINING, FINALS
+ * </pre>
+ *
+ * With the {@linkplain Schedule setting} {@code overlapped}, the phase OVERLAPPED replaces SHARED
+ * and CONTROLLER. After m of the epoch's S minibatches, the policy may have sampled at most {@code
+ * 1 + C m / S} controller steps. The training of the next epoch is planned early, so that workers
+ * do not run out of tasks.
+ */
+public final class SharedWeightsSchedule implements SearchSchedule {
+  /**
+   * The percentage of a budget of time after which no epoch begins, if training from scratch
+   * follows.
+   */
+  private static final int PERCENT_BEFORE_FINALS = 25;
+
+  /** The percentage if only the derivation follows. */
+  private static final int PERCENT_BEFORE_DERIVATION = 85;
+
+  private final SearchSettings settings;
+  private final Subject subject;
+  private final ScheduleLog log;
+  private final SearchProgress progress;
+  private final PolicyProgress policy;
+  private final SharedTraining training;
+  private final FinalsPace pace;
+  private final FinalStages finals;
+  private final Spending spending;
+
+  /**
+   * Creates the schedule of a new search.
+   *
+   * @param usesMemory whether the strategy fills and reads the memory buffer
+   * @param rewardEntropyWeight the weight of a cell's entropy in its reward
+   */
+  public SharedWeightsSchedule(
+      SearchSettings settings,
+      boolean usesMemory,
+      float rewardEntropyWeight,
+      Subject subject,
+      ScheduleLog log) {
+    this.settings = settings;
+    this.subject = subject;
+    this.log = log;
+    boolean drift = !subject.resultRules().hasKnownScale();
+    this.progress =
+        new SearchProgress(
+            settings,
+            usesMemory,
+            new ControllerSteps.Rewards(
+                subject.objectives(), rewardEntropyWeight, 1, drift, task -> List.of()),
+            firstPhase());
+    this.policy = progress.policy();
+    this.training = new SharedTraining(settings, new CursorPool(subject.starts()));
+    this.pace =
+        new FinalsPace(settings, subject.finalsRules().limits(), subject.finalsRules().variants());
+    this.finals = new FinalStages(settings, subject, pace);
+    boolean trainsFromScratch =
+        subject.finals().isPresent() || settings.candidates().retrained() > 0;
+    this.spending =
+        new Spending(
+            settings,
+            subject.objectives(),
+            trainsFromScratch ? PERCENT_BEFORE_FINALS : PERCENT_BEFORE_DERIVATION);
+  }
+
+  @Override
+  public Next next(BooleanSupplier lacksTasks) {
+    return switch (phase()) {
+      case SHARED -> trainingIsDue() ? sampleTraining() : new Next.Wait();
+      case CONTROLLER -> nextControllerStep();
+      case OVERLAPPED -> trainingIsDue() ? sampleTraining() : nextControllerStep();
+      case MEMORY -> progress.sampleForMemory();
+      case EPOCH_END -> new Next.EndEpoch(summary());
+      case DERIVATION -> finals.needsCandidates() ? sampleCandidates() : new Next.Wait();
+      case RETRAINING, FINALS -> new Next.Wait();
+      case DONE -> new Next.Finish();
+    };
+  }
+
+  @Override
+  public Effects apply(SearchEvent event) {
+    if (event instanceof SearchEvent.TrainingSampled sampled) {
+      return planTraining(sampled);
+    } else if (event instanceof SearchEvent.TrainingDone done) {
+      return finishTraining(done);
+    } else if (event instanceof SearchEvent.StepSampled sampled) {
+      return planSteps(sampled);
+    } else if (event instanceof SearchEvent.RewardAccepted accepted) {
+      return progress.acceptReward(accepted, UnaryOperator.identity());
+    } else if (event instanceof SearchEvent.PolicyUpdated updated) {
+      return finishUpdate(updated);
+    } else if (event instanceof SearchEvent.MemoryStored stored) {
+      return progress.finishMemory(stored);
+    } else if (event instanceof SearchEvent.EpochEnded ended) {
+      return endEpoch(ended);
+    }
+    return advanceFinalStages(event);
+  }
+
+  // ---- 1. The policy samples a cell for each minibatch, and workers train the shared weights.
+
+  private Phase firstPhase() {
+    if (settings.hasFixedWeights()) {
+      return Phase.CONTROLLER;
+    }
+    return settings.asynchrony().isOverlapped() ? Phase.OVERLAPPED : Phase.SHARED;
+  }
+
+  private boolean trainingIsDue() {
+    boolean aheadIsDue = phase() == Phase.OVERLAPPED && !isPlannedAhead() && training.runsShort();
+    return !training.isPlanned() || aheadIsDue;
+  }
+
+  private boolean isPlannedAhead() {
+    return training.isPlannedAhead() || isLastEpoch();
+  }
+
+  private Next sampleTraining() {
+    return progress.sample(Next.Purpose.TRAINING, settings.shared().minibatches());
+  }
+
+  private Effects planTraining(SearchEvent.TrainingSampled event) {
+    progress.require(phase() == firstPhase() && trainingIsDue(), event);
+    List<Task.Training> tasks = training.plan(event, progress.nextTask(), policy.version());
+    progress.planned(tasks, event.architectures());
+    endStepsIfDone();
+    return Effects.ofTasks(tasks);
+  }
+
+  private Effects finishTraining(SearchEvent.TrainingDone event) {
+    progress.require(training.isOpen(event.taskId()), event);
+    training.finish(event);
+    if (phase() == Phase.SHARED && training.isDone()) {
+      progress.enter(Phase.CONTROLLER);
+    }
+    endStepsIfDone();
+    return Effects.NONE;
+  }
+
+  // ---- 2. Workers evaluate sampled cells. The policy learns from their rewards, and reconstructs
+  // cells from the memory buffer.
+
+  /**
+   * Decides whether the policy samples or updates next. In the alternating schedule, the order of
+   * these actions must not depend on the speed of the workers. So a step is sampled as soon as
+   * {@link Asynchrony#maxLag} allows it. In the overlapped schedule, the policy first learns from
+   * all rewards that have arrived.
+   */
+  private Next nextControllerStep() {
+    Optional<Next> update = progress.dueUpdate();
+    if (update.isPresent() && (settings.asynchrony().isOverlapped() || !stepIsDue())) {
+      return update.get();
+    }
+    int cells = policy.stepsToSample() * settings.controller().architecturesPerStep();
+    return stepIsDue() ? progress.sample(Next.Purpose.STEP, allowed(cells)) : new Next.Wait();
+  }
+
+  private boolean stepIsDue() {
+    return allowed(1) > 0
+        && policy.sampledInPhase() < settings.controller().steps()
+        && policy.lag() <= settings.asynchrony().maxLag()
+        && (phase() == Phase.CONTROLLER || policy.sampledInPhase() <= stepsPaced());
+  }
+
+  /** After m of the epoch's S minibatches, {@code C m / S} of its C steps are due. */
+  private long stepsPaced() {
+    return (long) settings.controller().steps()
+        * training.tally().minibatches()
+        / settings.shared().minibatches();
+  }
+
+  @Override
+  public boolean admits(Next.Sample step) {
+    return allowed(1) > 0;
+  }
+
+  private Effects planSteps(SearchEvent.StepSampled event) {
+    progress.require(
+        (phase() == Phase.CONTROLLER || phase() == Phase.OVERLAPPED) && stepIsDue(), event);
+    spending.started(event.architectures().size());
+    return progress.planSteps(event);
+  }
+
+  private Effects finishUpdate(SearchEvent.PolicyUpdated event) {
+    Effects effects = progress.finishUpdate(event);
+    endStepsIfDone();
+    return effects;
+  }
+
+  // ---- 3. The memory buffer stores cells of the trained policy, and the epoch ends.
+
+  /**
+   * Ends the phase if the policy has made all its updates. In the overlapped schedule, this epoch's
+   * shared training must also be done, and the next epoch's must be planned.
+   */
+  private void endStepsIfDone() {
+    boolean othersDone =
+        phase() == Phase.CONTROLLER
+            || (phase() == Phase.OVERLAPPED && training.isDone() && isPlannedAhead());
+    if (othersDone && (progress.hasLearnedAllSteps() || isExhausted())) {
+      progress.endSteps();
+    }
+  }
+
+  private Effects endEpoch(SearchEvent.EpochEnded event) {
+    progress.require(phase() == Phase.EPOCH_END, event);
+    if (isLastEpoch()) { // keep the last epoch's metrics for the status
+      progress.enter(finals.phase());
+    } else {
+      beginNextEpoch();
+    }
+    return Effects.NONE;
+  }
+
+  private void beginNextEpoch() {
+    training.beginEpoch();
+    progress.beginNextEpoch(firstPhase());
+  }
+
+  /** Whatever the budget says, each epoch whose training is planned is finished. */
+  private boolean isLastEpoch() {
+    long unsampled =
+        phase() == Phase.OVERLAPPED ? settings.controller().steps() - policy.sampledInPhase() : 0;
+    boolean isSpent =
+        spending.reached().isPresent()
+            || spending.evaluationsLeft()
+                <= unsampled * settings.controller().architecturesPerStep()
+            || (epoch() >= settings.epochs() && !settings.budget().replacesEpochs());
+    return epoch() >= settings.mostEpochs() || (!training.isPlannedAhead() && isSpent);
+  }
+
+  // ---- 4. The policy samples the final candidates. Workers score them, and train the best ones
+  // from scratch.
+
+  private Next sampleCandidates() {
+    return progress.sample(Next.Purpose.CANDIDATES, settings.candidates().count());
+  }
+
+  /**
+   * Untrained weights say nothing about the user's architectures, so these are final candidates.
+   * With fixed weights, they are also the first trials.
+   */
+  @Override
+  public Next.Guidance guidance(Next.Sample sample) {
+    if (sample.purpose() == Next.Purpose.CANDIDATES) {
+      return Next.Guidance.beginningWith(
+          StartingPoint.architecturesOf(subject.named(), sample.count()));
+    }
+    boolean leads = sample.purpose() == Next.Purpose.STEP && settings.hasFixedWeights();
+    return Next.Guidance.beginningWith(
+        subject.named().stream()
+            .skip(sample.firstCounter())
+            .limit(leads ? sample.count() : 0)
+            .map(StartingPoint::architecture)
+            .toList());
+  }
+
+  private Effects advanceFinalStages(SearchEvent event) {
+    progress.require(!progress.hasEpochsLeft(), event);
+    Optional<Finals.Position> round = finals.position(); // the event may end it
+    Effects effects =
+        finals
+            .apply(event, epoch(), progress.nextTask())
+            .orElseThrow(() -> progress.impossible(event));
+    progress.planned(
+        effects.tasks(),
+        event instanceof SearchEvent.CandidatesSampled sampled
+            ? sampled.architectures()
+            : List.of());
+    progress.enter(finals.phase());
+    Objective objective = subject.objectives().main();
+    if (event instanceof SearchEvent.CandidatesScored scored) {
+      effects.history().forEach(line -> log.candidate(scored.taskId(), line, objective));
+    } else if (event instanceof SearchEvent.TrainedFromScratch trained) {
+      if (trained.task().stage() == Phase.RETRAINING) {
+        log.candidate(trained.task().id(), trained.trial(), objective);
+      } else {
+        log.finalist(
+            trained, round.orElseThrow(), objective, subject.resultRules().failureIsDivergence());
+      }
+    }
+    return effects;
+  }
+
+  /** Only the task fails, because failing the search would discard its result. */
+  @Override
+  public Optional<Report> reportOfAbandoned(Task task, String reason) {
+    if (!(task instanceof Task.ScratchTraining leg)) {
+      return Optional.empty();
+    }
+    Objective objective = subject.objectives().main();
+    return leg.stage() == Phase.RETRAINING
+        ? Optional.of(objective.report(objective.worst(), 0))
+        : Optional.of(Report.failed(reason)).filter(any -> leg.finalist().isDispensable());
+  }
+
+  /** The best final candidate, or the {@link BestTrial} until one has been scored. */
+  @Override
+  public Optional<Trial> best() {
+    return scored().stream().min(subject.objectives().bestFirst()).or(progress::best);
+  }
+
+  @Override
+  public SearchEnd finished() {
+    Optional<Trial> best = best().filter(subject.objectives()::succeeded);
+    if (best.isPresent()) {
+      finals.whyNoWinner().ifPresent(log::winnerMissing);
+      return new SearchEnd.Completed(best.get(), scored(), finals.result());
+    }
+    String failure =
+        scored().stream()
+            .map(trial -> trial.result().failure())
+            .filter(text -> !text.isEmpty())
+            .findFirst()
+            .map(text -> text.replaceFirst("\\.?$", ". "))
+            .orElse("");
+    return new SearchEnd.Failed(
+        "the search diverged: none of its %d candidates has a finite %s. %s%s"
+            .formatted(
+                scored().size(),
+                subject.objectives().main().name(),
+                failure,
+                subject.resultRules().ifDiverged().sentence()));
+  }
+
+  @Override
+  public SearchEnd stopped(String reason) {
+    return new SearchEnd.Stopped(reason, best().filter(subject.objectives()::succeeded), scored());
+  }
+
+  // ---- the budget
+
+  @Override
+  public Optional<Budget.Part> reviewBudget(Effort spent, int workers) {
+    pace.review(spent, workers, progress.nextArchitecture());
+    spending.review(spent.time(), progress.best());
+    endStepsIfDone();
+    return spending.reached().filter(part -> part != Budget.Part.TIME); // the finals have the rest
+  }
+
+  /** How many of some further cells may be evaluated. */
+  private int allowed(int wanted) {
+    return (int) Math.min(wanted, spending.evaluationsLeft());
+  }
+
+  private boolean isExhausted() {
+    return allowed(1) <= 0 && policy.isIdle();
+  }
+
+  // ---- what the workers need
+
+  @Override
+  public List<Task> openTasks() {
+    List<Task> open = new ArrayList<>(training.open().toList());
+    open.addAll(policy.openTasks());
+    open.addAll(finals.openTasks());
+    open.sort(Comparator.comparingLong(Task::id));
+    return open;
+  }
+
+  /** The training tasks that are not done, in the order of planning. */
+  public Stream<Task.Training> openTraining() {
+    return training.open();
+  }
+
+  /**
+   * Returns the work for an open task. Each lease of the task computes the same. The first lease of
+   * a training task assigns a free cursor to the task.
+   *
+   * @param inRound whether the store merges the result of training with the others of a round
+   * @param compressed whether that round spares the network
+   */
+  public Work workFor(Task task, boolean inRound, boolean compressed) {
+    if (task instanceof Task.Training train) {
+      return new Work.TrainShared(
+          train.architectures(),
+          training.cursorOf(train),
+          train.learningRate(),
+          train.firstStep(),
+          inRound,
+          compressed);
+    } else if (task instanceof Task.Evaluation evaluation) {
+      return evaluation.work();
+    } else if (task instanceof Task.ScratchTraining leg) {
+      return leg.work();
+    }
+    return new Work.Score(task.architectures());
+  }
+
+  /** The number of training tasks that are done. The store has applied the push of each of them. */
+  @Override
+  public long weightsVersion() {
+    return training.tasksDone();
+  }
+
+  /** Sets the number of controller steps that one policy update learns from. At first it is 1. */
+  public void learnFrom(int steps) {
+    policy.learnFrom(steps);
+  }
+
+  /** The number of models that train in this round of the finals. */
+  public int modelsInFinals() {
+    return finals.models();
+  }
+
+  /** Tells the plan of the finals how many workers each model gets, by the number of models. */
+  public void divideFinals(IntUnaryOperator workersPerModel) {
+    pace.divideBy(workersPerModel);
+  }
+
+  // ---- the state
+
+  @Override
+  public SearchProgress progress() {
+    return progress;
+  }
+
+  /** The scored candidates, in the order of the history. */
+  public List<Trial> scored() {
+    return finals.scored();
+  }
+
+  private EpochSummary summary() {
+    return progress.summary(training.tally(), best());
+  }
+
+  @Override
+  public Standing standing() {
+    int minibatches = training.tally().minibatches();
+    return switch (phase()) {
+      case SHARED -> standing(minibatches, settings.shared().minibatches());
+      case CONTROLLER ->
+          standing(policy.updatesInPhase(), progress.stepsOfEpoch(allowed(Integer.MAX_VALUE)));
+      case OVERLAPPED ->
+          standing(
+              minibatches + policy.updatesInPhase(),
+              settings.shared().minibatches() + settings.controller().steps());
+      case DERIVATION, RETRAINING, FINALS -> standing(finals.done(), finals.total());
+      case MEMORY, EPOCH_END, DONE -> standing(1, 1);
+    };
+  }
+
+  private Standing standing(int done, int total) {
+    int lastEpoch = progress.hasEpochsLeft() ? Math.max(epoch(), settings.epochs()) : epoch();
+    return progress.standing(summary(), spending, lastEpoch, done, total);
+  }
+
+  @Override
+  public SearchSnapshot snapshot() {
+    return progress.snapshot(training.snapshot(), finals.snapshot(), List.of());
+  }
+
+  @Override
+  public void restore(SearchSnapshot snapshot, List<Trial> history) {
+    progress.restore(snapshot, history);
+    training.restore(snapshot.phases().training());
+    spending.started(snapshot.trials(settings));
+    spending.review(snapshot.effort().time(), progress.best());
+    if (!progress.hasEpochsLeft()
+        && snapshot.allowsAnotherEpoch(settings, subject.objectives())
+        && !isExhausted()) {
+      beginNextEpoch();
+      return;
+    }
+    finals.restore(snapshot.phases().finalStages());
+    if (phase() == Phase.FINALS) { // the resumed search may have turned them off
+      progress.resumeIn(finals.phase());
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package org.actornas.controller.schedule;
+
+import java.util.List;
+import java.util.Optional;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.SearchSettings;
+
+/** Decides when to give up a search in which no trial has succeeded, and says why. */
+final class TrialFailures {
+  /** The search fails after this many failed program evaluations, unless one has succeeded. */
+  private static final int HOPELESS = 10;
+
+  /**
+   * A search with no limit on its trials fails after this many invalid ones, unless one has
+   * succeeded.
+   */
+  private static final int MOST_INVALID = 200;
+
+  private final SearchSettings settings;
+
+  /** The number of policy updates before this process resumed the search. */
+  private long earlierUpdates;
+
+  /** The number of invalid architectures since then. */
+  private long invalid;
+
+  private boolean hasMalfunction;
+  private String lastInvalid = "";
+
+  TrialFailures(SearchSettings settings) {
+    this.settings = settings;
+  }
+
+  /** Notes the trials and the policy updates of earlier processes. */
+  void restore(List<Trial> history, long updates) {
+    earlierUpdates = updates;
+    history.forEach(this::note);
+  }
+
+  /** Counts the trials of a task. */
+  void count(List<Trial> trials) {
+    trials.forEach(this::note);
+    invalid +=
+        trials.stream()
+            .filter(trial -> trial.result().isInvalid())
+            .map(Trial::architecture)
+            .distinct()
+            .count();
+  }
+
+  private void note(Trial trial) {
+    hasMalfunction |= trial.result().hasMalfunctioned();
+    if (trial.result().isInvalid()) {
+      lastInvalid = trial.result().failure();
+    }
+  }
+
+  /**
+   * Gives up a search whose program always fails; empty while there is hope.
+   *
+   * @param updates the number of policy updates in the whole search
+   */
+  Optional<SearchEnd> hopeless(long updates) {
+    int perStep = settings.controller().architecturesPerStep();
+
+    if (hasMalfunction && (updates - earlierUpdates) * perStep - invalid >= HOPELESS) {
+      return Optional.of(
+          new SearchEnd.Failed(
+              "the program failed for each of the first %d architectures%s"
+                  .formatted(
+                      updates * perStep - invalid, invalid == 0 ? "" : " that were not invalid")));
+    }
+    boolean isEndless =
+        settings.budget().replacesEpochs() && !settings.budget().has(Budget.Part.EVALUATIONS);
+    return isEndless && invalid >= MOST_INVALID
+        ? Optional.of(noneValid(invalid + " architectures were invalid, and none was valid"))
+        : Optional.empty();
+  }
+
+  private SearchEnd noneValid(String finding) {
+    return new SearchEnd.Failed(
+        "%s. The last time: %s Check the program, narrow the search space, name a valid combination in start-with, or allow more trials with budget.evaluations"
+            .formatted(finding, lastInvalid.replaceFirst("\\.?$", ".")));
+  }
+
+  /** The end of a search that has nothing left to do, and no successful trial. */
+  SearchEnd noSuccess() {
+    return !hasMalfunction && !lastInvalid.isEmpty()
+        ? noneValid("every architecture was invalid")
+        : new SearchEnd.Failed(
+            "the program failed for every architecture. Correct it, and start a new search or resume this one with more epochs or a larger budget. Another command or other objectives need a new search");
+  }
+}

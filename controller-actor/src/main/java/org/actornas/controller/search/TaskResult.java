@@ -1,6 +1,0 @@
-package org.actornas.controller.search;
-
-import org.actornas.protocol.work.Outcome;
-
-/** The accepted result of a task. */
-record TaskResult(Task task, String worker, Outcome outcome) {}

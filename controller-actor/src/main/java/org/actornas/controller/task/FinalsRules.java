@@ -1,0 +1,18 @@
+package org.actornas.controller.task;
+
+import java.util.Optional;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.Variants;
+
+/**
+ * How the finals are held.
+ *
+ * @param limits shape the finals if a budget of time replaces their plan
+ * @param yardstick the user's own architecture, if the problem has no standard model
+ */
+public record FinalsRules(
+    FinalsPlan.Limits limits, Variants variants, Optional<StartingPoint> yardstick) {
+  public FinalsRules(FinalsPlan.Limits limits, Variants variants) {
+    this(limits, variants, Optional.empty());
+  }
+}

@@ -1,0 +1,35 @@
+package org.actornas.controller.task;
+
+import java.util.List;
+import java.util.Map;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
+
+/**
+ * Settings that the user wants tried before any proposal of the strategy.
+ *
+ * @param given the JSON values that the user has written, as the architecture has them
+ * @param architecture an architecture with these values
+ * @param decisions how many of its first decisions the finals train
+ * @param name what the user calls it; may be empty
+ */
+public record StartingPoint(
+    SearchSpace space,
+    Map<String, Object> given,
+    Architecture architecture,
+    int decisions,
+    String name) {
+  /** The first few different architectures of some starting points. */
+  public static List<Architecture> architecturesOf(List<StartingPoint> points, int most) {
+    return points.stream().map(StartingPoint::architecture).distinct().limit(most).toList();
+  }
+
+  public Architecture trained() {
+    return architecture.first(decisions);
+  }
+
+  /** Whether an architecture has all the given values. */
+  public boolean isMetBy(Architecture other) {
+    return space.choicesOf(other).entrySet().containsAll(given.entrySet());
+  }
+}

@@ -1,0 +1,107 @@
+package org.actornas.controller.core;
+
+import static org.actornas.controller.core.TimedTeam.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import org.actornas.controller.lease.Team;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.work.Share;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.Schedule;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Two finalists train 50 minibatches each. Then the winner and the yardstick train up to 200. */
+class JointFinalsTest {
+  /** Only a search with a budget has finals. This one is never reached. */
+  private static final Budget TRIALS =
+      new Budget(1000, Duration.ZERO, OptionalDouble.empty(), false);
+
+  private static final Team ELASTIC = new Team(0, 0, true, 2, true, 0, 8);
+
+  private static TimedTeam beforeFinals(Team rule, double... workers) {
+    return new TimedTeam(1, rule, OptionalInt.empty(), TRIALS, Schedule.ALTERNATING, workers)
+        .run(1);
+  }
+
+  private static List<Integer> parts(TimedTeam team) {
+    return team.legs.stream()
+        .filter(work -> !work.assists())
+        .map(work -> work.share().map(Share::parts).orElse(1))
+        .toList();
+  }
+
+  private static long duration(TimedTeam team) {
+    long began = team.now;
+    return team.run(9).now - began;
+  }
+
+  @Test
+  void the_winner_and_the_yardstick_each_get_half_of_the_workers() {
+    TimedTeam eight = beforeFinals(ELASTIC, 1, 1, 1, 1, 1, 1, 1, 1);
+    TimedTeam three = beforeFinals(ELASTIC, 1, 1, 1);
+
+    assertThat(duration(eight)).isLessThan(duration(three) / 2);
+    assertThat(parts(eight)).hasSize(6).containsOnly(4);
+    assertThat(parts(three)).hasSize(6).containsOnly(1);
+    assertThat(eight.history.stream().filter(line -> line.stage() == Phase.FINALS)).hasSize(4);
+  }
+
+  @Test
+  void on_one_machine_the_parts_do_not_depend_on_the_speed_of_the_workers() {
+    Team fixed = new Team(4, 0, true, 2, true, 0, 8);
+
+    assertThat(beforeFinals(fixed, 1, 9, 2, 0.5).run(9).legs)
+        .hasSize(12)
+        .containsExactlyInAnyOrderElementsOf(beforeFinals(fixed, 1, 1, 1, 1).run(9).legs);
+  }
+
+  @Test
+  void the_limits_on_a_model_and_on_training_at_once_hold() {
+    assertThat(parts(beforeFinals(new Team(0, 0, true, 2, true, 0, 2), 1, 1, 1, 1, 1, 1).run(9)))
+        .containsOnly(2);
+    assertThat(parts(beforeFinals(new Team(1, 1, true, 2, true, 0, 8), 1, 1, 1, 1).run(9)))
+        .containsOnly(1);
+  }
+
+  @Test
+  void a_slow_worker_takes_no_part() {
+    TimedTeam team = beforeFinals(ELASTIC, 1, 1, 1, 1, 1, 10).run(9);
+
+    assertThat(parts(team)).containsOnly(2);
+  }
+
+  @Test
+  void workers_train_alone_if_averaging_would_take_longer_than_it_saves() {
+    TimedTeam team =
+        new TimedTeam(1, ELASTIC, OptionalInt.empty(), TRIALS, Schedule.ALTERNATING, 1, 1, 1, 1);
+    team.transfer = Duration.ofSeconds(60);
+
+    assertThat(parts(team.run(9))).containsOnly(1);
+  }
+
+  @Test
+  void teams_that_mostly_wait_are_halved() {
+    TimedTeam team = beforeFinals(ELASTIC, 1, 1, 1, 1);
+    team.meetings = Duration.ofSeconds(100);
+
+    assertThat(parts(team.run(9))).startsWith(2, 2).endsWith(1, 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"w0", "w1", "w2", "w3"})
+  void if_one_worker_dies_its_teammate_loses_the_lease_and_the_finals_end(String victim) {
+    TimedTeam team = beforeFinals(ELASTIC, 1, 1, 1, 1);
+    team.after(10 * SECOND, () -> team.kill(victim));
+
+    team.run(9);
+
+    assertThat(team.revoked.keySet()).hasSize(1).doesNotContain(victim);
+    assertThat(team.core.status().standing().phase()).isEqualTo(Phase.DONE.label());
+  }
+}

@@ -1,0 +1,95 @@
+package org.actornas.controller.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.stream.DoubleStream;
+import org.actornas.controller.lease.Team;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.work.Work;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.Schedule;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Budgets of searches with shared weights, in virtual time. */
+class SharedBudgetTest {
+  private static TimedTeam team(Budget budget, Schedule schedule, int workers) {
+    return new TimedTeam(
+        15,
+        new Team(0, 0, true, 2),
+        OptionalInt.empty(),
+        budget,
+        schedule,
+        DoubleStream.generate(() -> 1).limit(workers).toArray());
+  }
+
+  private static Budget seconds(int count) {
+    return new Budget(0, Duration.ofSeconds(count), OptionalDouble.empty(), false);
+  }
+
+  private static void assertThatItEndsAnnealed(TimedTeam team, int seconds) {
+    assertThat((double) team.run(99).now / TimedTeam.SECOND / seconds).isBetween(0.95, 1.05);
+    List<Work.TrainFromScratch> last =
+        team.legs.stream().filter(leg -> leg.until() == leg.total()).toList();
+    assertThat(last)
+        .extracting(Work.TrainFromScratch::yardstick)
+        .containsExactlyInAnyOrder(true, false);
+    assertThat(last.get(0).total()).isEqualTo(last.get(1).total());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 1, 1500, ALTERNATING, 2",
+    "1, 1, 10000, ALTERNATING, 8",
+    "2, 0.3, 5000, ALTERNATING, 8",
+    "2, 3, 5000, OVERLAPPED, 8",
+    "5, 1, 100000, ALTERNATING, 15"
+  })
+  void the_finals_fill_the_time_that_the_epochs_leave(
+      int workers, double cost, int seconds, Schedule schedule, int epochs) {
+    TimedTeam team = team(seconds(seconds), schedule, workers);
+    team.finalsCost = cost;
+
+    assertThatItEndsAnnealed(team, seconds);
+    assertThat(team.epochs).hasSize(epochs);
+  }
+
+  @Test
+  void the_time_holds_if_a_worker_is_lost_in_the_finals() {
+    TimedTeam team = team(seconds(10_000), Schedule.ALTERNATING, 2);
+    team.after(5_000 * TimedTeam.SECOND, () -> team.kill("w0"));
+
+    assertThatItEndsAnnealed(team, 10_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ALTERNATING, 100", "ALTERNATING, 192", "OVERLAPPED, 100", "OVERLAPPED, 192"})
+  void the_finals_follow_exactly_the_given_trials(Schedule schedule, int trials) {
+    TimedTeam team =
+        team(new Budget(trials, Duration.ZERO, OptionalDouble.empty(), true), schedule, 2).run(99);
+
+    assertThat(team.history).filteredOn(trial -> trial.stage() == Phase.CONTROLLER).hasSize(trials);
+    assertThat(team.epochs).hasSize(2);
+    assertThat(team.history).anyMatch(Objectives.PERPLEXITY::isWinner);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 1", "99, 15"})
+  void the_finals_follow_the_epoch_that_reaches_the_target(double target, int epochs) {
+    TimedTeam team =
+        team(
+                new Budget(0, Duration.ZERO, OptionalDouble.of(target), false),
+                Schedule.ALTERNATING,
+                2)
+            .run(99);
+
+    assertThat(team.epochs).hasSize(epochs);
+    assertThat(team.history).anyMatch(Objectives.PERPLEXITY::isWinner);
+  }
+}

@@ -1,0 +1,55 @@
+package org.actornas.programs.files;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.eclipse.jgit.ignore.IgnoreNode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules of the .gitignore files that apply in a folder. They need neither Git nor a repository.
+ */
+final class GitIgnores {
+  private final Path folder;
+  private final IgnoreNode rules;
+  private final @Nullable GitIgnores outer;
+
+  private GitIgnores(Path folder, @Nullable GitIgnores outer) throws IOException {
+    this.folder = folder;
+    this.outer = outer;
+    this.rules = new IgnoreNode();
+    for (Path file : List.of(folder.resolve(".git/info/exclude"), folder.resolve(".gitignore"))) {
+      if (Files.isRegularFile(file)) {
+        byte[] bytes = Files.readAllBytes(file);
+        boolean isWide = bytes.length > 0 && (bytes[0] & 0xFE) == 0xFE; // PowerShell writes UTF-16
+        String text = new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+        rules.parse(
+            file.toString(),
+            new ByteArrayInputStream(text.replace("\uFEFF", "").getBytes(StandardCharsets.UTF_8)));
+      }
+    }
+  }
+
+  /** Reads the rules of a folder, and of those above it in the same repository. */
+  static GitIgnores of(Path folder) throws IOException {
+    Path top = folder;
+    while (top != null && !Files.exists(top.resolve(".git"))) {
+      top = top.getParent();
+    }
+    return new GitIgnores(
+        folder, top == null || top.equals(folder) ? null : of(folder.resolveSibling("")));
+  }
+
+  GitIgnores in(Path inner) throws IOException {
+    return new GitIgnores(inner, this);
+  }
+
+  boolean ignore(Path path) {
+    Boolean ignored =
+        rules.checkIgnored(folder.relativize(path).toString(), Files.isDirectory(path));
+    return ignored != null ? ignored : outer != null && outer.ignore(path);
+  }
+}

@@ -1,0 +1,229 @@
+package org.actornas.programs.files;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.actornas.checkpoint.Disk;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.programs.command.CommandPaths;
+import org.actornas.programs.trial.TrialFileNames;
+import org.actornas.runs.CodeVersion;
+
+/**
+ * Chooses the files of a project that travel with a search. docs/cluster-reference.md has the
+ * rules.
+ */
+public final class ProjectFiles {
+  private static final int MOST_FILES = 10_000;
+  private static final long DATA_BYTES = 5L << 20;
+  private static final int DATA_FILES = 1_000;
+  private static final int MOST_VISITS = 200_000;
+  private static final String DATA = "large data";
+
+  private static final Pattern SOURCE =
+      Pattern.compile(
+          CommandPaths.CODE.pattern()
+              + "|.+\\.(ya?ml|toml|conf|cfg|ini|gin|pyx|c|cc|cpp|cu|h|hpp|rs|go|m|scala|class)|Makefile");
+  private static final Pattern SECRET = Pattern.compile("(http-)?token|.+\\.(key|pem)");
+  private static final Pattern LOGS =
+      Pattern.compile(".+\\.log|(nohup|slurm-.+)\\.out|report\\.html");
+  private static final Set<String> ENVIRONMENTS = Set.of("node_modules", "site-packages");
+  private static final Set<String> RUNS = Set.of("wandb", "mlruns", "lightning_logs");
+
+  private final Path project;
+  private final Predicate<Path> isSecret;
+  private final List<Path> taken = new ArrayList<>();
+  private final Map<Path, String> leftOut = new TreeMap<>();
+
+  /** The endings of the large data, in the order in which it was found. */
+  private final List<String> data = new ArrayList<>();
+
+  private int visits;
+
+  /**
+   * @param isSecret whether a file holds the cluster's token
+   */
+  public ProjectFiles(Path project, Predicate<Path> isSecret) throws IOException {
+    this.project = project;
+    this.isSecret = isSecret;
+    visit(project, GitIgnores.of(project));
+  }
+
+  /** The files and the empty folders, in a fixed order. */
+  public List<Path> taken() {
+    return List.copyOf(taken);
+  }
+
+  /** The reason for each file or folder that stays behind, except for hidden ones and caches. */
+  public Map<Path, String> leftOut() {
+    return Collections.unmodifiableMap(leftOut);
+  }
+
+  public long bytes() {
+    return bytes(taken);
+  }
+
+  private static long bytes(List<Path> files) {
+    return files.stream().map(Path::toFile).filter(File::isFile).mapToLong(File::length).sum();
+  }
+
+  /** The limit that the project exceeds. */
+  public Optional<String> excess() {
+    if (visits > MOST_VISITS || taken.size() > MOST_FILES) {
+      return Optional.of(String.format(Locale.ROOT, "%,d files", MOST_FILES));
+    }
+    return Optional.of((CodeVersion.MOST_BYTES >> 20) + " MiB")
+        .filter(any -> bytes() > CodeVersion.MOST_BYTES);
+  }
+
+  private void visit(Path folder, GitIgnores ignores) throws IOException {
+    List<Path> entries = new ArrayList<>(Disk.list(folder));
+    entries.removeIf(path -> name(path).startsWith(".") || path.endsWith("__pycache__"));
+    Map<String, Long> counts =
+        entries.stream()
+            .filter(path -> !isSource(path))
+            .collect(Collectors.groupingBy(ProjectFiles::ending, Collectors.counting()));
+    counts.entrySet().removeIf(kind -> kind.getKey().isEmpty() || kind.getValue() <= DATA_FILES);
+    data.addAll(counts.keySet());
+    counts.keySet().forEach(ending -> leftOut.put(folder.resolve("*" + ending), DATA));
+    entries.removeIf(path -> counts.containsKey(ending(path)));
+    Collections.sort(entries);
+    for (int i = 0; i < entries.size() && visits++ < MOST_VISITS; i++) {
+      Path path = entries.get(i);
+      String reason = reason(path, ignores);
+      if (reason.equals(DATA)) {
+        data.add(ending(path));
+      } else if (reason.isEmpty() && Files.isDirectory(path)) {
+        reason = enter(path, ignores);
+      } else if (reason.isEmpty()) {
+        taken.add(path);
+      }
+      if (!reason.isEmpty()) {
+        leftOut.put(path, reason);
+      }
+    }
+  }
+
+  /** A set of data stays behind whole, because a program could mistake a part for all of it. */
+  private String enter(Path folder, GitIgnores ignores) throws IOException {
+    int takenBefore = taken.size();
+    int dataBefore = data.size();
+    visit(folder, ignores.in(folder));
+    List<Path> inside = taken.subList(takenBefore, taken.size());
+    Set<String> endings = Set.copyOf(data.subList(dataBefore, data.size()));
+    if (inside.stream().noneMatch(ProjectFiles::isSource)
+        && (!endings.isEmpty() || inside.size() > DATA_FILES || bytes(inside) > DATA_BYTES)) {
+      inside.stream()
+          .max(Comparator.comparingLong(file -> file.toFile().length()))
+          .filter(any -> endings.isEmpty())
+          .ifPresent(largest -> data.add(ending(largest)));
+      inside.clear();
+      leftOut.keySet().removeIf(path -> path.startsWith(folder));
+      return DATA;
+    }
+    inside.stream()
+        .filter(file -> endings.contains(ending(file)) && !isSource(file))
+        .forEach(file -> leftOut.put(file, DATA));
+    inside.removeIf(leftOut::containsKey);
+    if (inside.isEmpty()) {
+      taken.add(folder); // the program may write to it
+    }
+    return "";
+  }
+
+  private String reason(Path path, GitIgnores ignores) throws IOException {
+    if (ignores.ignore(path)) {
+      return "in .gitignore";
+    }
+    if (!Files.isReadable(path) || !(Files.isDirectory(path) || Files.isRegularFile(path))) {
+      return "not readable";
+    }
+    if (Files.isSymbolicLink(path) && !isFollowed(path)) {
+      return "a link";
+    }
+    if (Files.isDirectory(path)) {
+      return ofFolder(path);
+    }
+    if (SECRET.matcher(name(path)).matches() || isSecret.test(path)) {
+      return "a secret";
+    }
+    if (LOGS.matcher(name(path)).matches()) {
+      return "runs";
+    }
+    return Files.size(path) > DATA_BYTES && !isSource(path) ? DATA : "";
+  }
+
+  /** A link to a folder is followed only inside the project, and not from behind another link. */
+  private boolean isFollowed(Path link) throws IOException {
+    Path real = project.toRealPath();
+    Path target = link.toRealPath();
+    if (!Files.isDirectory(link)) {
+      return isSource(target) || target.startsWith(real);
+    }
+    Path folder = link.resolveSibling("");
+    Path place = real.resolve(project.relativize(folder));
+    return target.startsWith(real)
+        && !place.startsWith(target)
+        && folder.toRealPath().equals(place);
+  }
+
+  private static String ofFolder(Path folder) throws IOException {
+    if (ENVIRONMENTS.contains(name(folder)) || hasAny(folder, "pyvenv.cfg", "conda-meta")) {
+      return "an environment";
+    }
+    boolean isRun =
+        hasAny(folder, RunFile.CONFIG.toString())
+            && hasAny(folder, RunFile.HISTORY.toString(), RunFile.LOCK.toString());
+    List<Path> entries = Disk.list(folder);
+    return isRun
+            || isResult(folder)
+            || (!entries.isEmpty() && entries.stream().allMatch(ProjectFiles::isResult))
+            || hasAny(folder, ".host", "http-token")
+            || (RUNS.contains(name(folder)) && !hasAny(folder, "__init__.py"))
+        ? "runs"
+        : "";
+  }
+
+  /** Whether nas fetch or nas report has written a file or folder. */
+  private static boolean isResult(Path path) {
+    return switch (name(path)) {
+      case "report.html", "figures" -> Files.exists(path.resolveSibling("report.html"));
+      case "front" -> hasAny(path, RunFile.FRONT.toString());
+      case "best" -> hasAny(path, TrialFileNames.ARCHITECTURE);
+      default ->
+          hasAny(path, TrialFileNames.ARCHITECTURE)
+              && hasAny(path, TrialFileNames.STDOUT, "trial/" + TrialFileNames.STDOUT);
+    };
+  }
+
+  private static boolean hasAny(Path folder, String... names) {
+    return Stream.of(names).map(folder::resolve).anyMatch(Files::exists);
+  }
+
+  private static boolean isSource(Path file) {
+    return SOURCE.matcher(name(file)).matches();
+  }
+
+  private static String name(Path path) {
+    return String.valueOf(path.getFileName());
+  }
+
+  private static String ending(Path path) {
+    int dot = name(path).lastIndexOf('.');
+    return dot < 0 ? "" : name(path).substring(dot);
+  }
+}

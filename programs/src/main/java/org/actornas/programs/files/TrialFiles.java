@@ -1,0 +1,143 @@
+package org.actornas.programs.files;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.transfer.FolderArchive;
+import org.actornas.protocol.transfer.FolderCopier;
+import org.actornas.protocol.transfer.LeaderFolder;
+import org.actornas.protocol.transfer.LeaderFolder.Receipt;
+import org.actornas.runs.KeptFiles;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends the files of evaluations to the node that leads the search. Calls block. */
+public final class TrialFiles {
+  /** The list of the files that an evaluation's folder on the core node lacks. */
+  public static final String LEFT = KeptFiles.LEFT;
+
+  private static final Logger LOG = LoggerFactory.getLogger(TrialFiles.class);
+
+  private final FolderCopier copier;
+
+  private final long maxBytes;
+
+  /**
+   * @param maxBytes the limit on the files of one evaluation, besides its output
+   */
+  public TrialFiles(FolderCopier copier, long maxBytes) {
+    this.copier = copier;
+    this.maxBytes = maxBytes;
+  }
+
+  public FolderCopier copier() {
+    return copier;
+  }
+
+  /**
+   * Sends what a running program has printed, unless it still has the known size. Returns the size.
+   */
+  public long sendOutput(String name, Path folder, long known) {
+    List<Path> files = output(folder);
+    long bytes = bytes(files);
+    try {
+      if (bytes != known) {
+        var unused = send(name, folder, files, () -> {});
+      }
+      return bytes;
+    } catch (IOException e) {
+      return known; // the end of the evaluation sends it again, and reports a failure
+    }
+  }
+
+  /** Sends the smallest files, up to the limit. Returns false if the node has lost the lease. */
+  public boolean sendAll(String name, Path folder, Runnable sent) throws IOException {
+    boolean isLeased;
+    try {
+      isLeased = sendOrLeave(name, folder, sent);
+    } catch (ConnectException e) {
+      isLeased = false; // the search has ended, or has another leader
+    }
+    Path left = folder.resolve(LEFT);
+    if (!isLeased) {
+      Files.deleteIfExists(left);
+    } else if (maxBytes > 0 && Files.exists(left)) {
+      LogEvent.FILES_LEFT.log(LOG, folder, Files.readAllLines(left).get(0));
+    }
+    return isLeased;
+  }
+
+  private boolean sendOrLeave(String name, Path folder, Runnable sent) throws IOException {
+    List<Path> files = new ArrayList<>();
+    String reason = "the files need more than a tenth of the core node's free disk space";
+    try {
+      files.addAll(FolderArchive.files(folder));
+      files.removeAll(output(folder));
+      files.remove(folder.resolve(KeptFiles.IN_USE));
+      files.sort(Comparator.comparingLong(file -> file.toFile().length()));
+      int count = 0;
+      for (long room = maxBytes; count < files.size(); count++) {
+        room -= Files.size(files.get(count));
+        if (room < 0) {
+          break;
+        }
+      }
+      if (count < files.size()) {
+        leave(
+            folder,
+            files.subList(count, files.size()),
+            String.format(
+                Locale.ROOT,
+                "the trial's files have %,d bytes, and evaluation.max-files is %,d",
+                bytes(files),
+                maxBytes));
+      }
+      Receipt receipt =
+          send(
+              name,
+              folder,
+              Stream.concat(output(folder).stream(), files.stream().limit(count)).toList(),
+              sent);
+      if (receipt != Receipt.NO_ROOM) {
+        return receipt == Receipt.TAKEN;
+      }
+    } catch (IOException e) {
+      reason = "the transfer failed with " + e;
+    }
+    leave(folder, files, reason);
+    return send(name, folder, output(folder), sent) != Receipt.NOT_LEASED;
+  }
+
+  public void leave(Path folder, List<Path> files, String reason) throws IOException {
+
+    String sentence =
+        "These files stay on the node %s, in %s, because %s."
+            .formatted(copier.node(), folder, reason);
+    Files.write(
+        folder.resolve(LEFT),
+        Stream.concat(
+                Stream.of(sentence), files.stream().map(file -> folder.relativize(file).toString()))
+            .toList());
+  }
+
+  private Receipt send(String name, Path folder, List<Path> files, Runnable sent)
+      throws IOException {
+    return copier.deliver(
+        new LeaderFolder.Delivery(copier.node(), name, bytes(files)), folder, files, sent);
+  }
+
+  private static List<Path> output(Path folder) {
+    return KeptFiles.OUTPUT.stream().map(folder::resolve).filter(Files::isRegularFile).toList();
+  }
+
+  private static long bytes(List<Path> files) {
+    return files.stream().mapToLong(file -> file.toFile().length()).sum();
+  }
+}

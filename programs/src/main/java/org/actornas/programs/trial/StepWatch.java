@@ -1,0 +1,127 @@
+package org.actornas.programs.trial;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.work.Remarks;
+import org.actornas.protocol.work.Report;
+
+/**
+ * Finds out whether early stopping is on although no program reaches a step at which it could be
+ * stopped, and whether the search learns from a training loss or mixed units. It also knows the
+ * last step. The workers of a process share one instance, so that the user is told once.
+ */
+public final class StepWatch {
+  private static final int MOST_NAMES = 10;
+  private static final Pattern COUNTER =
+      Pattern.compile("(?i).*(step|epoch|iter|round|generation|episode).*");
+
+  private static final Pattern VALIDATION =
+      Pattern.compile("(?i)(val|valid|validation|eval|dev)[-_/. ]?loss");
+
+  private final long firstRung;
+  private final Scoring scoring;
+  private final Set<String> names = new LinkedHashSet<>();
+  private final Set<String> warnings = new HashSet<>();
+  private final Map<String, String> units = new HashMap<>();
+  private long highest = Long.MIN_VALUE;
+  private long lastStep = Long.MIN_VALUE;
+  private boolean isSettled;
+  private boolean hasSeenResult;
+
+  /**
+   * @param firstRung the first step at which a bad architecture can be stopped early; 0 disables
+   *     early stopping
+   */
+  public StepWatch(long firstRung, Scoring scoring) {
+    this.scoring = scoring;
+    this.firstRung = firstRung;
+    this.isSettled = firstRung == 0;
+  }
+
+  Objective objective() {
+    return scoring.objectives().main();
+  }
+
+  long firstRung() {
+    return firstRung;
+  }
+
+  public synchronized boolean isNew(String warning) {
+    return warnings.add(warning);
+  }
+
+  /** Returns a warning if a number first came with another unit, in any trial. */
+  public synchronized Optional<String> changedUnit(String name, String unit) {
+    return Optional.ofNullable(units.putIfAbsent(name, unit))
+        .filter(first -> !first.equals(unit))
+        .map(first -> Remarks.changedUnit(name, first, unit));
+  }
+
+  synchronized void reached(long step) {
+    highest = Math.max(highest, step);
+    isSettled |= step >= firstRung;
+  }
+
+  /** Whether no program had gone beyond this step when the latest one succeeded. */
+  synchronized boolean isLast(long step) {
+    return step == lastStep;
+  }
+
+  /** Notes the names of the numbers in a result, one of which may count the steps. */
+  synchronized void printed(Report result) {
+    for (Report.NamedNumber number : result.numbers()) {
+      if (names.size() < MOST_NAMES && COUNTER.matcher(number.name()).matches()) {
+        names.add(number.name());
+      }
+    }
+  }
+
+  /** Returns a warning if the first result counts by its loss, but also has a validation loss. */
+  synchronized Optional<String> ignoredLoss(Report result) {
+    boolean isFirst = !hasSeenResult && !scoring.named();
+    hasSeenResult = true;
+    Map<String, Double> numbers = result.numbersByName();
+    double loss = numbers.getOrDefault("loss", Double.NaN);
+    return numbers.keySet().stream()
+        .filter(name -> isFirst && loss == -result.reward() && VALIDATION.matcher(name).matches())
+        .filter(name -> !Objects.equals(numbers.get(name), loss))
+        .findFirst()
+        .map(
+            name ->
+                "the search minimizes \"loss\", and only records \"%s\". To minimize that, print it as \"loss\", or name it in objectives"
+                    .formatted(name));
+  }
+
+  /**
+   * Returns a warning after the first successful evaluation, if nothing could be stopped so far.
+   */
+  synchronized Optional<String> succeeded(Report result) {
+    lastStep = highest;
+    if (isSettled) {
+      return Optional.empty();
+    }
+    isSettled = true;
+    printed(result);
+    if (highest != Long.MIN_VALUE) {
+      return Optional.of(
+          "early stopping begins at step %d, but the program ended at step %d, so nothing is stopped. Lower evaluation.compare-from-step"
+              .formatted(firstRung, highest));
+    }
+    List<String> quoted = names.stream().map(name -> '"' + name + '"').toList();
+    String found =
+        names.contains(scoring.stepName())
+            ? " Its \"%s\" is on stderr.".formatted(scoring.stepName())
+            : names.isEmpty() ? "" : " It has %s instead.".formatted(String.join(", ", quoted));
+    return Optional.of(
+        "early stopping is on, but no result of the program has a number \"%1$s\", so nothing is stopped.%2$s Print lines like {\"%1$s\": 1, \"%3$s\": 0.5} on stdout, or set evaluation.step-name or evaluation.step-pattern"
+            .formatted(scoring.stepName(), found, scoring.mainName(Map.of())));
+  }
+}

@@ -1,0 +1,109 @@
+package org.actornas.programs.files;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.actornas.programs.Project;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ProjectFilesTest {
+  @TempDir private Path dir;
+  private Project project;
+
+  @BeforeEach
+  void create() throws IOException {
+    project = new Project(dir.resolve("project")).with("train.py");
+  }
+
+  @Test
+  void hidden_files_environments_runs_and_secrets_stay_behind() throws IOException {
+    project.with(
+        ".env",
+        "e/pyvenv.cfg",
+        "e/a.py",
+        "node_modules/a.js",
+        "__pycache__/a.pyc",
+        "runs/r/config.conf",
+        "runs/r/history.jsonl",
+        "wandb/a.py",
+        "r/best/architecture.json",
+        "r/report.html",
+        "r/figures/a.svg",
+        "r/front/pareto.csv",
+        "got/architecture.json",
+        "got/trial/stdout.txt",
+        "cluster/http-token",
+        "ca.key",
+        "lab.txt",
+        "env/größe 1.py");
+    assertThat(project.taken()).containsExactly("env/größe 1.py", "runs", "train.py");
+    assertThat(project.files().leftOut())
+        .containsEntry(project.folder().resolve("e"), "an environment");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+  void the_rules_of_git_apply_however_they_were_saved(String encoding) throws IOException {
+    new Project(dir).with(".git/HEAD").write(".gitignore", "/project/outer.py\n");
+    Files.write(
+        project.folder().resolve(".gitignore"),
+        "\uFEFF*.tmp\r\n/top.py\r\nbuild/\r\n".getBytes(encoding));
+    project
+        .with(
+            "a.tmp", "top.py", "outer.py", "in/top.py", "in/a.tmp", "in/kept.tmp", "in/build/a.py")
+        .write("in/.gitignore", "!kept.tmp");
+    assertThat(project.taken()).containsExactly("in/kept.tmp", "in/top.py", "train.py");
+  }
+
+  @Test
+  void a_folder_of_data_stays_behind_whole_and_code_beside_data_travels() throws IOException {
+    project.with(
+        "shards/small.bin", "text/val.bin", "text/prepare.py", "labels.csv", "images/load.py");
+    project.large("shards/large.bin", 6);
+    project.large("text/train.bin", 6);
+    for (int i = 0; i <= 1000; i++) {
+      project.with("images/" + i + ".png");
+    }
+    assertThat(project.taken())
+        .containsExactly("images/load.py", "labels.csv", "text/prepare.py", "train.py");
+    assertThat(project.files().excess()).isEmpty();
+    project.large("all.jar", 51);
+    assertThat(project.files().excess()).contains("50 MiB");
+  }
+
+  @Test
+  void a_link_brings_only_code_from_outside_and_never_loops() throws IOException {
+    new Project(dir).with("common.py", "private/notes.txt");
+    project.with("a/x.py", "b/y.py");
+    for (String link :
+        List.of(
+            "common.py>../common.py",
+            "data>../private",
+            "notes>../private/notes.txt",
+            "loop>.",
+            "a/b>../b",
+            "b/a>../a",
+            "broken>none")) {
+      Files.createSymbolicLink(
+          project.folder().resolve(link.split(">")[0]), Path.of(link.split(">")[1]));
+    }
+    assertThat(project.taken())
+        .containsExactly("a/b/y.py", "a/x.py", "b/a/x.py", "b/y.py", "common.py", "train.py");
+  }
+
+  @Test
+  void the_archive_depends_only_on_names_and_content() throws IOException {
+    byte[] first = project.archive();
+    project.folder().resolve("train.py").toFile().setLastModified(0);
+    assertThat(project.archive()).isEqualTo(first);
+    project.write("train.py", "other");
+    assertThat(project.archive()).isNotEqualTo(first);
+  }
+}

@@ -1,0 +1,141 @@
+package org.actornas.programs.files;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.actornas.programs.Programs;
+import org.actornas.programs.command.ProgramSettings;
+import org.actornas.programs.command.ProgramSettings.WorkingDirectory;
+import org.actornas.programs.trial.EvaluationMethod;
+import org.actornas.protocol.work.Report;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SharedFilesTest {
+  @TempDir private Path start;
+  @TempDir private Path trials;
+  @TempDir private Path outside;
+
+  private final List<String> doubts = new ArrayList<>();
+  private final EvaluationMethod.StepListener listener =
+      new EvaluationMethod.StepListener() {
+        @Override
+        public void reached(long step, Report result) {}
+
+        @Override
+        public void doubted(String reason) {
+          doubts.add(reason);
+        }
+      };
+
+  private ProgramSettings settings(WorkingDirectory working, String script, String argument)
+      throws IOException {
+    // The pause exceeds the resolution of a file's time.
+    Files.writeString(
+        start.resolve("p.sh"),
+        "n=$NAS_ARCHITECTURE; sleep 0.02; %s; echo '{\"reward\": 1}'".formatted(script));
+    return new ProgramSettings(
+        List.of("sh", "p.sh", argument),
+        Duration.ofMinutes(1),
+        1,
+        10_000,
+        new ProgramSettings.Folders(start, working, true));
+  }
+
+  private void run(SharedFiles shared, ProgramSettings settings, int count) {
+    try (EvaluationMethod method =
+        shared.watching(Programs.of(settings, trials, Map.of(), () -> {}), trials)) {
+      for (int i = 0; i < count; i++) {
+        assertThat(method.run(Integer.toString(i), Integer.toString(i), listener).failure())
+            .isEmpty();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          START | mkdir -p a/b; echo $n >a/b/model  | x
+          START | echo $n >new; mv new model        | x
+          TRIAL | mkdir -p "$1"; echo $n >"$1"/model | OUTSIDE/a b
+          TRIAL | echo $n >$1                       | ../model
+          TRIAL | echo $n >${0%/*}/model            | x
+          """)
+  void an_overwritten_file_gets_one_doubt(WorkingDirectory working, String script, String argument)
+      throws IOException {
+    ProgramSettings settings =
+        settings(working, script, argument.replace("OUTSIDE", outside.toString()));
+    run(new SharedFiles(settings), settings, 3);
+
+    assertThat(doubts)
+        .singleElement()
+        .asString()
+        .contains("/model was overwritten", "{nas.trial-directory}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "seq $n 3000 >>log",
+        "test -f data || echo $n >data",
+        "echo same >vocabulary",
+        "mkdir -p cache; echo $n | tee cache/a book.ipynb >mlflow.db",
+        "echo $n >model$n; ln -sf model$n latest; ln -sfn . loop",
+        "mkdir -p r/checkpoints; touch r/config.conf; echo $n >r/run.json"
+      })
+  void harmless_writes_get_no_doubt(String script) throws IOException {
+    ProgramSettings settings = settings(WorkingDirectory.START, script, "x");
+    run(new SharedFiles(settings), settings, 3);
+
+    assertThat(doubts).isEmpty();
+  }
+
+  @Test
+  void writes_that_one_long_trial_can_explain_get_no_doubt() throws IOException {
+    ProgramSettings settings = settings(WorkingDirectory.START, "echo $n >model", "x");
+    SharedFiles shared = new SharedFiles(settings);
+    EvaluationMethod longTrial =
+        new EvaluationMethod() {
+          @Override
+          public Report run(String name, String json, StepListener steps) {
+            SharedFilesTest.this.run(shared, settings, 3);
+            return new Report(1, List.of(), "", false, 0);
+          }
+
+          @Override
+          public void close() {}
+        };
+
+    shared.watching(longTrial, trials).run("9", "9", listener);
+    assertThat(doubts).isEmpty();
+
+    run(shared, settings, 1);
+    assertThat(doubts).hasSize(1);
+  }
+
+  @Test
+  void a_large_data_set_is_not_listed_whole_and_hides_no_model() throws IOException {
+    for (int i = 0; i < SharedPlaces.ENTRIES + 500; i++) {
+      Files.createFile(Files.createDirectories(start.resolve("class" + i % 5)).resolve(i + ".png"));
+    }
+    Path model = Files.createFile(Files.createDirectory(start.resolve("out")).resolve("model"));
+    Files.setLastModifiedTime(start.resolve("out"), FileTime.from(Instant.now().plusSeconds(1)));
+
+    assertThat(new SharedPlaces(settings(WorkingDirectory.START, ":", "x"), trials).files())
+        .hasSizeLessThan(SharedPlaces.ENTRIES)
+        .containsKey(model.toRealPath());
+  }
+}

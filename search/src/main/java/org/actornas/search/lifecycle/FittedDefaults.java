@@ -1,0 +1,58 @@
+package org.actornas.search.lifecycle;
+
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.actornas.recurrent.RecurrentProblem;
+import org.actornas.recurrent.TextFit;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.search.config.ResolvedConfig;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.search.warmstart.WarmStart;
+
+/** Chooses the defaults of a new search that follow from its text, its time and its warm start. */
+public final class FittedDefaults implements TextFit.Keys {
+  private ResolvedConfig config;
+
+  private FittedDefaults(ResolvedConfig config) {
+    this.config = config;
+  }
+
+  /**
+   * Returns the fitted configuration.
+   *
+   * @param workers the number of workers that the search will have
+   * @param lines receives the line that says what was chosen
+   * @throws SearchFailedException if the text cannot be read
+   */
+  public static ResolvedConfig of(ResolvedConfig written, int workers, Consumer<String> lines)
+      throws SearchFailedException {
+    SearchConfig settings = written.settings();
+    FittedDefaults defaults = new FittedDefaults(written);
+    WarmStart.nodes(settings).ifPresent(nodes -> defaults.set("nas.search-space.nodes", nodes));
+    if (settings.problem() instanceof RecurrentProblem) {
+      new TextFit(defaults).apply(workers, settings.workers().device(0).isGpu()).ifPresent(lines);
+    }
+    return defaults.config;
+  }
+
+  @Override
+  public RecurrentProblem problem() {
+    return (RecurrentProblem) config.settings().problem();
+  }
+
+  @Override
+  public RecurrentProblem problemWith(String key, Number value) {
+    return (RecurrentProblem) config.with(key, value).settings().problem();
+  }
+
+  @Override
+  public boolean isDefault(String key) {
+    return Stream.of("reference.conf", "bounded-defaults.conf")
+        .anyMatch(config.source(key)::startsWith);
+  }
+
+  @Override
+  public void set(String key, Number value) {
+    config = isDefault(key) ? config.with(key, value) : config;
+  }
+}

@@ -1,0 +1,39 @@
+package org.actornas.search.lifecycle;
+
+import java.time.Duration;
+import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.runs.ShownPhase;
+import org.actornas.runs.plan.BudgetUse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The progress of a search.
+ *
+ * @param standing the status that the controller reports
+ * @param elapsed the time since the search started
+ * @param remaining the estimated time until the search ends; null while there is no estimate
+ * @param workers the number of workers that have joined
+ * @param busyWorkers the number of workers that have a lease
+ * @param tokensPerSecond the speed of training and evaluation together
+ */
+public record Progress(
+    Standing standing,
+    Duration elapsed,
+    @Nullable Duration remaining,
+    int workers,
+    int busyWorkers,
+    double tokensPerSecond) {
+  public ShownPhase phase() {
+    return ShownPhase.of(Phase.labelled(standing.phase()));
+  }
+
+  /** The completed fraction of the budget, or else of the phase, from 0 to 1. */
+  public double fraction() {
+    double share = BudgetUse.in(standing).map(BudgetUse::share).orElse(Double.NaN);
+    if (!Double.isNaN(share)) {
+      return share;
+    }
+    return standing.total() <= 0 ? 0 : Math.min(1, (double) standing.done() / standing.total());
+  }
+}

@@ -1,0 +1,348 @@
+package org.actornas.search.problem;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.actornas.checkpoint.Identity;
+import org.actornas.controller.core.ControllerSettings;
+import org.actornas.controller.lease.LeaseDesk;
+import org.actornas.controller.lease.Team;
+import org.actornas.controller.policy.PolicySnapshot;
+import org.actornas.controller.schedule.Distinct;
+import org.actornas.controller.strategy.Explorer;
+import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.controller.task.FinalsRules;
+import org.actornas.controller.task.Subject;
+import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.transfer.FolderCopier;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockSize;
+import org.actornas.protocol.weights.OpenSupernet;
+import org.actornas.protocol.weights.Supernet;
+import org.actornas.protocol.weights.WeightsSnapshot;
+import org.actornas.protocol.work.Lease;
+import org.actornas.protocol.work.Work;
+import org.actornas.runs.CorpusFacts;
+import org.actornas.runs.RemainingTime;
+import org.actornas.runs.plan.EntropyUse;
+import org.actornas.runs.plan.StrategyName;
+import org.actornas.runs.plan.Variants;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.search.config.TrialResources;
+import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.ProcessEnd;
+import org.actornas.weights.block.SharedWeights;
+import org.actornas.weights.block.StalenessScaling;
+import org.actornas.worker.BusyTime;
+import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.Problem;
+import org.actornas.worker.engine.Workload;
+import org.actornas.worker.lease.WorkerSettings;
+
+/** Creates the parts of a search from its configuration and its {@link Workload}. */
+public final class SearchParts {
+  /** Further workers would save a model of the finals hardly any steps. */
+  private static final int MOST_PER_MODEL = 8;
+
+  private final SearchConfig config;
+  private final Problem problem;
+  private final Path folder;
+  private final Workload workload;
+  private final Optional<JavaParts> java;
+  private final Optional<FolderCopier> copier;
+  private final Map<Integer, AtomicLong> progress = new ConcurrentHashMap<>();
+  private final Map<Integer, BusyTime> busy = new ConcurrentHashMap<>();
+  private final AtomicLong actors = new AtomicLong();
+
+  /**
+   * What the user supplies through the Java API, besides the workload.
+   *
+   * @param explorer the user's strategy; empty unless the configured strategy is {@link
+   *     StrategyName#JAVA}
+   */
+  public record JavaParts(Optional<Explorer> explorer) {}
+
+  /**
+   * @param folder the folder of the run. Programs that evaluate architectures write their files
+   *     there
+   */
+  public SearchParts(SearchConfig config, Path folder, Workload workload) {
+    this(config, folder, workload, Optional.empty(), Optional.empty());
+  }
+
+  /**
+   * @param java empty for a search started by the {@code nas} command
+   */
+  public SearchParts(
+      SearchConfig config,
+      Path folder,
+      Workload workload,
+      Optional<JavaParts> java,
+      Optional<FolderCopier> copier) {
+    this.config = config;
+    this.problem = config.problem();
+    this.folder = folder;
+    this.workload = workload;
+    this.java = java;
+    this.copier = copier;
+  }
+
+  /**
+   * Returns a variant that copies each evaluation program's folder to the leader while the program
+   * runs. Use it on nodes that share no storage with the leader.
+   */
+  public SearchParts copying(FolderCopier toLeader) {
+    return new SearchParts(config, folder, workload, java, Optional.of(toLeader));
+  }
+
+  public SearchConfig config() {
+    return config;
+  }
+
+  public Problem problem() {
+    return problem;
+  }
+
+  public Workload workload() {
+    return workload;
+  }
+
+  /** The facts about the corpus; empty if the search needs none. */
+  public Optional<CorpusFacts> corpusFacts() {
+    return workload.corpus();
+  }
+
+  /** The corpus for training the shared weights; empty if a program evaluates the architectures. */
+  Optional<CorpusFacts> sharedCorpus() {
+    return supernet().flatMap(any -> corpusFacts());
+  }
+
+  /** Creates the estimate for a search that begins or is resumed now. */
+  public RemainingTime remainingTime() {
+    return RemainingTime.of(problem(), corpusFacts());
+  }
+
+  /** The hash of the corpus that each worker must have; empty without a corpus. */
+  public String corpusHash() {
+    return workload.hash();
+  }
+
+  /** Creates a random number generator from the run's seed. */
+  public CounterRandom random() {
+    return new CounterRandom(config.run().seed());
+  }
+
+  /** The model whose weights are shared; empty if there is none. */
+  public Optional<Supernet> supernet() {
+    return workload.supernet();
+  }
+
+  /** Whether only the workers know the blocks of the shared weights. */
+  public boolean hasOpenSupernet() {
+    return supernet().filter(OpenSupernet.class::isInstance).isPresent();
+  }
+
+  private Map<BlockName, BlockSize> blocks() {
+    return supernet().map(Supernet::blocks).orElse(Map.of());
+  }
+
+  /** Returns the blocks of the shared weights that a worker needs for a piece of work. */
+  public List<BlockName> blocksOf(Work work) {
+    if (work instanceof Work.TrainFromScratch) {
+      return hasOpenSupernet() ? List.of(OpenSupernet.DESCRIPTION) : List.of();
+    }
+    return work instanceof Work.Evaluate && config.run().strategy().learnsFromGradients()
+        ? List.copyOf(blocks().keySet())
+        : supernet().map(net -> net.touchedBy(work.architectures())).orElse(List.of());
+  }
+
+  /** The size of the shared weights, in bytes. */
+  public long weightsBytes() {
+    return supernet().map(Supernet::bytes).orElse(0L);
+  }
+
+  /** The largest size of what a cursor carries, in bytes. */
+  public long cursorBytes() {
+    return supernet().map(Supernet::cursorBytes).orElse(0L);
+  }
+
+  /**
+   * Returns the search's identity: the corpus hash and the settings that affect its results. A
+   * search can be resumed only if its identity is unchanged.
+   */
+  public Identity identity() {
+    return config.searchOf(corpusHash());
+  }
+
+  /**
+   * Creates the shared weights.
+   *
+   * @param saved the weights in the last checkpoint; empty for new weights
+   * @throws IllegalArgumentException if the saved weights have other sizes
+   */
+  public SharedWeights weights(Optional<WeightsSnapshot> saved) {
+    WeightsSnapshot snapshot =
+        saved.orElseGet(
+            () ->
+                WeightsSnapshot.untrained(
+                    supernet().map(Supernet::initialValues).orElse(List.of())));
+    StalenessScaling scaling = new StalenessScaling(config.weights().stalenessExponent());
+    return hasOpenSupernet()
+        ? SharedWeights.open(snapshot, scaling)
+        : SharedWeights.of(blocks(), snapshot, scaling);
+  }
+
+  public ControllerSettings controllerSettings() {
+    return new ControllerSettings(
+        problem.schedule(),
+        config.run().strategy().usesMemory(),
+        config.run().strategy().hasPolicy() && config.policy().entropy().use() == EntropyUse.REWARD
+            ? config.policy().entropy().weight()
+            : 0f,
+        new Subject(
+            config.problem().objectives(),
+            id -> supernet().orElseThrow().start(id),
+            sharedCorpus().stream().mapToDouble(CorpusFacts::vocabulary).findFirst(),
+            corpusFacts().flatMap(problem::finals).or(problem::finals),
+            config.startingPoints(),
+            problem.resultRules(),
+            new FinalsRules(
+                config.finals(),
+                corpusFacts().map(problem::variants).orElse(Variants.NONE),
+                config.yardstickPoint())),
+        new LeaseDesk.Rules(
+            corpusHash(),
+            config.workers().leaseTimeout(),
+            team(),
+            config.workers().recovery().maxAttempts(),
+            config.workers().recovery().stallTimeouts()),
+        config.checkpoints(),
+        supernet().isEmpty() && config.evaluation().repeats() > 0
+            ? Optional.of(
+                new Distinct(
+                    problem.space(),
+                    config.evaluation().repeats(),
+                    random(),
+                    config.evaluation().program()::allowsMoreTime))
+            : Optional.empty());
+  }
+
+  private Team team() {
+    SearchConfig.Workers workers = config.workers();
+    // in a lease, an architecture is a list of varints with a tag and a length
+    long architectureBytes =
+        6
+            + problem.space().decisions().stream()
+                .mapToLong(decision -> decision.levels().count() <= 128 ? 1 : 5)
+                .sum();
+    return new Team(
+        workers.roundSize(),
+        workers.trainAtOnce(),
+        config.weights().momentum() == SearchConfig.Momentum.ALWAYS,
+        (int)
+            Math.min(
+                (long) workers.maxLeaseGrowth() * problem.schedule().shared().minibatchesPerLease(),
+                Lease.MAX_BYTES / architectureBytes),
+        config.weights().compression(),
+        weightsBytes(),
+        problem.trainsJointly() ? workers.perModel().orElse(MOST_PER_MODEL) : 1);
+  }
+
+  /**
+   * Opens the strategy. Its network is small and always runs on the CPU.
+   *
+   * @param saved what the strategy has learned before; empty if it starts untrained
+   */
+  public SearchStrategy strategy(Optional<PolicySnapshot> saved) {
+    SearchStrategy strategy =
+        java.flatMap(JavaParts::explorer)
+            .map(explorer -> SearchStrategy.of(problem.space(), random(), explorer))
+            .orElseGet(
+                () ->
+                    SearchStrategy.open(
+                        config.run().strategy(),
+                        config.policy(),
+                        problem.space(),
+                        objectivesOfStrategy(),
+                        problem.revisitsArchitectures(),
+                        random(),
+                        config.session(Device.CPU)));
+    try {
+      saved.ifPresent(strategy::restore);
+      return strategy;
+    } catch (RuntimeException e) {
+      strategy.close();
+      throw e;
+    }
+  }
+
+  /** With fixed weights, a strategy can compare all its results, as it does for a program. */
+  private Objectives objectivesOfStrategy() {
+    Objectives all = problem.objectives();
+    return problem.schedule().hasFixedWeights()
+        ? new Objectives(all.main(), Objectives.Span.SEARCH, all.others(), all.constraints())
+        : all;
+  }
+
+  /**
+   * Opens an engine on a device.
+   *
+   * @param progress a counter that the engine increments as it works
+   */
+  public Engine engine(Device device, AtomicLong progress) {
+    return workload.engine(new Workload.Seat(config.session(device), progress, folder, copier));
+  }
+
+  /**
+   * Returns the out-of-memory handler. It halts the process, unless the search is embedded in a
+   * Java program.
+   */
+  public ProcessEnd processEnd() {
+    return java.isPresent() ? (resource, failure) -> {} : OutOfMemoryEnd.ofThisProcess();
+  }
+
+  public WorkerSettings workerSettings() {
+    SearchConfig.Recovery recovery = config.workers().recovery();
+    return new WorkerSettings(
+        config.workers().leaseTimeout(), recovery.retryDelay(), recovery.maxRetryDelay());
+  }
+
+  /** Returns a unique number for the name of an actor. */
+  public long nextActor() {
+    return actors.incrementAndGet();
+  }
+
+  /**
+   * Returns the progress counter of a worker. It counts tokens if the search has shared weights. A
+   * restarted worker continues with the same counter.
+   */
+  public AtomicLong progressOf(int worker) {
+    return progress.computeIfAbsent(worker, number -> new AtomicLong());
+  }
+
+  /** Returns a worker's busy-time counter, which survives worker restarts. */
+  public BusyTime busyOf(int worker) {
+    return busy.computeIfAbsent(worker, number -> new BusyTime());
+  }
+
+  /**
+   * Returns each worker's total computing time, in nanoseconds.
+   *
+   * @param now the monotonic time, in nanoseconds
+   */
+  public List<Long> busyNanos(long now) {
+    return IntStream.rangeClosed(1, TrialResources.of(config).count())
+        .mapToObj(worker -> busyOf(worker).nanos(now))
+        .toList();
+  }
+
+  /** Returns how many tokens the workers have trained on or evaluated. */
+  public long tokens() {
+    return workload.tokens(progress.values().stream().mapToLong(AtomicLong::get).sum());
+  }
+}

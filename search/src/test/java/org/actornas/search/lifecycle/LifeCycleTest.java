@@ -1,0 +1,158 @@
+package org.actornas.search.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.actornas.checkpoint.Fence;
+import org.actornas.checkpoint.FencedOffException;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.runs.SearchBook;
+import org.actornas.runs.SearchFailedException.Reason;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.InvalidConfigException;
+import org.actornas.search.config.ResolvedConfig;
+import org.actornas.search.warmstart.WarmStart;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LifeCycleTest {
+  private static final String SEARCH =
+      """
+      nas.search-space.decisions = [{ name = a, choices = [1, 2] }]
+      nas.evaluation { kind = command, command = [echo, 3.1] }
+      nas.budget.evaluations = 2
+      """;
+  private static final LifeCycle.Loader LOADER = settings -> settings.problem().load();
+
+  @TempDir private Path runs;
+  private RunDirectory run;
+  private Fence fence;
+
+  @BeforeEach
+  void submit() throws Exception {
+    create("r", SEARCH);
+    run = new RunDirectory("r", runs.resolve("r"));
+    fence = SearchBook.open(runs).fence();
+  }
+
+  private void create(String name, String config) throws Exception {
+    LifeCycle.createHosted(
+        runs,
+        name,
+        new ConfigSources().text(config, "test").resolve(),
+        "code",
+        same -> same,
+        LOADER);
+  }
+
+  private LocalRun.Origin resume(String assignment) throws Exception {
+    try (LocalRun amended =
+        LifeCycle.amend(
+            run,
+            file -> new ConfigSources().resuming(file, Optional.empty()).assignment(assignment),
+            note -> {},
+            LOADER)) {
+      return amended.origin();
+    }
+  }
+
+  private void amend(ConfigSources.Changes changes) throws Exception {
+    LifeCycle.amendHosted(run, changes, fence, same -> same, LOADER);
+  }
+
+  /** The settings that a leader and its workers get. */
+  private Map<String, String> led() throws Exception {
+    String text =
+        new ConfigSources()
+            .accepted(SEARCH, "test")
+            .continuing(RunFile.CONFIG.in(run.path()))
+            .searchAsWritten();
+    return new ConfigSources().accepted(text, "test").resolve().settings().values();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          search-space.decisions | [{name=a,choices=[1,2]}] | [{name=a,choices=[1.0,2.0]}]
+          evaluation.command     | [echo, 3.1]              | [echo, 3.10]
+          """)
+  void the_digits_that_a_program_gets_cannot_change(String key, String same, String other)
+      throws Exception {
+    assertThat(resume(key + "=" + same)).isEqualTo(LocalRun.Origin.STORED);
+    assertThatThrownBy(() -> resume(key + "=" + other))
+        .hasFieldOrPropertyWithValue("reason", Reason.FIXED_SETTING)
+        .hasMessageContaining("nas." + key + " cannot change");
+  }
+
+  @Test
+  void the_first_file_may_be_given_again_with_the_keys_of_a_node_and_a_name() throws Exception {
+    Path file =
+        Files.writeString(
+            runs.resolve("s.conf"),
+            SEARCH
+                + "nas { run.id = r, workers.count = 3, search.epochs = 1, evaluation.timeout = 2h }");
+
+    amend(new ConfigSources().file(file).assignment("budget.evaluations=90").changes(note -> {}));
+
+    assertThat(led())
+        .containsEntry("nas.budget.evaluations", "90")
+        .containsEntry("nas.search.epochs", "auto")
+        .containsEntry("nas.evaluation.timeout", "2h");
+  }
+
+  @Test
+  void a_former_host_changes_no_setting() throws Exception {
+    var unused = SearchBook.open(runs);
+
+    assertThatThrownBy(() -> amend(new ConfigSources.Changes("nas.budget.evaluations = 9", "")))
+        .hasCauseInstanceOf(FencedOffException.class);
+    assertThat(led()).containsEntry("nas.budget.evaluations", "2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "include \"config.conf\"",
+        "nas.corpus.path = ${PATH}",
+        "nas.cluster.port = 1",
+        "nas.budgte = 1",
+        "nas = 3",
+        "nas {"
+      })
+  void changes_obey_the_rules_of_a_submission(String text) {
+    assertThatThrownBy(() -> amend(new ConfigSources.Changes(text, "")))
+        .isInstanceOf(InvalidConfigException.class);
+    assertThatThrownBy(() -> amend(new ConfigSources.Changes("", text)))
+        .isInstanceOf(InvalidConfigException.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "r, r",
+    "/user/r, r",
+    "/user/runs/r, r",
+    "/user/runs/r/config.conf, r/config.conf",
+    "/other/r, /other/r"
+  })
+  void a_core_node_finds_a_warm_start_among_its_own_runs(String given, String found)
+      throws Exception {
+    ResolvedConfig config =
+        new ConfigSources()
+            .assignment("run.start-directory=/user")
+            .assignment("run.warm-start=" + given)
+            .resolve();
+
+    assertThat(WarmStart.among(runs, config).settings().run().warmStart())
+        .isEqualTo(runs.resolve(found));
+  }
+}
