@@ -37,7 +37,7 @@ import org.actornas.runs.RemainingTime;
 import org.actornas.runs.RunOutline;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.Summary;
-import org.actornas.search.SearchCore;
+import org.actornas.search.SearchActors;
 import org.actornas.search.lifecycle.FinishedRun;
 import org.actornas.search.logging.RunLogging;
 
@@ -165,8 +165,8 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
   private Behavior<Command> onOpen() throws SearchFailedException, IOException {
     SubmittedRuns.Ready opened = searches.open(search.run(), search.config());
     toClose.add(() -> background.close(opened.resources().natives()));
-    SearchCore actors =
-        SearchCore.start(
+    SearchActors actors =
+        SearchActors.start(
             getContext(),
             opened.parts(),
             opened.resources(),

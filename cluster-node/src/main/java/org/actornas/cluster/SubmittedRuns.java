@@ -33,7 +33,7 @@ import org.actornas.runs.Run;
 import org.actornas.runs.SearchBook;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
-import org.actornas.search.SearchCore;
+import org.actornas.search.SearchActors;
 import org.actornas.search.WorkerCrew;
 import org.actornas.search.config.ClusterConfig;
 import org.actornas.search.config.ConfigSources;
@@ -89,7 +89,7 @@ final class SubmittedRuns {
    * @param resources the search's open files
    * @param config the search's configuration for the worker nodes, as HOCON with every key
    */
-  record Ready(SearchParts parts, SearchCore.Resources resources, String config) {}
+  record Ready(SearchParts parts, SearchActors.Resources resources, String config) {}
 
   /**
    * @param node this node's own configuration

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.concurrent.CancellationException;
 import org.actornas.programs.command.ProgramSettings;
+import org.actornas.programs.output.MetricAccumulator;
 import org.actornas.programs.output.StepOrder;
-import org.actornas.programs.output.Tally;
 import org.actornas.programs.trial.EvaluationMethod;
 import org.actornas.programs.trial.Scoring;
 import org.actornas.protocol.log.LogEvent;
@@ -89,7 +89,7 @@ final class EvaluatorCalls implements EvaluationMethod {
   private final class Call implements Runnable, Evaluator.Steps {
     private final Choices choices;
     private final StepListener steps;
-    private final Tally tally;
+    private final MetricAccumulator metrics;
     private final StepOrder order;
     private volatile Report result = Report.failed("The evaluator did not end");
 
@@ -97,7 +97,7 @@ final class EvaluatorCalls implements EvaluationMethod {
       this.choices = choices;
       this.steps = steps;
       this.order = new StepOrder(steps);
-      this.tally = new Tally(scoring, "The evaluator returned", steps);
+      this.metrics = new MetricAccumulator(scoring, "The evaluator returned", steps);
     }
 
     @Override
@@ -107,8 +107,8 @@ final class EvaluatorCalls implements EvaluationMethod {
         if (scoring.takesLastReward()) {
           result = result(last);
         } else {
-          tally.add(OptionalDouble.empty(), numbers(last));
-          result = tally.result();
+          metrics.add(OptionalDouble.empty(), numbers(last));
+          result = metrics.result();
         }
       } catch (Throwable failure) { // includes OutOfMemoryError
         result = Report.failed(describe(failure));
@@ -129,7 +129,7 @@ final class EvaluatorCalls implements EvaluationMethod {
         order.measured((double) step, intermediate.reward());
         steps.reached(step, result(intermediate));
       } else {
-        tally.add(OptionalDouble.of((double) step), numbers(intermediate));
+        metrics.add(OptionalDouble.of((double) step), numbers(intermediate));
       }
     }
   }

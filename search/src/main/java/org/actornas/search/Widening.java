@@ -73,7 +73,7 @@ public final class Widening {
         run,
         now.identity().changing(KEY),
         (settings, search) -> {
-          SearchCore.Resources.requireEpochs(now, search);
+          SearchActors.Resources.requireEpochs(now, search);
           checkpoint.putAll(settings);
         });
     if (differs(before, now.config())) {

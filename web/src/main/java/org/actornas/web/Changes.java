@@ -47,14 +47,14 @@ final class Changes {
   }
 
   private final RunsFolder folder;
-  private final Rota<Path, List<Run>> places;
-  private final Rota<Run, Sign> runs =
-      new Rota<>(Sign::of, sign -> sign.state.equals(Optional.of(RunState.RUNNING)));
+  private final StaggeredPoller<Path, List<Run>> places;
+  private final StaggeredPoller<Run, Sign> runs =
+      new StaggeredPoller<>(Sign::of, sign -> sign.state.equals(Optional.of(RunState.RUNNING)));
   private Map<String, Sign> signs = Map.of();
 
   Changes(RunsFolder folder) {
     this.folder = folder;
-    this.places = new Rota<>(folder::runsAt, found -> false);
+    this.places = new StaggeredPoller<>(folder::runsAt, found -> false);
   }
 
   /**

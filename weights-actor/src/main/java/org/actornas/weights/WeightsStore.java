@@ -18,20 +18,20 @@ import org.actornas.protocol.WeightsProtocol.Seeded;
 import org.actornas.protocol.WeightsProtocol.TakeSnapshot;
 import org.actornas.protocol.WeightsProtocol.Unseeded;
 import org.actornas.protocol.log.LogEvent;
-import org.actornas.weights.block.Meetings;
+import org.actornas.weights.block.AllReduce;
 import org.actornas.weights.block.MergedRound;
 import org.actornas.weights.block.SharedWeights;
 import org.slf4j.Logger;
 
 /**
  * The store of the shared weights. It handles all messages in the order of their arrival, so a pull
- * reflects all rounds that have ended. {@link SharedWeights} does the work, and {@link Meetings}
+ * reflects all rounds that have ended. {@link SharedWeights} does the work, and {@link AllReduce}
  * that of the finals.
  */
 public final class WeightsStore extends AbstractBehavior<WeightsProtocol> {
   private final SharedWeights weights;
-  private final Meetings meetings =
-      new Meetings((request, answer) -> request.replyTo().tell(answer));
+  private final AllReduce allReduce =
+      new AllReduce((request, answer) -> request.replyTo().tell(answer));
 
   private WeightsStore(ActorContext<WeightsProtocol> context, SharedWeights weights) {
     super(context);
@@ -106,7 +106,7 @@ public final class WeightsStore extends AbstractBehavior<WeightsProtocol> {
   }
 
   private Behavior<WeightsProtocol> onAverage(WeightsProtocol.Average request) {
-    meetings.take(request);
+    allReduce.take(request);
     return this;
   }
 

@@ -18,11 +18,11 @@ import org.actornas.protocol.WeightsProtocol.Rejected;
 import org.actornas.protocol.WeightsProtocol.Seed;
 import org.actornas.protocol.WeightsProtocol.Seeded;
 import org.actornas.protocol.WeightsProtocol.Unseeded;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
@@ -222,7 +222,7 @@ class OpenStoreTest {
 
   private Answer add(int task, int columns, float... delta) {
     return push(
-        task, true, List.of(new BlockDelta(WEIGHT, 0, HalfFloats.pack(delta), columns)), List.of());
+        task, true, List.of(new BlockDelta(WEIGHT, 0, Bfloat16.pack(delta), columns)), List.of());
   }
 
   private Answer push(int task, boolean inRound, List<BlockDelta> deltas, List<BlockValue> blocks) {

@@ -10,11 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.actornas.protocol.WeightsProtocol;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
@@ -134,7 +134,7 @@ class WeightsStoreTest {
 
   @Test
   void a_push_of_a_round_changes_the_weights_when_the_round_is_merged() {
-    BlockDelta packed = new BlockDelta(EDGE, 0, HalfFloats.pack(delta(0, 0.5f).values()));
+    BlockDelta packed = new BlockDelta(EDGE, 0, Bfloat16.pack(delta(0, 0.5f).values()));
     store.tell(
         new WeightsProtocol.Push(
             5,

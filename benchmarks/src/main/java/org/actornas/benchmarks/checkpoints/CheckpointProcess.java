@@ -30,7 +30,7 @@ import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.WeightsSnapshot;
-import org.actornas.search.SearchCore;
+import org.actornas.search.SearchActors;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SearchParts;
 import org.actornas.weights.WeightsStore;
@@ -41,14 +41,14 @@ import org.actornas.weights.WeightsStore;
  */
 public final class CheckpointProcess {
   private final SearchParts parts;
-  private final SearchCore.Resources resources;
+  private final SearchActors.Resources resources;
   private final PolicySnapshot policy;
   private final ActorSystem<WeightsProtocol> store;
   private long pushes;
 
   private CheckpointProcess(SearchParts parts, Path run) throws IOException {
     this.parts = parts;
-    this.resources = SearchCore.Resources.open(parts, run, "benchmark");
+    this.resources = SearchActors.Resources.open(parts, run, "benchmark");
     try (SearchStrategy strategy = parts.strategy(Optional.empty())) {
       this.policy = strategy.snapshot();
     }

@@ -17,7 +17,7 @@ import org.actornas.benchmarks.harness.TemporaryFolder;
 import org.actornas.controller.Controller;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.protocol.work.WorkerDescription;
-import org.actornas.search.SearchCore;
+import org.actornas.search.SearchActors;
 import org.actornas.search.problem.SearchParts;
 import org.actornas.tensorflow.Device;
 import org.actornas.worker.BusyTime;
@@ -32,11 +32,11 @@ public final class IdleProcess {
 
   private final SearchParts parts;
   private final IdleLoad load;
-  private final SearchCore.Resources resources;
+  private final SearchActors.Resources resources;
   private final Queue<IdleShare.Busy> calls = new ConcurrentLinkedQueue<>();
   private final CompletableFuture<List<IdleShare.Busy>> result = new CompletableFuture<>();
 
-  private IdleProcess(SearchParts parts, IdleLoad load, SearchCore.Resources resources) {
+  private IdleProcess(SearchParts parts, IdleLoad load, SearchActors.Resources resources) {
     this.parts = parts;
     this.load = load;
     this.resources = resources;
@@ -47,7 +47,7 @@ public final class IdleProcess {
     try (TemporaryFolder folder = TemporaryFolder.create()) {
       IdleProcess search =
           new IdleProcess(
-              parts, load, SearchCore.Resources.open(parts, folder.path(), "benchmark"));
+              parts, load, SearchActors.Resources.open(parts, folder.path(), "benchmark"));
       ActorSystem<Controller.News> system =
           ActorSystem.create(search.guardian(workers), "benchmark", ProductSettings.akka());
       system.getWhenTerminated().thenRun(() -> search.fail("The actors ended."));
@@ -67,9 +67,9 @@ public final class IdleProcess {
   private Behavior<Controller.News> guardian(int workers) {
     return Behaviors.setup(
         context -> {
-          SearchCore core = SearchCore.start(context, parts, resources, context.getSelf());
+          SearchActors actors = SearchActors.start(context, parts, resources, context.getSelf());
           for (int number = 1; number <= workers; number++) {
-            startWorker(context, core, "worker-" + number);
+            startWorker(context, actors, "worker-" + number);
           }
           return Behaviors.receive(Controller.News.class)
               .onMessage(Controller.Ended.class, this::ended)
@@ -79,7 +79,8 @@ public final class IdleProcess {
         });
   }
 
-  private void startWorker(ActorContext<Controller.News> context, SearchCore core, String name) {
+  private void startWorker(
+      ActorContext<Controller.News> context, SearchActors actors, String name) {
     ActorRef<Worker.Rejection> nobody = context.getSystem().ignoreRef();
     AtomicLong progress = new AtomicLong();
     context.spawn(
@@ -87,8 +88,8 @@ public final class IdleProcess {
             new WorkerDescription(name, "none", parts.corpusHash()),
             parts.workerSettings(),
             new Worker.Partners(
-                core.controller(),
-                core.store(),
+                actors.controller(),
+                actors.store(),
                 resources
                     .natives()
                     .open(name, Device.CPU, () -> load.engine(parts, progress, calls)),

@@ -26,7 +26,7 @@ import org.actornas.recurrent.training.CellTrainee;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SearchParts;
 import org.actornas.tensorflow.Device;
-import org.actornas.weights.block.Meetings;
+import org.actornas.weights.block.AllReduce;
 import org.actornas.worker.engine.Engine;
 
 /**
@@ -41,8 +41,8 @@ public final class JointProcess {
 
   private final Map<Integer, CompletableFuture<List<BlockDelta>>> answers =
       new ConcurrentHashMap<>();
-  private final Meetings meetings =
-      new Meetings(
+  private final AllReduce allReduce =
+      new AllReduce(
           (request, answer) ->
               Objects.requireNonNull(answers.get(request.meeting().part()))
                   .complete(((WeightsProtocol.Averaged) answer).mean()));
@@ -127,8 +127,8 @@ public final class JointProcess {
         WeightsProtocol.Meeting meeting =
             new WeightsProtocol.Meeting(
                 NAME, new Lease.LeaseId(0, 1, 1), step, share.part(), share.parts());
-        synchronized (meetings) {
-          meetings.take(Unanswered.average(meeting, deltas));
+        synchronized (allReduce) {
+          allReduce.take(Unanswered.average(meeting, deltas));
         }
         return mean.join();
       }

@@ -9,10 +9,10 @@ import org.actornas.benchmarks.harness.Spread;
 import org.actornas.benchmarks.harness.Unanswered;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.transfer.Compression;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
-import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.weights.block.SharedWeights;
@@ -57,7 +57,7 @@ record MergeCost(
     SharedWeights store = net.store();
     Compression worker = new Compression(net);
     var unused = worker.received(pull, store.pull(worker.sent(pull)));
-    float[] delta = HalfFloats.pack(values);
+    float[] delta = Bfloat16.pack(values);
     for (int round = 0; round < ROUNDS; round++) {
       WeightsProtocol.Push own = push(store, 2 * round, delta, true);
       times[3][round] = perWeight(() -> worker.sent(own));

@@ -27,7 +27,7 @@ import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.QuarterFloats;
+import org.actornas.protocol.weights.Int4Quantizer;
 import org.actornas.runs.results.PolicyUpdate;
 import org.actornas.search.problem.SearchParts;
 import org.actornas.weights.block.SharedWeights;
@@ -183,7 +183,7 @@ final class SimulatedLeader {
             delta -> {
               BlockSize size = Objects.requireNonNull(sizes.get(delta.name()));
               return delta.compressed()
-                  ? Float.BYTES * new QuarterFloats(size.rowLength()).packedLength(size.size())
+                  ? Float.BYTES * new Int4Quantizer(size.rowLength()).packedLength(size.size())
                   : (long) perUncompressed * size.size();
             })
         .sum();

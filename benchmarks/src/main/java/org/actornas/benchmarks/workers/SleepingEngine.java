@@ -5,9 +5,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
@@ -38,7 +38,7 @@ final class SleepingEngine implements Engine {
     List<BlockDelta> deltas = new ArrayList<>();
     for (BlockValue block : base) {
       int size = block.values().length;
-      float[] nothing = new float[work.inRound() ? HalfFloats.packedLength(size) : size];
+      float[] nothing = new float[work.inRound() ? Bfloat16.packedLength(size) : size];
       deltas.add(new BlockDelta(block.name(), block.version(), nothing));
     }
     StreamCursor from = work.cursor();

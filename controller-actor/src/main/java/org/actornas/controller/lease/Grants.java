@@ -36,7 +36,7 @@ final class Grants<W> {
   private final LeaseDesk.Search<W> search;
   private final Placement placement;
   private final Workers<W> workers;
-  private final SecondOpinions opinions;
+  private final FaultyWorkerDetector faults;
   private final LeaseLog log;
 
   private final Map<String, Set<Lease.LeaseId>> overtaken = new HashMap<>();
@@ -53,7 +53,7 @@ final class Grants<W> {
       LeaseDesk.Search<W> search,
       Placement placement,
       Workers<W> workers,
-      SecondOpinions opinions,
+      FaultyWorkerDetector faults,
       LeaseLog log) {
     long timeout = rules.leaseTimeout().toNanos();
     this.leases = new Leases(term, timeout, rules.maxAttempts(), this::mayTake);
@@ -62,7 +62,7 @@ final class Grants<W> {
     this.search = search;
     this.placement = placement;
     this.workers = workers;
-    this.opinions = opinions;
+    this.faults = faults;
     this.log = log;
   }
 
@@ -152,7 +152,7 @@ final class Grants<W> {
   }
 
   private boolean mayTake(String worker, Task task) {
-    return opinions.allows(worker, task.id(), granting)
+    return faults.allows(worker, task.id(), granting)
         && (!(task instanceof Task.Training) || mayTrain(worker, task))
         && (parts(task, leases.attempts(task) + 1) == 1 || hasGathered(worker, task));
   }
@@ -165,7 +165,7 @@ final class Grants<W> {
   private List<Workers.Entry<W>> freeFor(Task task) {
     return idle()
         .filter(worker -> !placement.isSlow(worker.description.id()))
-        .filter(worker -> opinions.allows(worker.description.id(), task.id(), granting))
+        .filter(worker -> faults.allows(worker.description.id(), task.id(), granting))
         .toList();
   }
 
@@ -205,7 +205,7 @@ final class Grants<W> {
     }
     gatheringSince = OptionalLong.empty();
     List<String> ids = all.stream().map(worker -> worker.description.id()).toList();
-    placement.count(opinions.trustedWorkers());
+    placement.count(faults.trustedWorkers());
     List<Work> works = placement.lease(leased.task(), ids, granting);
     for (int part = 0; part < all.size(); part++) {
       if (part > 0) {

@@ -66,7 +66,7 @@ public final class LeaseDesk<W> {
   private final LeaseLog log;
   private final Leases leases;
   private final Workers<W> workers = new Workers<>();
-  private final SecondOpinions opinions;
+  private final FaultyWorkerDetector faults;
   private final Assistants assistants;
 
   private final Grants<W> grants;
@@ -90,8 +90,8 @@ public final class LeaseDesk<W> {
     this.placement = placement;
     this.search = search;
     this.log = log;
-    this.opinions = new SecondOpinions(workers::ids, log);
-    this.grants = new Grants<>(rules, term, search, placement, workers, opinions, log);
+    this.faults = new FaultyWorkerDetector(workers::ids, log);
+    this.grants = new Grants<>(rules, term, search, placement, workers, faults, log);
     this.leases = grants.leases;
     this.assistants = grants.assistants;
     this.lastProgress = now;
@@ -135,7 +135,7 @@ public final class LeaseDesk<W> {
     if (isNew) {
       workers.join(new Workers.Entry<>(worker, ref));
       log.workerJoined(worker);
-      opinions.joined(id, now);
+      faults.joined(id, now);
     }
     // Revoke the worker's other leases, because it never received them or has abandoned them.
     lost(leases.workerLost(id, currentLease), "its worker asked for work again", now);
@@ -185,7 +185,7 @@ public final class LeaseDesk<W> {
 
   /** Handles the names of the nodes that work on the search, or prepare for it. */
   public void expect(List<String> nodes) {
-    opinions.expect(nodes);
+    faults.expect(nodes);
   }
 
   /**
@@ -195,7 +195,7 @@ public final class LeaseDesk<W> {
     if (!isHeld(lease, workerId)) {
       return true; // the task is done, or is leased again anyway
     }
-    if (!opinions.excuses(lease.taskId(), workerId, failure, now)) {
+    if (!faults.excuses(lease.taskId(), workerId, failure, now)) {
       return false;
     }
     leases
@@ -209,9 +209,9 @@ public final class LeaseDesk<W> {
   public void ended(Task task, String workerId, boolean hasSucceeded, long now) {
     moved(now);
     if (hasSucceeded) {
-      opinions.succeeded(task.id(), workerId, now);
+      faults.succeeded(task.id(), workerId, now);
     } else {
-      opinions.settled(task.id());
+      faults.settled(task.id());
     }
   }
 
@@ -251,14 +251,13 @@ public final class LeaseDesk<W> {
                 workers.waitsNoMore(workerId);
                 breakUp(
                     seat,
-                    isLost || opinions.excuses(lease.taskId(), workerId, reason, now),
+                    isLost || faults.excuses(lease.taskId(), workerId, reason, now),
                     reason,
                     now);
               });
       boolean isExcused =
           isLost
-              || (isHeld(lease, workerId)
-                  && opinions.excuses(lease.taskId(), workerId, reason, now));
+              || (isHeld(lease, workerId) && faults.excuses(lease.taskId(), workerId, reason, now));
       Optional<Leases.Lost> taken =
           isExcused ? leases.giveBack(lease, workerId) : leases.fail(lease, workerId);
       if (taken.isPresent()) {
@@ -305,7 +304,7 @@ public final class LeaseDesk<W> {
     if (leases.openCount() == 0
         || paused
         || workerCount() == 0
-        || (busyCount() == 0 && opinions.isPending())) {
+        || (busyCount() == 0 && faults.isPending())) {
       moved(now);
     } else if (now - lastProgress > stallTimeout().toNanos()) {
       search.giveUp(
@@ -388,8 +387,7 @@ public final class LeaseDesk<W> {
   public boolean lacksTasks() {
     return !closed
         && !paused
-        && workers.isAnyWaiting(
-            id -> opinions.allowsNewTask(id, granting) && !leases.hasTaskFor(id));
+        && workers.isAnyWaiting(id -> faults.allowsNewTask(id, granting) && !leases.hasTaskFor(id));
   }
 
   /** Leases waiting tasks to waiting workers, and then overdue ones. */
@@ -413,7 +411,7 @@ public final class LeaseDesk<W> {
 
   /** The number of workers, without those that are set aside. */
   public int workerCount() {
-    return opinions.trusted();
+    return faults.trusted();
   }
 
   /** The number of workers that have a lease. */
@@ -423,7 +421,7 @@ public final class LeaseDesk<W> {
 
   /** The workers, without those that are set aside. */
   public List<String> present() {
-    return opinions.trustedWorkers();
+    return faults.trustedWorkers();
   }
 
   public boolean isPaused() {
@@ -434,7 +432,7 @@ public final class LeaseDesk<W> {
   public List<WorkerStatus> statuses() {
     Map<String, WorkerStatus.HeldLease> held = assistants.held();
     held.putAll(leases.held());
-    return workers.statuses(held, id -> opinions.hindrance(id).orElseGet(() -> idleReason(id)));
+    return workers.statuses(held, id -> faults.hindrance(id).orElseGet(() -> idleReason(id)));
   }
 
   /** A user-facing explanation of why a worker has no lease. */

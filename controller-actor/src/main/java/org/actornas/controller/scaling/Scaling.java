@@ -17,11 +17,11 @@ import org.actornas.runs.plan.SearchSettings;
  * Lets a search use several workers: places its tasks, says when their results count, and measures
  * what limits the speed. Times are nanoseconds from a monotonic clock.
  */
-public sealed interface Scaling extends Placement permits Teamwork, IndependentTrials {
+public sealed interface Scaling extends Placement permits ParallelTraining, IndependentTrials {
   /** Returns the scaling that suits a schedule. */
   static Scaling of(SearchSchedule schedule, Team team, SearchSettings settings, ScalingLog log) {
     return schedule instanceof SharedWeightsSchedule shared
-        ? new Teamwork(team, settings, shared, log)
+        ? new ParallelTraining(team, settings, shared, log)
         : new IndependentTrials((TrialSchedule) schedule, log);
   }
 

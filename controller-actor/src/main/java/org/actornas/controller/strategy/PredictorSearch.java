@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.actornas.controller.predictor.Climb;
+import org.actornas.controller.predictor.AcquisitionSearch;
 import org.actornas.controller.predictor.CostScale;
 import org.actornas.controller.predictor.FirstDesign;
 import org.actornas.controller.predictor.Recombination;
@@ -186,11 +186,15 @@ final class PredictorSearch implements Explorer {
       List<Architecture> running,
       Context context,
       RandomGenerator random) {
-    Climb climb = new Climb(space, predictor.rating(population, running, random), context.isNew());
+    AcquisitionSearch acquisition =
+        new AcquisitionSearch(
+            space, predictor.rating(population, running, random), context.isNew());
     List<Architecture> good = Member.best(population, PARENTS * objectives.all().size());
     // shared weights are trained on the proposals, which must therefore differ
     Architecture best =
-        (sharesWeights() ? climb.from(good, 1, 16, random) : climb.from(good, 6, 64, random))
+        (sharesWeights()
+                ? acquisition.from(good, 1, 16, random)
+                : acquisition.from(good, 6, 64, random))
             .orElseGet(() -> space.draw(random));
     return isProgressive
         ? partly(best, space.size() * population.size() / GROWTH + 1, random)

@@ -34,7 +34,7 @@ final class RewardPredictor {
   Function<List<Architecture>, double[]> rating(
       List<Member> all, List<Architecture> running, RandomGenerator random) {
     List<Member> results =
-        objectives.comparesAllTrials() ? new Mishaps(source).removedFrom(all) : all;
+        objectives.comparesAllTrials() ? new OutlierFilter(source).removedFrom(all) : all;
     List<Model> models =
         targets(results).stream()
             .map(target -> source.of(results, running, target, Models.USUAL_NOISE))

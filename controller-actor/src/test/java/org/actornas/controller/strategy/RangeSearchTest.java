@@ -199,7 +199,7 @@ class RangeSearchTest {
             List.of(),
             Objectives.REWARD);
     results.add(spike);
-    assertThat(new Mishaps(new Models(SPACE)).removedFrom(results))
+    assertThat(new OutlierFilter(new Models(SPACE)).removedFrom(results))
         .doesNotContain(spike)
         .containsAll(results.stream().filter(one -> x(one.architecture()) < 0.25).toList())
         .hasSizeGreaterThan(70);

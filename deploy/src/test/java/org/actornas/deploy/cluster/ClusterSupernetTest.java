@@ -36,7 +36,7 @@ class ClusterSupernetTest {
         new ProcessBuilder("env", "/usr/bin/python3", "-c", "import numpy").start().waitFor() == 0,
         "needs NumPy");
     String program = Files.readString(EXAMPLES.resolve("linear.py")).replace(MAIN, BRAKE + MAIN);
-    Path brake = Files.createFile(cluster.folder().resolve("brake"));
+    Path backoff = Files.createFile(cluster.folder().resolve("brake"));
     String bare = Files.createDirectory(cluster.folder().resolve("bare")).toString();
     NodeProcess core = cluster.cores(1).core(1, List.of("env", "-C", bare, "PATH=" + bare)).start();
     NodeProcess killed = worker(1, program, true);
@@ -57,7 +57,7 @@ class ClusterSupernetTest {
     cluster.awaitStatus("a round is merged", now -> !core.events("round-merged").isEmpty());
     cluster.holdInLease(killed);
     killed.kill();
-    Files.delete(brake);
+    Files.delete(backoff);
     cluster.awaitFinished();
 
     List<JsonNode> pushes = core.events("weights-pushed");

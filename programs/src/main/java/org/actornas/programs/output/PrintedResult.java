@@ -29,7 +29,8 @@ import org.actornas.protocol.work.Report.NamedNumber;
  *
  * <p>The last object with a {@code reward} or a {@code loss} is the result. If that object cannot
  * be used, or the loss diverges afterwards, the evaluation fails. An earlier result never replaces
- * it. If further numbers or steps count, a {@link Tally} gets them all, also those in text.
+ * it. If further numbers or steps count, a {@link MetricAccumulator} gets them all, also those in
+ * text.
  */
 public final class PrintedResult {
   private static final int LONGEST_QUOTE = 200;
@@ -61,7 +62,7 @@ public final class PrintedResult {
   private final Scoring scoring;
   private final StepListener listener;
   private final StepListener doubts;
-  private final Tally tally;
+  private final MetricAccumulator metrics;
   private final LabelledNumbers labelled;
   private final PatternNumbers patterns;
   private final StepOrder order;
@@ -103,7 +104,7 @@ public final class PrintedResult {
     this.doubts = doubts;
     this.scoring = scoring;
     this.listener = listener;
-    this.tally = new Tally(scoring, "The program printed", listener);
+    this.metrics = new MetricAccumulator(scoring, "The program printed", listener);
     this.labelled = new LabelledNumbers(scoring.labels(), scoring.stepName(), doubts);
     this.patterns = new PatternNumbers(scoring, doubts);
     this.order = new StepOrder(listener);
@@ -112,7 +113,7 @@ public final class PrintedResult {
   }
 
   boolean hasSteps() {
-    return tally.hasSteps() || order.hasSteps();
+    return metrics.hasSteps() || order.hasSteps();
   }
 
   public synchronized void readLine(String line) {
@@ -136,7 +137,7 @@ public final class PrintedResult {
 
   /** The line of the value that counts in this stream. */
   synchronized Optional<SourceLine> source(String name) {
-    return tally.source(name).or(() -> Optional.ofNullable(lastSource.get(name)));
+    return metrics.source(name).or(() -> Optional.ofNullable(lastSource.get(name)));
   }
 
   /** Quotes a line after the last number in which a name's pattern has found something else. */
@@ -144,8 +145,8 @@ public final class PrintedResult {
     return patterns.unread(name);
   }
 
-  Tally tally() {
-    return tally;
+  MetricAccumulator tally() {
+    return metrics;
   }
 
   private Report combined(PrintedResult stderr) {
@@ -155,7 +156,7 @@ public final class PrintedResult {
     if (scoring.takesLastReward()) {
       return result.orElseGet(this::missing);
     }
-    Report counted = tally.result(stderr.tally);
+    Report counted = metrics.result(stderr.metrics);
     if (scoring.named() && (counted.hasFailed() || result.isEmpty())) {
       return counted;
     }
@@ -165,7 +166,7 @@ public final class PrintedResult {
   private synchronized Optional<Report> finish() {
     objects.flush();
     add(patterns.take(), false, false);
-    tally.finishStep();
+    metrics.finishStep();
     for (String name : disputed) {
       doubts.doubted(
           "\"%s\" is in a line of JSON and in a later text, and the %s counts. Give each number its own name, or give it a pattern"
@@ -330,13 +331,13 @@ public final class PrintedResult {
     if (hasStep) {
       heading = OptionalDouble.of(own);
       headingHasMain = numbers.containsKey(scoring.mainName(numbers));
-      tally.beginStep(heading);
+      metrics.beginStep(heading);
     }
     String main = scoring.mainName(numbers);
     boolean hasMain = numbers.containsKey(main);
     if (isJson) {
       if (hasStep && hasMain && !exact.contains(main)) {
-        tally.forgetSteps();
+        metrics.forgetSteps();
       }
       List<String> finite =
           wanted.stream()
@@ -349,14 +350,14 @@ public final class PrintedResult {
     }
     OptionalDouble step = heading;
     if (Collections.disjoint(wanted, numbers.keySet())) {
-      tally.mention(numbers.keySet());
+      metrics.mention(numbers.keySet());
     } else {
       step.ifPresent(value -> numbers.put(scoring.stepName(), value));
-      tally.addPart(step, numbers, found.sources());
+      metrics.addPart(step, numbers, found.sources());
     }
     if (isWhole && hasMain) {
       heading = OptionalDouble.empty();
-      tally.finishStep();
+      metrics.finishStep();
     }
   }
 

@@ -10,7 +10,7 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.actornas.programs.output.Tally;
+import org.actornas.programs.output.MetricAccumulator;
 import org.actornas.programs.trial.Scoring;
 import org.actornas.programs.trial.TrialSettings;
 import org.actornas.protocol.architecture.Architecture;
@@ -51,9 +51,10 @@ public final class SupernetEngine implements Engine {
     /** A number that is not finite fails one trial, but a missing one would fail them all. */
     Report report(Map<String, Double> numbers) {
       Scoring scoring = new Scoring(objectives, true, "step", TrialSettings.Score.LAST);
-      Tally tally = new Tally(scoring, "The program's evaluation gave", (step, result) -> {});
-      tally.add(OptionalDouble.empty(), numbers);
-      Report report = tally.result();
+      MetricAccumulator metrics =
+          new MetricAccumulator(scoring, "The program's evaluation gave", (step, result) -> {});
+      metrics.add(OptionalDouble.empty(), numbers);
+      Report report = metrics.result();
       if (!numbers.keySet().containsAll(scoring.names())) {
         throw new ExplainedFailureException(
             report.failure() + ". Return each number that objectives and constraints name");

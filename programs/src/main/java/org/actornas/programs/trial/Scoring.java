@@ -31,7 +31,10 @@ public record Scoring(
     this(objectives, named, stepName, score, Map.of());
   }
 
-  /** Whether the last reward or loss is the whole result, so that no {@code Tally} is needed. */
+  /**
+   * Whether the last reward or loss is the whole result, so that no {@code MetricAccumulator} is
+   * needed.
+   */
   public boolean takesLastReward() {
     return !named
         && !objectives.hasTradeOffs()

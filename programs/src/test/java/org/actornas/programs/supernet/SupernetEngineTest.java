@@ -18,10 +18,10 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Share;
@@ -74,7 +74,7 @@ class SupernetEngineTest {
       assertThat(lost.deltas())
           .containsExactly(
               new BlockDelta(
-                  new BlockName("a"), 0, HalfFloats.pack(new float[] {1.5f, 0, 0, 0, 0, 0}), 3));
+                  new BlockName("a"), 0, Bfloat16.pack(new float[] {1.5f, 0, 0, 0, 0, 0}), 3));
       assertThat(train(engine, base, true)).isEqualTo(lost);
     }
   }
@@ -124,7 +124,7 @@ class SupernetEngineTest {
           @Override
           public List<BlockDelta> average(long step, List<BlockDelta> deltas) {
             meetings.add(step);
-            float[] mean = HalfFloats.pack(new float[] {2, 0, 0, 0, 0, 0});
+            float[] mean = Bfloat16.pack(new float[] {2, 0, 0, 0, 0, 0});
             return deltas.isEmpty()
                 ? deltas
                 : List.of(new BlockDelta(new BlockName("a"), 0, mean, 3));

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.concurrent.atomic.AtomicLong;
-import org.actornas.programs.output.Tally;
+import org.actornas.programs.output.MetricAccumulator;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
@@ -41,10 +41,10 @@ class ProgramEngineTest {
         new EvaluationMethod() {
           @Override
           public Report run(String name, String json, StepListener steps) {
-            Tally tally = new Tally(ERROR, "It printed", steps);
+            MetricAccumulator metrics = new MetricAccumulator(ERROR, "It printed", steps);
             for (int step = 1; step <= length; step++) {
               nanos.addAndGet(1_000_000_000);
-              tally.add(OptionalDouble.of(step), Map.of("error", 1.0 + Math.abs(step - 2)));
+              metrics.add(OptionalDouble.of(step), Map.of("error", 1.0 + Math.abs(step - 2)));
             }
             return end;
           }

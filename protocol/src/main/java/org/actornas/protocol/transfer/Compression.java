@@ -11,13 +11,13 @@ import org.actornas.protocol.WeightsProtocol.Pull;
 import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.WeightsProtocol.Push;
 import org.actornas.protocol.WeightsProtocol.Pushed;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.HalfFloats;
+import org.actornas.protocol.weights.Int4Quantizer;
 import org.actornas.protocol.weights.OpenSupernet;
-import org.actornas.protocol.weights.QuarterFloats;
 import org.actornas.protocol.weights.Supernet;
 
 /**
@@ -87,7 +87,7 @@ public final class Compression {
     BlockValue base = kept(changes.get(0));
     float[] values = base.values().clone();
     for (BlockDelta change : changes) {
-      QuarterFloats format = new QuarterFloats(change.columns());
+      Int4Quantizer format = new Int4Quantizer(change.columns());
       for (int row = 0; row < values.length / change.columns(); row++) {
         format.addRow(change.values(), row, 1, values);
       }
@@ -115,11 +115,11 @@ public final class Compression {
         Optional.ofNullable(sizes.get(delta.name()))
             .orElseGet(() -> BlockSize.of(count, delta.columns()))
             .rowLength();
-    QuarterFloats format = new QuarterFloats(columns);
+    Int4Quantizer format = new Int4Quantizer(columns);
     float[] packed = new float[Math.toIntExact(format.packedLength(count))];
     float[] values = new float[columns];
     for (int row = 0; row < count / columns; row++) {
-      HalfFloats.unpack(delta.values(), row * columns, values);
+      Bfloat16.unpack(delta.values(), row * columns, values);
       format.packRow(values, packed, row);
     }
     return new BlockDelta(delta.name(), delta.baseVersion(), packed, columns, true);

@@ -7,9 +7,9 @@ import java.util.Arrays;
  *
  * @param baseVersion the version that training started from
  * @param values the trained values minus the base values, row-major. In a round, they are
- *     {@linkplain HalfFloats packed}
+ *     {@linkplain Bfloat16 packed}
  * @param columns the length of a row; 0 if the store knows the sizes of its blocks
- * @param compressed whether the values have {@linkplain QuarterFloats 4 bits} instead
+ * @param compressed whether the values have {@linkplain Int4Quantizer 4 bits} instead
  */
 @SuppressWarnings("ArrayRecordComponent") // the array never changes once it is in a delta
 public record BlockDelta(
@@ -43,7 +43,7 @@ public record BlockDelta(
     for (int i = 0; i < trained.length; i++) {
       trained[i] -= base.values()[i];
     }
-    return new BlockDelta(base.name(), base.version(), HalfFloats.pack(trained), columns);
+    return new BlockDelta(base.name(), base.version(), Bfloat16.pack(trained), columns);
   }
 
   /** Compares the values bit for bit. */

@@ -15,11 +15,11 @@ import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.WeightsProtocol.Push;
 import org.actornas.protocol.WeightsProtocol.Pushed;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.work.Lease.LeaseId;
@@ -132,7 +132,7 @@ class CompressionTest {
     return new Push(
         1,
         new WeightsProtocol.Source(1, "worker", inRound, inRound),
-        List.of(new BlockDelta(A, 0, inRound ? HalfFloats.pack(delta) : delta)),
+        List.of(new BlockDelta(A, 0, inRound ? Bfloat16.pack(delta) : delta)),
         inRound ? List.of() : List.of(new BlockValue(A, 0, new float[4])),
         OUTCOME,
         NOBODY);

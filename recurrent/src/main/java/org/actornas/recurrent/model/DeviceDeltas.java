@@ -56,7 +56,7 @@ public final class DeviceDeltas {
         weights.assign(tf, block, tf.math.add(before, delta)));
   }
 
-  /** Packs as {@code HalfFloats} does, with the first number of a pair in the upper 16 bits. */
+  /** Packs as {@code Bfloat16} does, with the first number of a pair in the upper 16 bits. */
   private static Operand<TFloat32> pack(Ops tf, Operand<TFloat32> values, long size) {
     Operand<TFloat32> even = tf.reshape(values, tf.array(-1));
     if (size % 2 == 1) {

@@ -7,9 +7,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.recurrent.cell.GraphMasks;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.cell.WeightsShape;
@@ -66,7 +66,7 @@ public record ProbeStep(double loss, List<float[]> changes, double tokensPerSeco
   private static float[] unpack(float[] packed) {
     float[] values = new float[2 * packed.length];
     for (int i = 0; i < values.length; i++) {
-      values[i] = HalfFloats.at(packed, i);
+      values[i] = Bfloat16.at(packed, i);
     }
     return values;
   }

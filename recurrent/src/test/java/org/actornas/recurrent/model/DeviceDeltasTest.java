@@ -3,9 +3,9 @@ package org.actornas.recurrent.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.recurrent.cell.Drawn;
 import org.actornas.recurrent.cell.Dropouts;
 import org.actornas.recurrent.cell.Penalties;
@@ -43,7 +43,7 @@ class DeviceDeltasTest {
         float[] stored = new BlockDelta(block.name(), 0, delta).addedTo(block.values(), 1);
 
         assertThat(model.deltas().take(block.name(), inRound))
-            .isEqualTo(inRound ? HalfFloats.pack(delta) : delta);
+            .isEqualTo(inRound ? Bfloat16.pack(delta) : delta);
         assertThat(model.read(block.name())).isEqualTo(inRound ? trained : stored);
       }
     }

@@ -21,7 +21,7 @@ import org.actornas.controller.finals.Finals;
 import org.actornas.runs.Run;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
-import org.actornas.search.SearchCore;
+import org.actornas.search.SearchActors;
 import org.actornas.search.Version;
 import org.actornas.search.Widening;
 import org.actornas.search.config.ConfigSources;
@@ -338,10 +338,10 @@ public final class LifeCycle {
    *
    * @param host the name of this machine
    */
-  public static SearchCore.Resources open(SearchParts parts, Path run, String host)
+  public static SearchActors.Resources open(SearchParts parts, Path run, String host)
       throws SearchFailedException {
     try {
-      return SearchCore.Resources.open(parts, run, host);
+      return SearchActors.Resources.open(parts, run, host);
     } catch (UnfitFilesException e) {
       throw notResumable(run, e);
     } catch (IOException e) {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.runs.SearchFailedException;
-import org.actornas.search.SearchCore;
+import org.actornas.search.SearchActors;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.problem.SearchParts;
 import org.actornas.worker.engine.Workload;
@@ -46,7 +46,7 @@ public record LocalRun(
     if (origin != Origin.CREATED
         && Files.notExists(RunFile.HISTORY.in(folder))
         && !RunFile.hasCheckpoints(folder)) {
-      SearchCore.logRestart(); // it had written no file of the search yet
+      SearchActors.logRestart(); // it had written no file of the search yet
     }
     RunningSearch search =
         runner.start(

@@ -13,7 +13,7 @@ import org.actornas.controller.Controller;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.SearchFailedException;
-import org.actornas.search.SearchCore;
+import org.actornas.search.SearchActors;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.LifeCycle;
 import org.actornas.search.lifecycle.RunningSearch;
@@ -54,7 +54,7 @@ public final class LocalSearch implements SearchRunner {
     SearchParts parts =
         new SearchParts(
             config, request.run().path(), request.workload(), request.java(), Optional.empty());
-    SearchCore.Resources resources = LifeCycle.open(parts, request.run().path(), hostName());
+    SearchActors.Resources resources = LifeCycle.open(parts, request.run().path(), hostName());
     LogEvent.SEARCH_STARTED.log(
         LOG,
         config.run().strategy().label(),

@@ -11,7 +11,7 @@ import org.actornas.protocol.log.LogEvent;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.runs.Summary;
-import org.actornas.search.SearchCore;
+import org.actornas.search.SearchActors;
 import org.actornas.search.Version;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.FinishedRun;
@@ -36,7 +36,7 @@ final class RunningLocalSearch implements RunningSearch {
   private final SearchRequest request;
   private final SearchParts parts;
   private final ActorSystem<SearchGuardian.Command> system;
-  private final SearchCore.Resources resources;
+  private final SearchActors.Resources resources;
   private final CompletableFuture<Controller.Ended> result;
   private final Duration preparing;
   private final Instant started;
@@ -45,7 +45,7 @@ final class RunningLocalSearch implements RunningSearch {
       SearchRequest request,
       SearchParts parts,
       ActorSystem<SearchGuardian.Command> system,
-      SearchCore.Resources resources,
+      SearchActors.Resources resources,
       CompletableFuture<Controller.Ended> result,
       Duration preparing) {
     this.request = request;

@@ -15,12 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import org.actornas.controller.Controller;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.protocol.ControllerProtocol;
-import org.actornas.search.SearchCore;
+import org.actornas.search.SearchActors;
 import org.actornas.search.WorkerCrew;
 import org.actornas.search.problem.SearchParts;
 
 /**
- * The root actor of a search in one process. It starts the {@link SearchCore} and the workers. It
+ * The root actor of a search in one process. It starts the {@link SearchActors} and the workers. It
  * completes a future when the search is over and all its files are on disk.
  */
 final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
@@ -43,7 +43,7 @@ final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
   private final CompletableFuture<Controller.Ended> result;
 
   private final SearchParts parts;
-  private final SearchCore.Resources resources;
+  private final SearchActors.Resources resources;
   private final ProgressReport progress;
   private final ActorRef<ControllerProtocol.Status> statusAdapter;
   private final ActorRef<ControllerProtocol> controller;
@@ -56,7 +56,7 @@ final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       SearchParts parts,
-      SearchCore.Resources resources,
+      SearchActors.Resources resources,
       ProgressReport progress,
       CompletableFuture<Controller.Ended> result) {
     super(context);
@@ -64,14 +64,14 @@ final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
     this.resources = resources;
     this.progress = progress;
     this.result = result;
-    SearchCore core =
-        SearchCore.start(
+    SearchActors actors =
+        SearchActors.start(
             context,
             parts,
             resources,
             context.messageAdapter(Controller.News.class, NewsArrived::new));
-    this.controller = core.controller();
-    this.crew = Optional.of(workers(core));
+    this.controller = actors.controller();
+    this.crew = Optional.of(workers(actors));
     this.statusAdapter =
         context.messageAdapter(ControllerProtocol.Status.class, StatusArrived::new);
     timers.startTimerWithFixedDelay(new AskStatus(), STATUS_INTERVAL);
@@ -86,7 +86,7 @@ final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
    */
   static Behavior<Command> create(
       SearchParts parts,
-      SearchCore.Resources resources,
+      SearchActors.Resources resources,
       ProgressReport progress,
       CompletableFuture<Controller.Ended> result) {
     return Behaviors.withTimers(
@@ -108,7 +108,7 @@ final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
         .build();
   }
 
-  private ActorRef<WorkerCrew.Command> workers(SearchCore core) {
+  private ActorRef<WorkerCrew.Command> workers(SearchActors actors) {
     ActorRef<WorkerCrew.Command> workers =
         getContext()
             .spawn(
@@ -116,8 +116,8 @@ final class SearchGuardian extends AbstractBehavior<SearchGuardian.Command> {
                     parts,
                     new WorkerCrew.Partners(
                         "worker",
-                        core.controller(),
-                        WorkerCrew.StoreAccess.local(core.store()),
+                        actors.controller(),
+                        WorkerCrew.StoreAccess.local(actors.store()),
                         resources.natives(),
                         getContext().messageAdapter(WorkerCrew.Rejection.class, NobodyLeft::new))),
                 "workers");

@@ -23,7 +23,7 @@ import org.actornas.controller.recorder.PolicyFile;
 import org.actornas.controller.recorder.SavedSearch;
 import org.actornas.controller.schedule.ScheduleLog;
 import org.actornas.protocol.weights.WeightsSnapshot;
-import org.actornas.search.SearchCore;
+import org.actornas.search.SearchActors;
 import org.actornas.search.SmallRuns;
 import org.actornas.search.StoredRuns;
 import org.actornas.search.config.ConfigSources;
@@ -59,7 +59,7 @@ class JournalImportTest {
   private record Opened(SavedSearch saved, WeightsSnapshot weights) {}
 
   private static Opened open(Path run) throws Exception {
-    SearchCore.Resources resources = SearchCore.Resources.open(parts(run), run, "host");
+    SearchActors.Resources resources = SearchActors.Resources.open(parts(run), run, "host");
     resources.storage().close();
     return new Opened(resources.saved().orElseThrow(), resources.weights().snapshot());
   }
@@ -197,7 +197,7 @@ class JournalImportTest {
     Map<Path, Extent> before = files(run);
     SearchParts parts = parts(run, assignments);
 
-    assertThatThrownBy(() -> SearchCore.Resources.open(parts, run, "host"))
+    assertThatThrownBy(() -> SearchActors.Resources.open(parts, run, "host"))
         .isInstanceOf(UnfitFilesException.class)
         .hasMessageContaining(message);
     assertThat(files(run)).isEqualTo(before);

@@ -20,7 +20,7 @@ import org.actornas.controller.Controller;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.runs.SearchFailedException;
-import org.actornas.search.SearchCore;
+import org.actornas.search.SearchActors;
 import org.actornas.search.TinySearch;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.SearchConfig;
@@ -43,13 +43,13 @@ class SearchGuardianTest {
   @TempDir private Path directory;
 
   private final CompletableFuture<Controller.Ended> result = new CompletableFuture<>();
-  private SearchCore.Resources resources;
+  private SearchActors.Resources resources;
   private ActorSystem<SearchGuardian.Command> system;
 
   @BeforeEach
   void start() throws Exception {
     SearchParts parts = TinySearch.parts("workers.count=2");
-    resources = SearchCore.Resources.open(parts, directory, "test");
+    resources = SearchActors.Resources.open(parts, directory, "test");
     system =
         ActorSystem.create(
             SearchGuardian.create(

@@ -12,9 +12,9 @@ import org.actornas.controller.core.ControllerCore;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
@@ -279,7 +279,7 @@ final class SimulatedWorker {
     Arrays.fill(moved, first, first + minibatches, 1);
     BlockDelta delta =
         new BlockDelta(
-            before.name(), before.version(), train.inRound() ? HalfFloats.pack(moved) : moved);
+            before.name(), before.version(), train.inRound() ? Bfloat16.pack(moved) : moved);
     return new Engine.Training(
         new Outcome.Trained(
             number,

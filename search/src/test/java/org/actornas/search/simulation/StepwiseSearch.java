@@ -39,10 +39,10 @@ import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Lease;
@@ -220,7 +220,7 @@ final class StepwiseSearch implements AutoCloseable {
   private static BlockDelta delta(BlockValue block, float change) {
     float[] values = new float[block.values().length];
     Arrays.fill(values, change);
-    return new BlockDelta(block.name(), block.version(), HalfFloats.pack(values));
+    return new BlockDelta(block.name(), block.version(), Bfloat16.pack(values));
   }
 
   // ---- controller actions

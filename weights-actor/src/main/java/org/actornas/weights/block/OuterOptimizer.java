@@ -77,7 +77,7 @@ final class OuterOptimizer {
   MergedRound merge(Map<BlockName, BlockValue> blocks) {
     double strength = trend.strength();
     trend =
-        Brake.after(
+        MomentumBackoff.after(
             trend,
             pushes.values().stream().mapToDouble(Outcome.Trained::loss).average().orElseThrow());
     boolean hasBraked = trend.strength() < strength;

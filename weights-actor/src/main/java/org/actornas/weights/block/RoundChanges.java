@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.QuarterFloats;
+import org.actornas.protocol.weights.Int4Quantizer;
 
 /**
  * Rounds the change that a round makes to a block to 4 bits, so that workers can repeat it bit for
@@ -25,7 +25,7 @@ final class RoundChanges {
   void round(BlockValue block, float[] next, int columns) {
     float[] now = block.values();
     float[] error = errors.computeIfAbsent(block.name(), name -> new float[now.length]);
-    QuarterFloats format = new QuarterFloats(columns);
+    Int4Quantizer format = new Int4Quantizer(columns);
     float[] packed = new float[Math.toIntExact(format.packedLength(now.length))];
     float[] change = new float[columns];
     for (int row = 0, from = 0; from < now.length; row++, from += columns) {

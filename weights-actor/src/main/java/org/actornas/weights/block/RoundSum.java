@@ -2,9 +2,9 @@ package org.actornas.weights.block;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockSize;
-import org.actornas.protocol.weights.HalfFloats;
-import org.actornas.protocol.weights.QuarterFloats;
+import org.actornas.protocol.weights.Int4Quantizer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,12 +39,12 @@ final class RoundSum {
     return columns;
   }
 
-  /** Adds a task's {@linkplain QuarterFloats compressed} delta, multiplied by a scale. */
+  /** Adds a task's {@linkplain Int4Quantizer compressed} delta, multiplied by a scale. */
   void addCompressed(long task, float[] packed, float scale) {
     if (coarse == null) {
       coarse = new float[size];
     }
-    QuarterFloats format = new QuarterFloats(columns);
+    Int4Quantizer format = new Int4Quantizer(columns);
     double[] rows = new double[size / columns];
     for (int row = 0; row < rows.length; row++) {
       format.addRow(packed, row, scale, coarse);
@@ -56,7 +56,7 @@ final class RoundSum {
   /**
    * Adds a task's delta, multiplied by a scale.
    *
-   * @param packed the values, {@linkplain HalfFloats packed}
+   * @param packed the values, {@linkplain Bfloat16 packed}
    */
   void add(long task, float[] packed, float scale) {
     if (sum == null) {
@@ -66,7 +66,7 @@ final class RoundSum {
     for (int row = 0; row < rows.length; row++) {
       double square = 0;
       for (int i = row * columns; i < (row + 1) * columns; i++) {
-        float value = scale * HalfFloats.at(packed, i);
+        float value = scale * Bfloat16.at(packed, i);
         sum[i] += (long) (value * ONE);
         square += value * value;
       }

@@ -15,13 +15,13 @@ import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.WeightsProtocol.Push;
 import org.actornas.protocol.WeightsProtocol.Pushed;
 import org.actornas.protocol.WeightsProtocol.Seed;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.HalfFloats;
+import org.actornas.protocol.weights.Int4Quantizer;
 import org.actornas.protocol.weights.OpenSupernet;
-import org.actornas.protocol.weights.QuarterFloats;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
@@ -198,8 +198,8 @@ public final class SharedWeights {
     }
     long length =
         delta.compressed()
-            ? new QuarterFloats(delta.columns()).packedLength(count)
-            : isPacked ? HalfFloats.packedLength(count) : count;
+            ? new Int4Quantizer(delta.columns()).packedLength(count)
+            : isPacked ? Bfloat16.packedLength(count) : count;
     if (delta.values().length != length) {
       return Optional.of(
           "%d values for block %s of %d".formatted(delta.values().length, delta.name(), length));

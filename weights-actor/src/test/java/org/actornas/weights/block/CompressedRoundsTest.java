@@ -14,10 +14,10 @@ import org.actornas.protocol.WeightsProtocol.Pull;
 import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.WeightsProtocol.Push;
 import org.actornas.protocol.transfer.Compression;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
@@ -151,7 +151,7 @@ class CompressedRoundsTest {
     return new Push(
         0,
         new WeightsProtocol.Source(++tasks, "worker", true, compressed),
-        List.of(new BlockDelta(A, version, HalfFloats.pack(delta), COLUMNS)),
+        List.of(new BlockDelta(A, version, Bfloat16.pack(delta), COLUMNS)),
         List.of(),
         new Outcome.Trained(1, 10, 0, new StreamCursor((int) tasks, 0, new float[0])),
         NOBODY);

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.actornas.protocol.WeightsProtocol;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
@@ -35,8 +35,8 @@ class RoundsTest {
     RoundSum sum = new RoundSum(new BlockSize(4, 2));
 
     // equal, orthogonal, changed by one worker only, and nearly opposite
-    sum.add(0, HalfFloats.pack(new float[] {3, 4, 2, 0, 2, 0, 2, 0}), 1);
-    sum.add(1, HalfFloats.pack(new float[] {3, 4, 0, 2, 0, 0, -1, 0}), 1);
+    sum.add(0, Bfloat16.pack(new float[] {3, 4, 2, 0, 2, 0, 2, 0}), 1);
+    sum.add(1, Bfloat16.pack(new float[] {3, 4, 0, 2, 0, 0, -1, 0}), 1);
 
     float root = (float) Math.sqrt(2);
     assertThat(sum.mean())
@@ -50,7 +50,7 @@ class RoundsTest {
     List<float[]> means = new ArrayList<>();
     for (List<Integer> order : List.of(List.of(0, 1, 2), List.of(0, 2, 1), List.of(2, 1, 0))) {
       RoundSum sum = new RoundSum(new BlockSize(1, 1));
-      order.forEach(task -> sum.add(task, HalfFloats.pack(new float[] {deltas[task]}), 1));
+      order.forEach(task -> sum.add(task, Bfloat16.pack(new float[] {deltas[task]}), 1));
       means.add(sum.mean());
     }
 
@@ -157,7 +157,7 @@ class RoundsTest {
     return new WeightsProtocol.Push(
         1,
         new WeightsProtocol.Source(task, "a", true),
-        List.of(new BlockDelta(BLOCK, base, HalfFloats.pack(new float[] {delta, 0, 0, 0}))),
+        List.of(new BlockDelta(BLOCK, base, Bfloat16.pack(new float[] {delta, 0, 0, 0}))),
         List.of(),
         new Outcome.Trained(loss, 5, 0, new StreamCursor((int) task % 2, 0, new float[0])),
         NOBODY);

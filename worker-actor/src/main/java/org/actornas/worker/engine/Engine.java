@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
@@ -29,7 +29,7 @@ public interface Engine extends AutoCloseable {
    * @param advanced the blocks with the deltas added. They still have their old version numbers. A
    *     block without a delta replaces the store's; a new one has the version {@link
    *     BlockValue#ABSENT}. In a round, the list has only such blocks
-   * @param inRound whether the deltas are {@linkplain HalfFloats packed} for a round
+   * @param inRound whether the deltas are {@linkplain Bfloat16 packed} for a round
    */
   record Training(
       Outcome.Trained outcome,
@@ -125,7 +125,7 @@ public interface Engine extends AutoCloseable {
               for (int i = 0; i < delta.length; i++) {
                 delta[i] -= block.values()[i];
               }
-              return work.inRound() ? HalfFloats.pack(delta) : delta;
+              return work.inRound() ? Bfloat16.pack(delta) : delta;
             });
     install(training.advanced());
     return training;

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.protocol.weights.HalfFloats;
 
 /**
  * The weights of a model that several workers train together, as they were when the workers last
@@ -50,7 +50,7 @@ public final class JointWeights {
       float[] before = base(delta.name());
       float[] next = new float[before.length];
       for (int i = 0; i < next.length; i++) {
-        next[i] = before[i] + HalfFloats.at(delta.values(), i);
+        next[i] = before[i] + Bfloat16.at(delta.values(), i);
       }
       common.put(delta.name(), Arrays.equals(before, next) ? before : next);
     }

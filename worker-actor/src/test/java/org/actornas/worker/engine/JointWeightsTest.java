@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
-import org.actornas.protocol.weights.HalfFloats;
 import org.junit.jupiter.api.Test;
 
 class JointWeightsTest {
@@ -31,7 +31,7 @@ class JointWeightsTest {
           name -> 2);
 
   private static BlockDelta delta(float... values) {
-    return new BlockDelta(A, 0, HalfFloats.pack(values), 2);
+    return new BlockDelta(A, 0, Bfloat16.pack(values), 2);
   }
 
   @Test

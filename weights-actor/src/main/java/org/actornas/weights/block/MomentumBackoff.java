@@ -7,7 +7,7 @@ import org.actornas.protocol.weights.OptimizerState;
  * moving average of the loss has given back a quarter of its progress, and a tenth of its best
  * value. A loss that is not finite counts as far above that.
  */
-final class Brake {
+final class MomentumBackoff {
   private static final double DECAY = 0.75;
   private static final double OF_PROGRESS = 0.25;
   private static final double OF_BEST = 0.1;
@@ -15,10 +15,10 @@ final class Brake {
   /** The number of rounds that the loss gets to recover before the strength is halved again. */
   private static final int GRACE = 20;
 
-  /** A lower strength becomes 0, after which there is nothing left to brake. */
+  /** A lower strength becomes 0, after which there is nothing left to halve. */
   private static final double WEAKEST = 0.1;
 
-  private Brake() {}
+  private MomentumBackoff() {}
 
   /** Returns the trend after a round with this mean loss. */
   static OptimizerState.Trend after(OptimizerState.Trend trend, double loss) {
@@ -29,7 +29,7 @@ final class Brake {
     }
     double margin =
         Math.max(OF_PROGRESS * (trend.first() - trend.best()), OF_BEST * Math.abs(trend.best()));
-    // One unlucky round must not trip the brake, so it counts at most as twice the margin.
+    // One unlucky round must not cause a backoff, so it counts at most as twice the margin.
     double highest = trend.best() + 2 * margin;
     double recent =
         DECAY * trend.recent()

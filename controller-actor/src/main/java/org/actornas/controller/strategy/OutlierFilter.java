@@ -13,11 +13,11 @@ import org.hipparchus.stat.StatUtils;
  * Tells bad luck from bad regions. A failure or a spike of the cost says something about an
  * architecture's neighbours only if most of them fare alike.
  */
-record Mishaps(Models models) {
+record OutlierFilter(Models models) {
   /** Whether a trial fails is expected to be as much chance as pattern. */
   private static final double USUAL_NOISE = 1;
 
-  /** The predicted share of mishaps above which they are a pattern. */
+  /** The predicted share of outliers above which they are a pattern. */
   private static final double BAD_REGION = 0.65;
 
   private static final int FEWEST_FOR_SPIKES = 10;

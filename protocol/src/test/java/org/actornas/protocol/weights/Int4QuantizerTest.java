@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class QuarterFloatsTest {
+class Int4QuantizerTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 7, 8, 9, 128, 129, 1000})
   void a_number_is_off_by_at_most_a_fourteenth_of_the_largest_in_its_row(int columns) {
-    QuarterFloats format = new QuarterFloats(columns);
+    Int4Quantizer format = new Int4Quantizer(columns);
     SplittableRandom random = new SplittableRandom(columns);
     float[] packed = new float[(int) format.packedLength(3 * columns)];
     float[] block = new float[3 * columns];
@@ -49,7 +49,7 @@ class QuarterFloatsTest {
     for (int from = 0; from + columns <= all.length; from++) {
       float[] row = new float[columns];
 
-      HalfFloats.unpack(HalfFloats.pack(all), from, row);
+      Bfloat16.unpack(Bfloat16.pack(all), from, row);
 
       assertThat(row).containsExactly(Arrays.copyOfRange(all, from, from + columns));
     }
@@ -57,13 +57,13 @@ class QuarterFloatsTest {
 
   @Test
   void a_long_row_takes_a_little_more_than_four_bits_per_number() {
-    assertThat(Float.SIZE * new QuarterFloats(1024).packedLength(2048) / 2048.0).isEqualTo(4.25);
+    assertThat(Float.SIZE * new Int4Quantizer(1024).packedLength(2048) / 2048.0).isEqualTo(4.25);
   }
 
   @ParameterizedTest
   @ValueSource(floats = {0, Float.MIN_VALUE, 1e-38f})
   void a_row_without_a_change_adds_nothing(float value) {
-    QuarterFloats format = new QuarterFloats(9);
+    Int4Quantizer format = new Int4Quantizer(9);
     float[] values = new float[9];
     Arrays.fill(values, value);
     float[] packed = new float[(int) format.packedLength(9)];

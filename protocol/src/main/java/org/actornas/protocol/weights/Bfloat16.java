@@ -4,10 +4,10 @@ package org.actornas.protocol.weights;
  * Packs numbers into 16 bits each, two in a float, so that they take half the bytes on the network.
  * The format is bfloat16: it has the range of a float, and eight significant bits.
  */
-public final class HalfFloats {
+public final class Bfloat16 {
   private static final int HIGH = 0xFFFF_0000;
 
-  private HalfFloats() {}
+  private Bfloat16() {}
 
   /** The number of floats that hold this many packed numbers. */
   public static int packedLength(int count) {

@@ -10,15 +10,15 @@ import org.actornas.protocol.WeightsProtocol.Average;
 import org.actornas.protocol.WeightsProtocol.Averaged;
 import org.actornas.protocol.WeightsProtocol.Meeting;
 import org.actornas.protocol.WeightsProtocol.Rejected;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
-import org.actornas.protocol.weights.HalfFloats;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.junit.jupiter.api.Test;
 
-class MeetingsTest {
+class AllReduceTest {
   private final List<Answer> answers = new ArrayList<>();
-  private final Meetings meetings = new Meetings((request, answer) -> answers.add(answer));
+  private final AllReduce allReduce = new AllReduce((request, answer) -> answers.add(answer));
 
   @Test
   void all_get_the_mean_when_the_last_one_arrives() {
@@ -75,10 +75,10 @@ class MeetingsTest {
   private void arrive(
       long request, String training, int attempt, long step, int part, List<BlockDelta> deltas) {
     Meeting meeting = new Meeting(training, new LeaseId(7, attempt, 1), step, part, 2);
-    meetings.take(new Average(request, meeting, deltas, TestInbox.<Answer>create().getRef()));
+    allReduce.take(new Average(request, meeting, deltas, TestInbox.<Answer>create().getRef()));
   }
 
   private static List<BlockDelta> deltas(float... values) {
-    return List.of(new BlockDelta(new BlockName("a"), 0, HalfFloats.pack(values), 3));
+    return List.of(new BlockDelta(new BlockName("a"), 0, Bfloat16.pack(values), 3));
   }
 }

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * @param <K> the type of a thing
  * @param <V> the type of its state
  */
-final class Rota<K, V> {
+final class StaggeredPoller<K, V> {
   /** About this many resting things have their turn in a round. */
   static final int PER_ROUND = 50;
 
@@ -27,7 +27,7 @@ final class Rota<K, V> {
   private Map<K, Seen<V>> seen = Map.of();
   private long round;
 
-  Rota(Function<K, V> look, Predicate<V> isBusy) {
+  StaggeredPoller(Function<K, V> look, Predicate<V> isBusy) {
     this.look = look;
     this.isBusy = isBusy;
   }

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  *
  * @param columns the length of a row
  */
-public record QuarterFloats(int columns) {
+public record Int4Quantizer(int columns) {
   private static final int GROUP = 128;
   private static final int PER_FLOAT = 8;
   private static final int BITS = 4;

@@ -11,10 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class RotaTest {
+class StaggeredPollerTest {
   private final Map<Integer, String> states = new HashMap<>();
   private final List<Integer> looked = new ArrayList<>();
-  private final Rota<Integer, String> rota = new Rota<>(this::look, "busy"::equals);
+  private final StaggeredPoller<Integer, String> poller =
+      new StaggeredPoller<>(this::look, "busy"::equals);
 
   private String look(Integer thing) {
     looked.add(thing);
@@ -23,7 +24,7 @@ class RotaTest {
 
   private Map<Integer, String> poll(int things) {
     looked.clear();
-    return rota.poll(IntStream.range(0, things).boxed().toList());
+    return poller.poll(IntStream.range(0, things).boxed().toList());
   }
 
   @ParameterizedTest
@@ -32,9 +33,9 @@ class RotaTest {
     poll(things);
     List<Integer> all = new ArrayList<>();
 
-    for (int round = 0; round < things / Rota.PER_ROUND; round++) {
+    for (int round = 0; round < things / StaggeredPoller.PER_ROUND; round++) {
       assertThat(poll(things)).hasSize(things);
-      assertThat(looked).hasSize(Rota.PER_ROUND);
+      assertThat(looked).hasSize(StaggeredPoller.PER_ROUND);
       all.addAll(looked);
     }
 
@@ -48,13 +49,13 @@ class RotaTest {
     poll(999);
     states.put(8, "done");
 
-    for (int round = 0; round <= Rota.ALERT_ROUNDS; round++) {
+    for (int round = 0; round <= StaggeredPoller.ALERT_ROUNDS; round++) {
       assertThat(poll(1000)).containsEntry(8, "done");
       assertThat(looked).contains(7, 8, 999);
     }
     poll(1000);
 
-    assertThat(looked).contains(7).hasSizeLessThanOrEqualTo(Rota.PER_ROUND + 1);
+    assertThat(looked).contains(7).hasSizeLessThanOrEqualTo(StaggeredPoller.PER_ROUND + 1);
     assertThat(poll(3)).containsOnlyKeys(0, 1, 2);
   }
 }

@@ -14,7 +14,7 @@ import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
 
 /** Looks for the new architecture with the highest rating, by varying the best ones in rounds. */
-public record Climb(
+public record AcquisitionSearch(
     SearchSpace space,
     Function<List<Architecture>, double[]> rating,
     Predicate<Architecture> isNew) {

@@ -51,8 +51,9 @@ import org.slf4j.LoggerFactory;
  * @param controller leases the tasks
  * @param store stores the shared weights
  */
-public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<WeightsProtocol> store) {
-  private static final Logger LOG = LoggerFactory.getLogger(SearchCore.class);
+public record SearchActors(
+    ActorRef<ControllerProtocol> controller, ActorRef<WeightsProtocol> store) {
+  private static final Logger LOG = LoggerFactory.getLogger(SearchActors.class);
 
   /**
    * The open resources of a search.
@@ -183,7 +184,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
    *
    * @param listener receives the controller's messages about the progress
    */
-  public static SearchCore start(
+  public static SearchActors start(
       ActorContext<?> parent,
       SearchParts parts,
       Resources resources,
@@ -222,7 +223,7 @@ public record SearchCore(ActorRef<ControllerProtocol> controller, ActorRef<Weigh
                 System::nanoTime),
             "controller",
             run);
-    return new SearchCore(controller, store);
+    return new SearchActors(controller, store);
   }
 
   private static <T> ActorRef<T> spawn(

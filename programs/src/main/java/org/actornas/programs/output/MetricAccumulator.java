@@ -23,7 +23,7 @@ import org.actornas.protocol.work.Report;
  * Collects the numbers that one attempt reports over time, and makes its result. Each name counts
  * by its last value, or by its value at the best step.
  */
-public final class Tally {
+public final class MetricAccumulator {
   /** Limits the size of a report. Objectives and constraints are recorded beyond it. */
   private static final int MOST_NUMBERS = 100;
 
@@ -57,7 +57,7 @@ public final class Tally {
   /**
    * @param source begins a message, such as {@code The program printed}
    */
-  public Tally(Scoring scoring, String source, EvaluationMethod.StepListener listener) {
+  public MetricAccumulator(Scoring scoring, String source, EvaluationMethod.StepListener listener) {
     this.scoring = scoring;
     this.source = source;
     this.listener = listener;
@@ -200,7 +200,7 @@ public final class Tally {
   }
 
   /** Returns the result, with the numbers of another tally where this one has none. */
-  synchronized Report result(Tally fallback) {
+  synchronized Report result(MetricAccumulator fallback) {
     Map<String, Double> numbers = counted();
     doubtStreams(fallback);
     fallback.counted().forEach(numbers::putIfAbsent);
@@ -213,20 +213,20 @@ public final class Tally {
   }
 
   /** Whether one stream has the steps, and the other one the values of the main objective. */
-  synchronized boolean hasStepsApart(Tally stderr) {
-    Tally main = withMain(stderr);
+  synchronized boolean hasStepsApart(MetricAccumulator stderr) {
+    MetricAccumulator main = withMain(stderr);
     return !main.hasHeadings
         && (hasHeadings || stderr.hasHeadings)
         && scoring.mainNames().stream().anyMatch(main::changes);
   }
 
-  private Tally withMain(Tally stderr) {
+  private MetricAccumulator withMain(MetricAccumulator stderr) {
     return latest.containsKey(scoring.mainName(latest)) ? this : stderr;
   }
 
   /** Warns where the result would depend on the order between the streams, which is unknown. */
-  private void doubtStreams(Tally stderr) {
-    Tally main = withMain(stderr);
+  private void doubtStreams(MetricAccumulator stderr) {
+    MetricAccumulator main = withMain(stderr);
     if (hasStepsApart(stderr)) {
       listener.doubted(
           "the steps and the first objective are on different streams, so there is no curve. Print both on stdout");
@@ -235,7 +235,7 @@ public final class Tally {
     Map<String, Double> printed = counted();
     for (String name : scoring.names()) {
       Double value = printed.get(name);
-      Tally owner = value == null ? stderr : this;
+      MetricAccumulator owner = value == null ? stderr : this;
       if (value != null && !RivalLines.agree(value, logged.getOrDefault(name, value))) {
         listener.doubted(
             "\"%s\" differs between stdout and stderr, and stdout counts. Give each number its own name, or give it a pattern that matches only the right line"

@@ -24,7 +24,7 @@ import org.actornas.protocol.work.WorkerDescription;
  *      \------------------------- it completes a task -------------------/
  * </pre>
  */
-final class SecondOpinions {
+final class FaultyWorkerDetector {
   private static final int STRIKES = 2;
 
   /** A worker that has failed this often in a row is not asked for a third opinion. */
@@ -62,7 +62,7 @@ final class SecondOpinions {
   /**
    * @param present returns the ids of the search's workers
    */
-  SecondOpinions(Supplier<Set<String>> present, LeaseLog log) {
+  FaultyWorkerDetector(Supplier<Set<String>> present, LeaseLog log) {
     this.present = present;
     this.log = log;
   }

@@ -23,7 +23,7 @@ import org.actornas.runs.plan.SearchSettings;
  * Results wait here until they count. A checkpoint does not contain them, so a resumed search
  * repeats their tasks. Times are nanoseconds from a monotonic clock.
  */
-final class Teamwork implements Scaling {
+final class ParallelTraining implements Scaling {
 
   private final Team team;
   private final SearchSettings settings;
@@ -32,7 +32,7 @@ final class Teamwork implements Scaling {
   private final Round round;
   private final LeaseCosts costs = new LeaseCosts();
   private final TimeUse time = new TimeUse();
-  private final Crew crew = new Crew();
+  private final WorkerSpeeds speeds = new WorkerSpeeds();
   private final TeamLimit teamLimit = new TeamLimit();
 
   /** The evaluations that wait for the result of an earlier task. */
@@ -45,13 +45,14 @@ final class Teamwork implements Scaling {
   private int perModel = 1;
   private int minibatchesPerLease;
 
-  Teamwork(Team team, SearchSettings settings, SharedWeightsSchedule schedule, ScalingLog log) {
+  ParallelTraining(
+      Team team, SearchSettings settings, SharedWeightsSchedule schedule, ScalingLog log) {
     this.team = team;
     this.settings = settings;
     this.schedule = schedule;
     this.log = log;
     this.plan = new PhasePlan(team, settings, Optional.empty(), 0);
-    this.round = Round.of(team, crew.training(), schedule::openTraining, () -> plan.trainers());
+    this.round = Round.of(team, speeds.training(), schedule::openTraining, () -> plan.trainers());
     this.minibatchesPerLease = settings.shared().minibatchesPerLease();
     schedule.divideFinals(models -> partsAmong(fastWorkers(), models));
   }
@@ -69,7 +70,7 @@ final class Teamwork implements Scaling {
   @Override
   public void count(List<String> present) {
     workers = present.size();
-    slowWorkers = team.isElastic() ? (int) present.stream().filter(crew::isSlow).count() : 0;
+    slowWorkers = team.isElastic() ? (int) present.stream().filter(speeds::isSlow).count() : 0;
     schedule.learnFrom(stepsPerUpdate());
   }
 
@@ -86,8 +87,8 @@ final class Teamwork implements Scaling {
     return settings.stepsPerUpdate(team.sizeWith(Math.min(fastWorkers(), plan.evaluators())));
   }
 
-  /** The most workers that pay in any phase of an epoch. */
-  private int crewSize() {
+  /** The most workers that speed up any phase of an epoch. */
+  private int usefulInEpoch() {
     long steps =
         settings.asynchrony().isOverlapped()
             ? PhasePlan.MOST
@@ -109,7 +110,7 @@ final class Teamwork implements Scaling {
     return team.isElastic()
         && schedule.phase().compareTo(Phase.DERIVATION) <= 0
         && movesSlowly()
-        && !crew.hasRoomFor(worker, Math.max(2, crewSize()));
+        && !speeds.hasRoomFor(worker, Math.max(2, usefulInEpoch()));
   }
 
   @Override
@@ -117,31 +118,31 @@ final class Teamwork implements Scaling {
     return isSpare(worker)
         || (team.isElastic()
             && schedule.phase() == Phase.CONTROLLER
-            && crew.wouldDelay(worker, waiting));
+            && speeds.wouldDelay(worker, waiting));
   }
 
   /** Training goes to the fastest worker. */
   @Override
   public double rank(String worker, boolean forTraining) {
-    if (isSpare(worker) || (team.isElastic() && crew.isSlow(worker))) {
+    if (isSpare(worker) || (team.isElastic() && speeds.isSlow(worker))) {
       return Double.MAX_VALUE;
     }
-    if (team.isElastic() && movesSlowly() && !crew.has(worker)) {
+    if (team.isElastic() && movesSlowly() && !speeds.has(worker)) {
       return Double.MAX_VALUE / 2;
     }
-    return forTraining ? crew.training().of(worker) : 0;
+    return forTraining ? speeds.training().of(worker) : 0;
   }
 
   @Override
   public OptionalLong due(Task task) {
     return team.isElastic()
-        ? crew.due(task, costs.usual().map(LeaseCosts.Cost::transfer).orElse(0.0))
+        ? speeds.due(task, costs.usual().map(LeaseCosts.Cost::transfer).orElse(0.0))
         : OptionalLong.empty();
   }
 
   @Override
   public boolean isSlow(String worker) {
-    return team.isElastic() && crew.isSlow(worker);
+    return team.isElastic() && speeds.isSlow(worker);
   }
 
   @Override
@@ -177,7 +178,7 @@ final class Teamwork implements Scaling {
                   part -> leg.work().sharedAs(new Share(part, holders.size(), period())))
               .toList();
     }
-    crew.leased(task, holders.get(0), now);
+    speeds.leased(task, holders.get(0), now);
     if (task instanceof Task.Training) {
       round.leased(task, holders.get(0), now);
     }
@@ -189,18 +190,18 @@ final class Teamwork implements Scaling {
   @Override
   public void lost(Task task) {
     round.lost(task);
-    crew.lost(task);
+    speeds.lost(task);
   }
 
   @Override
   public void overtaken(Task task, long now) {
-    crew.overtaken(task, now);
+    speeds.overtaken(task, now);
     lost(task);
   }
 
   @Override
   public void left(String worker) {
-    crew.left(worker);
+    speeds.left(worker);
     teamLimit.workerLeft();
   }
 
@@ -232,7 +233,7 @@ final class Teamwork implements Scaling {
     time.finished(transfer);
     Task task = result.task();
     teamLimit.finished(task, transfer, now);
-    OptionalLong took = crew.finished(task, result.worker(), transfer, now);
+    OptionalLong took = speeds.finished(task, result.worker(), transfer, now);
     if (task instanceof Task.Training) {
       took.ifPresent(nanos -> costs.finished(task, nanos, transfer));
       round.finished(result, now);
@@ -295,7 +296,7 @@ final class Teamwork implements Scaling {
     if (schedule.phase() == Phase.RETRAINING) {
       return Math.max(1, schedule.openTasks().size());
     }
-    return crewSize();
+    return usefulInEpoch();
   }
 
   @Override
@@ -315,8 +316,8 @@ final class Teamwork implements Scaling {
     limit().ifPresent(limit -> log.epochLimited(epoch, limit));
     time.epochEnded();
     costs.epochEnded();
-    double perStep = crew.evaluating().usual() * settings.controller().architecturesPerStep();
+    double perStep = speeds.evaluating().usual() * settings.controller().architecturesPerStep();
     plan = new PhasePlan(team, settings, costs.usual(), perStep);
-    crew.epochEnded(Math.max(2, crewSize()));
+    speeds.epochEnded(Math.max(2, usefulInEpoch()));
   }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TeamworkTest {
+class ParallelTrainingTest {
   private static final Team ELASTIC = new Team(0, 0, true, 8);
   private static final OptionalInt AUTO = OptionalInt.empty();
   private static final long ALONE = TimedTeam.MINIBATCHES * TimedTeam.SECOND;

@@ -16,16 +16,16 @@ import org.actornas.protocol.WeightsProtocol.Average;
 import org.actornas.protocol.WeightsProtocol.Averaged;
 import org.actornas.protocol.WeightsProtocol.Meeting;
 import org.actornas.protocol.WeightsProtocol.Rejected;
+import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockSize;
-import org.actornas.protocol.weights.HalfFloats;
 
 /**
  * Averages the changes of workers that train a model of the finals together, as a {@link RoundSum}
  * does. A checkpoint has none of this, because a lease of the finals is repeated as a whole. Not
  * thread-safe.
  */
-public final class Meetings {
+public final class AllReduce {
   private static final Comparator<Meeting> ORDER =
       Comparator.<Meeting>comparingLong(meeting -> meeting.lease().taskId())
           .thenComparingInt(meeting -> meeting.lease().attempt())
@@ -47,7 +47,7 @@ public final class Meetings {
   /**
    * @param reply sends the answer to a request
    */
-  public Meetings(BiConsumer<Average, Answer> reply) {
+  public AllReduce(BiConsumer<Average, Answer> reply) {
     this.reply = reply;
   }
 
@@ -67,11 +67,11 @@ public final class Meetings {
             ? 0
             : ORDER.compare(meeting, waiting.values().iterator().next().meeting());
     if (order < 0) {
-      answer(List.of(request), Meetings::gone);
+      answer(List.of(request), AllReduce::gone);
       return;
     }
     if (order > 0) {
-      answer(List.copyOf(waiting.values()), Meetings::gone);
+      answer(List.copyOf(waiting.values()), AllReduce::gone);
       waiting.clear();
     }
     waiting.put(meeting.part(), request);
@@ -88,14 +88,14 @@ public final class Meetings {
                 .flatMap(request -> request.deltas().stream())
                 .collect(Collectors.groupingBy(BlockDelta::name, TreeMap::new, Collectors.toList()))
                 .values());
-    if (!blocks.stream().allMatch(Meetings::fit)) {
+    if (!blocks.stream().allMatch(AllReduce::fit)) {
       answer(all, id -> new Rejected(id, "the workers' models have different sizes"));
       return;
     }
     List<BlockDelta> mean =
         all.stream().anyMatch(request -> request.deltas().isEmpty())
             ? List.of()
-            : blocks.parallelStream().map(Meetings::mean).toList();
+            : blocks.parallelStream().map(AllReduce::mean).toList();
     held.remove(meeting.training());
     held.put(meeting.training(), new Held(meeting, mean));
     if (held.size() > KEPT) {
@@ -116,7 +116,7 @@ public final class Meetings {
     for (int part = 0; part < deltas.size(); part++) {
       sum.add(part, deltas.get(part).values(), 1);
     }
-    return new BlockDelta(first.name(), 0, HalfFloats.pack(sum.mean()), first.columns());
+    return new BlockDelta(first.name(), 0, Bfloat16.pack(sum.mean()), first.columns());
   }
 
   private static Answer gone(long request) {

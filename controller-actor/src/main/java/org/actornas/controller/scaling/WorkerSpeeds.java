@@ -11,11 +11,11 @@ import org.actornas.controller.task.Task;
 import org.actornas.protocol.work.Work;
 
 /**
- * The workers that have the shared weights, and how fast they are. If not all workers pay, the same
- * ones get all tasks, because any other would first have to pull the weights. Times are nanoseconds
- * from a monotonic clock.
+ * The workers that have the shared weights, and how fast they are. If only some workers are useful,
+ * the same ones get all tasks, because any other would first have to pull the weights. Times are
+ * nanoseconds from a monotonic clock.
  */
-final class Crew {
+final class WorkerSpeeds {
   /** Shorter delays are usual on a network, and in a garbage collection. */
   private static final Duration JITTER = Duration.ofMillis(500);
 
@@ -51,7 +51,7 @@ final class Crew {
     return members.contains(worker);
   }
 
-  /** Whether a worker belongs to a crew of this size, or can join it. */
+  /** Whether a worker is among this many that have the weights, or can join them. */
   boolean hasRoomFor(String worker, int size) {
     return has(worker) || members.size() < size;
   }
