@@ -110,6 +110,22 @@ class ReferenceTablesTest {
                         metric.help())));
   }
 
+  @Test
+  void the_tables_of_configuration_keys_are_current() throws IOException {
+    check(
+        "configuration.md",
+        "keys",
+        KeyTables.read().stream()
+            .map(
+                section ->
+                    "\n### %s\n\n%s\n\n%s"
+                        .formatted(
+                            section.title(),
+                            section.description(),
+                            table(List.of("key", "default", "meaning"), section.rows().stream())))
+            .collect(joining("", "", "\n")));
+  }
+
   private static List<CommandSpec> commands() {
     CommandLine nas = Nas.commandLine();
     nas.setDefaultValueProvider(ReferenceTablesTest::defaultWithoutEnvironment);
@@ -156,14 +172,21 @@ class ReferenceTablesTest {
     return "| " + String.join(" | ", cells) + " |\n";
   }
 
-  /** Synchronized, because two tables can share a page. */
-  private static synchronized void check(
+  private static String table(List<String> header, Stream<List<String>> rows) {
+    return row(header)
+        + "|---".repeat(header.size())
+        + "|\n"
+        + rows.map(ReferenceTablesTest::row).collect(joining());
+  }
+
+  private static void check(
       String page, String name, List<String> header, Stream<List<String>> rows) throws IOException {
-    String table =
-        row(header)
-            + "|---".repeat(header.size())
-            + "|\n"
-            + rows.map(ReferenceTablesTest::row).collect(joining());
+    check(page, name, table(header, rows));
+  }
+
+  /** Synchronized, because two tables can share a page. */
+  private static synchronized void check(String page, String name, String table)
+      throws IOException {
     Path file = DOCS.resolve(page);
     String begin = "<!-- generated table: " + name + " -->\n";
     String text = Files.readString(file);

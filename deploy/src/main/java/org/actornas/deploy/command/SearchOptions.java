@@ -23,7 +23,8 @@ class SearchOptions extends SourceOptions {
       description =
           "Strategy: enas-memory, enas, enas-multitask, evolution, differential-evolution,"
               + " predictor, progressive, nao, darts or random. Default: predictor for your own"
-              + " program, else enas-memory.")
+              + " program or a pretrained supernet, evolution for another supernet with several"
+              + " objectives, else enas-memory.")
   private @Nullable String strategy;
 
   @Option(
