@@ -18,12 +18,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.actornas.deploy.Manual;
 import org.actornas.search.SmallRuns;
 import org.actornas.search.TestMachine;
 import org.actornas.search.config.ConfigSources;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,18 +38,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Checks the commands, configuration keys and links of the documentation.
+ * Checks the commands, configuration keys, class names and links of the documentation.
  *
  * <p>Each line of an {@code sh} block that calls {@code ./nas} or {@code python3} runs verbatim, in
  * a distribution with small presets and a small corpus. The test creates the placeholders {@code
- * book.txt}, {@code FOLDER} and {@code runs/NAME}. The commands of a {@code shell} block are
- * checked but do not run, because they need root, a GPU, other machines or hours.
+ * book.txt}, {@code tune.conf}, {@code FOLDER} and {@code runs/NAME}. The commands of a {@code
+ * shell} block are checked but do not run, because they need root, a GPU, other machines or hours.
  *
  * <p>A block that begins with a comment such as {@code # train.py} is saved under that name first.
  */
 class DocumentationTest {
   private static final Path ROOT = Path.of("..");
   private static final Path README = ROOT.resolve("README.md");
+  private static final Path TUNE = ROOT.resolve("docs/tune.md");
+  private static final Path SUPERNET = ROOT.resolve("docs/supernet.md");
   private static final int PATIENCE = 300;
   private static final Pattern NAS = Pattern.compile("(?:^|[ /])nas (.*)");
   private static final Pattern WORD = Pattern.compile("([\"'])(.*?)\\1|\\S+");
@@ -57,6 +63,10 @@ class DocumentationTest {
   private static final Pattern FILE_NAME =
       Pattern.compile(".*\\.(json|npz|conf|py|safetensors|pt2)");
 
+  /** Matches inline code that names a class, and optionally one of its methods. */
+  private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]\\w+)(?:\\.(\\w+))?`");
+
+  private static final Pattern MODULE = Pattern.compile("`([a-z-]+)`");
   private static final Pattern SAVED_AS = Pattern.compile("# (\\w+\\.(?:py|conf))\\R");
   private static final String PYTORCH = System.getenv().getOrDefault("NAS_PYTORCH", "");
 
@@ -80,6 +90,7 @@ class DocumentationTest {
             .formatted(String.join("\n", SmallRuns.settings()));
     Files.writeString(presets.resolve("demo.conf"), small);
     Files.writeString(presets.resolve("ptb-small.conf"), small);
+    Files.copy(ROOT.resolve("examples/tune/tune.conf"), folder.resolve("tune.conf"));
     Files.move(SmallRuns.corpus(folder), folder.resolve("FOLDER"));
     Files.writeString(
         folder.resolve("book.txt"), Files.readString(folder.resolve("FOLDER/train.txt")).repeat(2));
@@ -202,11 +213,60 @@ class DocumentationTest {
   }
 
   @Test
+  void each_class_of_the_architecture_page_is_in_the_module_that_its_line_names()
+      throws IOException {
+    List<String> missing = new ArrayList<>();
+    int names = 0;
+    for (String line : Files.readAllLines(ROOT.resolve("docs/architecture.md"))) {
+      List<Path> modules =
+          MODULE
+              .matcher(line)
+              .results()
+              .map(module -> ROOT.resolve(module.group(1)).resolve("src/main/java"))
+              .filter(Files::isDirectory)
+              .toList();
+      for (MatchResult name : CLASS.matcher(line).results().toList()) {
+        names++;
+        if (modules.size() != 1 || !declares(modules.get(0), name.group(1), name.group(2))) {
+          missing.add(name.group() + " in " + modules);
+        }
+      }
+    }
+    assertThat(names).as("classes on the page").isPositive();
+    assertThat(missing).isEmpty();
+  }
+
+  private static boolean declares(Path sources, String type, @Nullable String method)
+      throws IOException {
+    try (Stream<Path> files = Files.walk(sources)) {
+      Optional<Path> source = files.filter(file -> file.endsWith(type + ".java")).findAny();
+      return source.isPresent()
+          && (method == null || Files.readString(source.get()).contains(" " + method + "("));
+    }
+  }
+
+  @Test
   void the_examples_of_the_readme_end_with_a_result() throws Exception {
     runAll(README);
 
+    assertThat(folder.resolve("first/best/model.safetensors")).isNotEmptyFile();
     assertThat(folder.resolve("runs/book/best/model.safetensors")).isNotEmptyFile();
-    assertThat(folder.resolve("runs/tune/best/architecture.json")).content().contains("lr");
+  }
+
+  @Test
+  void the_guide_to_tuning_ends_with_a_result() throws Exception {
+    assumeTrue(
+        start("python3 --version", folder.resolve("version.txt")).waitFor() == 0, "needs Python");
+
+    runAll(TUNE);
+
+    assertThat(folder.resolve("runs/board/best/architecture.json")).content().contains("lr");
+  }
+
+  @Test
+  void the_guide_to_supernets_ends_with_a_result() throws Exception {
+    runAll(SUPERNET);
+
     assertThat(folder.resolve("runs/net/best/weights.safetensors")).isNotEmptyFile();
   }
 
@@ -220,7 +280,8 @@ class DocumentationTest {
   static List<Path> otherPagesWithCommands() throws IOException {
     List<Path> pages = new ArrayList<>();
     for (Path document : Manual.pages(ROOT)) {
-      if (!document.equals(README) && !runnableCommands(document).isEmpty()) {
+      if (!List.of(README, TUNE, SUPERNET).contains(document)
+          && !runnableCommands(document).isEmpty()) {
         pages.add(document);
       }
     }
@@ -256,6 +317,15 @@ class DocumentationTest {
         continue;
       }
       Process command = start(line.replace("nas web", "nas web --port 0"), output);
+      if (line.endsWith("until search-finished")) {
+        try {
+          await(line)
+              .atMost(PATIENCE, SECONDS)
+              .until(() -> Files.readString(output).contains("search-finished"));
+        } finally {
+          command.destroy();
+        }
+      }
       if (line.contains("nas top") || line.contains("nas web")) {
         await().atMost(PATIENCE, SECONDS).until(() -> Files.size(output) > 0);
         command.destroy();
