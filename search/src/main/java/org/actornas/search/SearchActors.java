@@ -115,13 +115,14 @@ public record SearchActors(
       try {
 
         RunFacts.delete(storage.fence());
-        if (saved.stream()
-            .allMatch(
-                search ->
-                    search
-                        .search()
-                        .allowsAnotherEpoch(
-                            parts.problem().schedule(), parts.problem().objectives()))) {
+        if (parts.supernet().isPresent()
+            && saved.stream()
+                .allMatch(
+                    search ->
+                        search
+                            .search()
+                            .allowsAnotherEpoch(
+                                parts.problem().schedule(), parts.problem().objectives()))) {
           KeptModel.setAside(run, "the search goes on");
           storage.fence().delete(RunFile.PLAN.in(run));
         }
