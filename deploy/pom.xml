@@ -152,10 +152,10 @@
                   <include>org.actornas.api</include>
                 </includes>
                 <accessModifier>protected</accessModifier>
-                <!-- A package-private class in api.jar implements this internal interface, which is
-                     in another package today. -->
+                <!-- Package-private classes in api.jar implement internal interfaces, which may
+                     move to other packages. -->
                 <ignoreMissingClassesByRegularExpressions>
-                  <ignoreMissingClassesByRegularExpression>org\.actornas\.worker\.program\..*</ignoreMissingClassesByRegularExpression>
+                  <ignoreMissingClassesByRegularExpression>org\.actornas\.(?!api\.).*</ignoreMissingClassesByRegularExpression>
                 </ignoreMissingClassesByRegularExpressions>
                 <onlyModified>true</onlyModified>
                 <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
