@@ -102,10 +102,12 @@ class StoredRunsTest {
       listed.addAll(all.shrinks());
       all.twins().forEach(twins -> listed.add(twins.run()));
       all.twins().forEach(twins -> listed.addAll(twins.killed()));
+      all.timed().forEach(search -> listed.add(search.run()));
       all.trainings().forEach(training -> listed.add(training.run()));
       all.studies().forEach(study -> listed.add(study.run()));
       all.queues().forEach(queue -> queue.searches().forEach(search -> listed.add(search.run())));
 
+      assertThat(all.slow()).isSubsetOf(listed);
       assertThat(StoredRuns.configurations(release.folder()))
           .isNotEmpty()
           .allMatch(

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,11 +15,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.runs.RunFacts;
 import org.actornas.search.StoredRuns.Expected;
+import org.actornas.search.StoredRuns.StoredTimedSearch;
 import org.actornas.search.StoredRuns.StoredTwins;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Continues the searches that a release has stored both finished and killed. */
+/** Continues the searches that a release has stored both finished and killed, and those by time. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 class StoredTwinsTest {
   private static final String HISTORY = "history.jsonl";
@@ -34,15 +39,35 @@ class StoredTwinsTest {
 
   @TempDir private Path folder;
 
-  static Stream<Arguments> finished() throws IOException {
-    return StoredRunsTest.each(Expected::twins);
+  static List<Arguments> finished() throws IOException {
+    return runs(twins -> List.of(twins.run()), false);
+  }
+
+  static List<Arguments> otherFinished() throws IOException {
+    return runs(twins -> List.of(twins.run()), true);
   }
 
   static List<Arguments> killed() throws IOException {
+    return runs(StoredTwins::killed, false);
+  }
+
+  static List<Arguments> otherKilled() throws IOException {
+    return runs(StoredTwins::killed, true);
+  }
+
+  static Stream<Arguments> timed() throws IOException {
+    return StoredRunsTest.each(Expected::timed);
+  }
+
+  private static List<Arguments> runs(Function<StoredTwins, List<String>> kind, boolean slow)
+      throws IOException {
     List<Arguments> all = new ArrayList<>();
     for (StoredRuns release : StoredRuns.all()) {
-      for (StoredTwins twins : release.expected().twins()) {
-        twins.killed().forEach(killed -> all.add(Arguments.of(release, killed, twins)));
+      Expected expected = release.expected();
+      for (StoredTwins twins : expected.twins()) {
+        kind.apply(twins).stream()
+            .filter(run -> expected.slow().contains(run) == slow)
+            .forEach(run -> all.add(Arguments.of(release, run, twins)));
       }
     }
     return all;
@@ -77,15 +102,24 @@ class StoredTwinsTest {
           .isEqualTo(json(twin.resolve(FINALS)).path("finalists"));
       assertThat(json(run.resolve("best/architecture.json")))
           .isEqualTo(json(twin.resolve("best/architecture.json")));
+      assertThatItHasTheModelsOf(twin, run);
     }
   }
 
-  @ParameterizedTest
+  @Tag("slow")
+  @ParameterizedTest(name = "{0} {1}")
+  @MethodSource("otherKilled")
+  void the_other_killed_searches_end_like_their_twins(
+      StoredRuns release, String killed, StoredTwins twins) throws Exception {
+    a_killed_search_ends_like_its_finished_twin(release, killed, twins);
+  }
+
+  @ParameterizedTest(name = "{0} {1}")
   @MethodSource("finished")
   void a_finished_search_is_extended_and_keeps_its_earlier_model(
-      StoredRuns release, StoredTwins twins) throws Exception {
-    Path stored = release.folder().resolve(twins.run());
-    Path run = copy(release, twins.run());
+      StoredRuns release, String finished, StoredTwins twins) throws Exception {
+    Path stored = release.folder().resolve(finished);
+    Path run = copy(release, finished);
     assertThatItOpens(run, "finished");
 
     nas("resume", "--quiet", run, twins.more());
@@ -99,22 +133,97 @@ class StoredTwinsTest {
     }
   }
 
+  @Tag("slow")
+  @ParameterizedTest(name = "{0} {1}")
+  @MethodSource("otherFinished")
+  void the_other_finished_searches_are_extended(
+      StoredRuns release, String finished, StoredTwins twins) throws Exception {
+    a_finished_search_is_extended_and_keeps_its_earlier_model(release, finished, twins);
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @MethodSource("timed")
+  void a_killed_search_by_time_keeps_its_rounds_and_the_time_that_it_has_spent(
+      StoredRuns release, StoredTimedSearch search) throws Exception {
+    Path run = copy(release, search.run());
+    assertThatItOpens(run, "unfinished");
+
+    nas("resume", "--quiet", run);
+
+    assertThatItContinued(release.folder().resolve(search.run()), run);
+    List<Long> goals =
+        ConfigFactory.parseFile(run.resolve("plan.conf").toFile())
+            .getConfigList("nas.finals.rounds")
+            .stream()
+            .map(round -> round.getLong("goal"))
+            .toList();
+    assertThat(goals).startsWith(search.goals().toArray(Long[]::new));
+    assertThat(goals).hasSizeGreaterThan(search.goals().size());
+    assertThat(json(run.resolve(FINALS)).path("minibatches").asLong())
+        .isEqualTo(goals.get(goals.size() - 1));
+    assertThat(RunFacts.read(run).seconds().get("shared"))
+        .isCloseTo(search.sharedSeconds(), withinPercentage(1));
+    assertThat(run.resolve("best/model.safetensors")).isNotEmptyFile();
+  }
+
   @Test
   void the_winner_of_the_finals_has_its_recorded_perplexity_and_trains_further() throws Exception {
-    StoredRuns release = StoredRuns.named("format-12");
+    assertThatTheWinnerScoresAndTrains(StoredRuns.named("format-12"), 4);
+  }
+
+  @Tag("slow")
+  @Test
+  void a_winner_with_memory_and_adamw_has_its_recorded_perplexity_and_trains_further()
+      throws Exception {
+    assertThatTheWinnerScoresAndTrains(StoredRuns.named("format-15"), 12);
+  }
+
+  @Tag("slow")
+  @Test
+  void the_stored_lstm_has_its_recorded_perplexity() throws Exception {
+    StoredRuns release = StoredRuns.named("format-15");
+    Path run = copy(release, "stored/cell-finished");
+
+    assertThat(testPerplexity(release, run.resolve("best/yardstick")))
+        .isCloseTo(
+            json(run.resolve(FINALS)).at("/yardstick/test_perplexity").asDouble(),
+            withinPercentage(0.01));
+  }
+
+  private void assertThatTheWinnerScoresAndTrains(StoredRuns release, int epochs) throws Exception {
     Path run = copy(release, "stored/cell-finished");
     Path result = run.resolve("best/result.json");
 
-    String score =
-        nas("score", "--json", "--streams", 2, run, release.corpus().resolve("test.txt"));
-
-    assertThat(RunFacts.JSON.readTree(score).path("perplexity").asDouble())
+    assertThat(testPerplexity(release, run))
         .isCloseTo(json(result).path("test_perplexity").asDouble(), withinPercentage(0.01));
 
     nas("train", "--quiet", run);
 
-    assertThat(json(result).path("epochs").asInt()).isEqualTo(4);
+    assertThat(json(result).path("epochs").asInt()).isEqualTo(epochs);
     assertThat(run.resolve("best-of-finals-1")).as("the sign of a new training").doesNotExist();
+  }
+
+  private static double testPerplexity(StoredRuns release, Path model) throws IOException {
+    String score =
+        nas("score", "--json", "--streams", 2, model, release.corpus().resolve("test.txt"));
+    return RunFacts.JSON.readTree(score).path("perplexity").asDouble();
+  }
+
+  /** Compares the files of the finals, and the quality of the winner and the yardstick. */
+  private static void assertThatItHasTheModelsOf(Path twin, Path run) throws IOException {
+    assertThat(StoredRuns.files(run.resolve("best")).keySet())
+        .containsAll(StoredRuns.files(twin.resolve("best")).keySet());
+    for (String model : List.of("winner", "yardstick")) {
+      JsonNode numbers = json(run.resolve(FINALS)).path(model);
+      json(twin.resolve(FINALS)).path(model).properties().stream()
+          .filter(number -> number.getKey().startsWith("test_"))
+          .forEach(
+              number ->
+                  assertThat(numbers.path(number.getKey()).asDouble(Double.NaN))
+                      .as("%s of the %s", number.getKey(), model)
+                      .isCloseTo(number.getValue().asDouble(), withinPercentage(2)));
+    }
   }
 
   /** Copies a run and its program, as if the search had been started in the temporary folder. */

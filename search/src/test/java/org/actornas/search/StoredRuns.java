@@ -34,6 +34,8 @@ public record StoredRuns(Path folder) {
   /**
    * The content of {@code expected.json}. Each {@code run} is a path in the release's folder.
    * {@code python/tests/*_stored_runs.py} continue the Python searches and the shrinks.
+   *
+   * @param slow the runs among the twins that only the slow tests continue
    */
   record Expected(
       List<StoredSearch> searches,
@@ -41,9 +43,11 @@ public record StoredRuns(Path folder) {
       List<StoredSearch> pythonSearches,
       List<String> shrinks,
       List<StoredTwins> twins,
+      List<StoredTimedSearch> timed,
       List<StoredTraining> trainings,
       List<StoredStudy> studies,
-      List<StoredQueue> queues) {}
+      List<StoredQueue> queues,
+      List<String> slow) {}
 
   /**
    * @param state the state that {@code nas ls} prints, or the stage on a cluster
@@ -62,6 +66,14 @@ public record StoredRuns(Path folder) {
    * @param killed runs whose checkpoints cover their whole history
    */
   record StoredTwins(String run, String result, String more, int trials, List<String> killed) {}
+
+  /**
+   * A search with a budget of time that was killed in its finals.
+   *
+   * @param goals the minibatches at the end of each round that it has planned
+   * @param sharedSeconds the time that its shared training took
+   */
+  record StoredTimedSearch(String run, List<Long> goals, double sharedSeconds) {}
 
   /**
    * @param epochs the number of epochs at the end
