@@ -27,6 +27,8 @@ public final class ReleaseProcess {
   private ReleaseProcess() {}
 
   /**
+   * Times both builds.
+   *
    * @param other the start script of the other build
    * @param directory the folder for the runs
    */

@@ -51,6 +51,8 @@ public final class ConditionsProcess {
   }
 
   /**
+   * Measures each condition.
+   *
    * @param curves the files of the {@linkplain CurveTable tables}. Names that agree up to the first
    *     hyphen are one family
    */

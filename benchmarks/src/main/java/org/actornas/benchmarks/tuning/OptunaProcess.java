@@ -27,6 +27,8 @@ public final class OptunaProcess {
   }
 
   /**
+   * Measures each tuner on each task.
+   *
    * @param tables the files of the tables; without any, only functions and costs are measured
    */
   public static List<Result> measure(List<Path> tables, Path directory)

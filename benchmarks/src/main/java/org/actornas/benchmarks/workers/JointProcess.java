@@ -50,6 +50,8 @@ public final class JointProcess {
   private JointProcess() {}
 
   /**
+   * Trains one model.
+   *
    * @param variant the number of workers, cell or lstm, and the seed, separated by semicolons
    */
   public static List<Result> measure(String variant) throws Exception {

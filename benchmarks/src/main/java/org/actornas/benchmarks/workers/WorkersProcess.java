@@ -61,6 +61,8 @@ public final class WorkersProcess {
   }
 
   /**
+   * Trains the shared weights once.
+   *
    * @param variant the number of workers, the number of minibatches of each, the seed, and then any
    *     settings as key=value, separated by semicolons
    */

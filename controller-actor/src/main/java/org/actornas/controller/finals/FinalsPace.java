@@ -51,6 +51,8 @@ public final class FinalsPace {
   }
 
   /**
+   * Notes the cost of the search so far, and the workers that are present.
+   *
    * @param sampled the number of architectures that the search has sampled
    */
   public void review(Effort spent, int present, long sampled) {

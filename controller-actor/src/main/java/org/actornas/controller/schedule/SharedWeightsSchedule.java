@@ -30,8 +30,7 @@ import org.actornas.runs.results.EpochSummary;
 
 /**
  * The loop of the paper (Adam and Lorraine, 2019). Each epoch trains the shared weights and then
- * the policy, as ENAS does (section 2.3), and lets the memory buffer store architectures (section
- * 3.3).
+ * the policy, as ENAS does, and lets the memory buffer store architectures (section 3.3).
  *
  * <pre>
  *   SHARED ------> CONTROLLER ------> MEMORY ------> EPOCH_END ---> SHARED of the next epoch
@@ -175,8 +174,9 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     return Effects.NONE;
   }
 
-  // ---- 2. Workers evaluate sampled cells. The policy learns from their rewards, and reconstructs
-  // cells from the memory buffer.
+  // ---- 2. Workers evaluate sampled cells, and the policy learns from their rewards. Each update
+  // (SearchProgress.dueUpdate) also asks the memory buffer for cells. Enas.learn minimizes both
+  // losses.
 
   /**
    * Decides whether the policy samples or updates next. In the alternating schedule, the order of
@@ -225,7 +225,9 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     return effects;
   }
 
-  // ---- 3. The memory buffer stores cells of the trained policy, and the epoch ends.
+  // ---- 3. The memory buffer stores cells of the trained policy (SearchProgress.sampleForMemory),
+  // and
+  // the epoch ends.
 
   /**
    * Ends the phase if the policy has made all its updates. In the overlapped schedule, this epoch's

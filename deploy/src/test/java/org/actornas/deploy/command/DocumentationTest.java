@@ -317,7 +317,7 @@ class DocumentationTest {
         continue;
       }
       Process command = start(line.replace("nas web", "nas web --port 0"), output);
-      if (line.endsWith("until search-finished")) {
+      if (line.endsWith("Ctrl-C after search-finished")) {
         try {
           await(line)
               .atMost(PATIENCE, SECONDS)

@@ -35,6 +35,8 @@ public final class DirectoryPlaceholder {
   }
 
   /**
+   * Returns a command with the trial's folder in place of the placeholder.
+   *
    * @param variables the environment of the program, to which a shell text may add
    */
   public static List<String> filled(
