@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
+import org.actornas.checkpoint.GitIgnores;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.programs.command.CommandPaths;
 import org.actornas.programs.trial.TrialFileNames;

@@ -1,4 +1,4 @@
-package org.actornas.programs.files;
+package org.actornas.checkpoint;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rules of the .gitignore files that apply in a folder. They need neither Git nor a repository.
  */
-final class GitIgnores {
+public final class GitIgnores {
   private final Path folder;
   private final IgnoreNode rules;
   private final @Nullable GitIgnores outer;
@@ -34,7 +34,7 @@ final class GitIgnores {
   }
 
   /** Reads the rules of a folder, and of those above it in the same repository. */
-  static GitIgnores of(Path folder) throws IOException {
+  public static GitIgnores of(Path folder) throws IOException {
     Path top = folder;
     while (top != null && !Files.exists(top.resolve(".git"))) {
       top = top.getParent();
@@ -43,11 +43,11 @@ final class GitIgnores {
         folder, top == null || top.equals(folder) ? null : of(folder.resolveSibling("")));
   }
 
-  GitIgnores in(Path inner) throws IOException {
+  public GitIgnores in(Path inner) throws IOException {
     return new GitIgnores(inner, this);
   }
 
-  boolean ignore(Path path) {
+  public boolean ignore(Path path) {
     Boolean ignored =
         rules.checkIgnored(folder.relativize(path).toString(), Files.isDirectory(path));
     return ignored != null ? ignored : outer != null && outer.ignore(path);
