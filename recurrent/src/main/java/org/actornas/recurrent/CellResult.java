@@ -5,12 +5,15 @@ import static org.actornas.protocol.trial.Objective.PERPLEXITY;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.corpus.Quality;
+import org.actornas.recurrent.scratch.BitsPerByte;
+import org.actornas.recurrent.training.CellTrainee;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
@@ -69,8 +72,11 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
 
   Optional<Note> note() {
     String good =
-        "The best cell has a perplexity of %s. Word frequencies alone reach %s."
-            .formatted(PERPLEXITY.text(perplexity()), PERPLEXITY.text(text.unigramPerplexity()));
+        "The best cell has a perplexity of %s. %s frequencies alone reach %s."
+            .formatted(
+                PERPLEXITY.text(perplexity()),
+                SearchTerms.capitalized(text.unit()),
+                PERPLEXITY.text(text.unigramPerplexity()));
     return best.map(cell -> doubt().map(Note::bad).orElse(new Note("good", good)));
   }
 
@@ -97,8 +103,14 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
     List<ValueTable.Row> rows = new ArrayList<>();
     Optional<LstmComparison> finals = summary.result().finals().map(LstmComparison::new);
     if (finals.isPresent()) {
-      rows.add(new ValueTable.Row("best cell", perplexity(), "from scratch"));
-      rows.add(new ValueTable.Row("LSTM", finals.get().lstm(PERPLEXITY.name()), "from scratch"));
+      rows.add(
+          new ValueTable.Row(
+              "best cell", perplexity(), fromScratch(finals.get().cell(CellTrainee.VALID_BITS))));
+      rows.add(
+          new ValueTable.Row(
+              "LSTM",
+              finals.get().lstm(PERPLEXITY.name()),
+              fromScratch(finals.get().lstm(CellTrainee.VALID_BITS))));
       rows.add(
           new ValueTable.Row("best sample", summary.samples().values().min(), "shared weights"));
     } else {
@@ -107,7 +119,7 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
     rows.addAll(ValueTable.averages(summary, "cells"));
     rows.add(
         new ValueTable.Row(
-            "word frequencies only",
+            text.unit() + " frequencies only",
             text.unigramPerplexity(),
             isEarly ? "on the whole split" : ""));
     boolean isEstimated =
@@ -117,6 +129,11 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
         isEarly ? "Validation perplexity" : "Perplexity of the whole validation split",
         rows,
         isEstimated ? List.of("Cells that could not win have estimated perplexities.") : List.of());
+  }
+
+  private static String fromScratch(double bits) {
+    return "from scratch"
+        + (Double.isNaN(bits) ? "" : ", " + BitsPerByte.text(bits) + " bits per byte");
   }
 
   Record json(Summary summary) {

@@ -10,6 +10,7 @@ import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.CorpusException;
 import org.actornas.recurrent.corpus.CorpusFolder;
 import org.actornas.recurrent.corpus.GlossCorpus;
+import org.actornas.recurrent.corpus.RawText;
 import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.Cells;
@@ -25,8 +26,10 @@ import org.slf4j.LoggerFactory;
  * The corpus that a configuration names.
  *
  * @param path {@link #GLOSSES}, a folder or a file
+ * @param maxScored about the most tokens of the validation split, and of the test split; 0 for no
+ *     limit
  */
-public record ConfiguredCorpus(String path, Reading reading) {
+public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
   /** The special path that selects the bundled corpus. */
   public static final String GLOSSES = "glosses";
 
@@ -46,9 +49,38 @@ public record ConfiguredCorpus(String path, Reading reading) {
    */
   public Corpus load() throws SearchFailedException {
     try {
-      return isGlosses() ? GlossCorpus.load(reading) : CorpusFolder.load(Path.of(path), reading);
+      Corpus whole =
+          reading.isRaw()
+              ? raw().tokenize(reading)
+              : isGlosses() ? GlossCorpus.load(reading) : CorpusFolder.load(Path.of(path), reading);
+      return maxScored == 0 ? whole : whole.scoringAtMost(maxScored);
     } catch (CorpusException e) {
       throw unusable(e);
+    }
+  }
+
+  /** Reads the text as it is written, and learns no subwords yet. */
+  RawText raw() throws SearchFailedException {
+    try {
+      return isGlosses() ? GlossCorpus.raw() : RawText.read(Path.of(path), reading.textField());
+    } catch (CorpusException e) {
+      throw unusable(e);
+    }
+  }
+
+  /**
+   * Checks that the files exist, without reading them.
+   *
+   * @throws CorpusException if not
+   */
+  public void requireFiles() {
+    if (isGlosses()) {
+      return;
+    }
+    if (reading.isRaw()) {
+      RawText.requireExists(Path.of(path));
+    } else {
+      CorpusFolder.requireFiles(Path.of(path));
     }
   }
 
@@ -81,9 +113,10 @@ public record ConfiguredCorpus(String path, Reading reading) {
           Reason.CONFIGURATION,
           String.format(
               Locale.ROOT,
-              "nas.from-scratch.parameters is %,d, but the smallest model for the %,d words of %s has %,d. Raise --parameters, or lower corpus.vocabulary.max-size or a size that you have set",
+              "nas.from-scratch.parameters is %,d, but the smallest model for the %,d %s of %s has %,d. Raise --parameters, or lower corpus.vocabulary.max-size or a size that you have set",
               sizes.parameters(),
               words,
+              corpus.lexicon().units(),
               corpus.name(),
               least));
     }
@@ -124,6 +157,7 @@ public record ConfiguredCorpus(String path, Reading reading) {
         unknown.train(),
         unknown.valid(),
         unknown.test());
+    corpus.note().ifPresent(note -> LogEvent.TEXT_READ.log(log, corpus.name(), note));
     corpus.doubt().ifPresent(doubt -> LogEvent.TEXT_DOUBTFUL.log(log, corpus.name(), doubt));
     unknown.warning().ifPresent(warning -> LogEvent.WORDS_UNKNOWN.log(log, corpus.name(), warning));
   }

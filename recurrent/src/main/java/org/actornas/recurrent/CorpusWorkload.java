@@ -25,7 +25,8 @@ public abstract class CorpusWorkload implements Workload {
         text.tokens(Split.TEST).length,
         text.vocabulary().size(),
         text.unigramPerplexity(Split.VALID),
-        text.unknownWords());
+        text.unknownWords(),
+        text.note().filter(any -> text.lexicon().reading().isRaw()).orElse(""));
   }
 
   public Corpus text() {
@@ -40,6 +41,11 @@ public abstract class CorpusWorkload implements Workload {
   @Override
   public Optional<String> warning() {
     return text.warning();
+  }
+
+  @Override
+  public Optional<String> note() {
+    return text.note();
   }
 
   @Override

@@ -20,6 +20,7 @@ import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.recurrent.report.LanguageModelReport;
 import org.actornas.recurrent.report.TrainedBest;
+import org.actornas.recurrent.subword.TokenizerFile;
 import org.actornas.recurrent.training.CellTrainee;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.FinalsResult;
@@ -69,7 +70,7 @@ final class LanguageModelPresentation extends CellPresentation {
 
   @Override
   public Optional<Yardstick> yardstick(CorpusFacts corpus) {
-    return Optional.of(new Yardstick("word frequencies", corpus.unigramPerplexity()));
+    return Optional.of(new Yardstick(corpus.unit() + " frequencies", corpus.unigramPerplexity()));
   }
 
   @Override
@@ -128,10 +129,11 @@ final class LanguageModelPresentation extends CellPresentation {
             text ->
                 Map.of(
                     "text",
-                    "%s, %s, word frequencies alone reach %s"
+                    "%s, %s, %s frequencies alone reach %s"
                         .formatted(
                             text.name(),
                             text.vocabularyText(),
+                            text.unit(),
                             PERPLEXITY.text(text.unigramPerplexity()))))
         .orElse(Map.of());
   }
@@ -259,11 +261,11 @@ final class LanguageModelPresentation extends CellPresentation {
     Map<String, List<String>> commands = new LinkedHashMap<>();
     boolean isTrained = Files.exists(RunFile.TRAINING_RESULT.in(run));
     if (isTrained) {
-      commands.put("let the model write", List.of("generate", run.toString()));
+      commands.put("let the model write", generate(run, run));
     }
     Path lstm = RunFile.YARDSTICK.in(run);
     if (Files.isDirectory(lstm) && lstmWins(run)) {
-      commands.put("let the LSTM write", List.of("generate", lstm.toString()));
+      commands.put("let the LSTM write", generate(run, lstm));
     }
     List<String> train = new ArrayList<>(List.of("train", run.toString()));
     int epochs = trainedEpochs(run);
@@ -273,6 +275,13 @@ final class LanguageModelPresentation extends CellPresentation {
     commands.put(isTrained ? "train it further" : "train the best cell", train);
     commands.put("see what it learned", List.of("report", run.toString()));
     return commands;
+  }
+
+  /** A model of raw text writes passages, and any other one sentences. */
+  private static List<String> generate(Path run, Path model) {
+    return Files.exists(RunFile.BEST.in(run).resolve(TokenizerFile.NAME))
+        ? List.of("generate", model.toString(), "--tokens", "300")
+        : List.of("generate", model.toString());
   }
 
   private static boolean lstmWins(Path run) {

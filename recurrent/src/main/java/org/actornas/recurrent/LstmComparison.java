@@ -3,6 +3,7 @@ package org.actornas.recurrent;
 import java.util.Locale;
 import java.util.Objects;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.recurrent.scratch.BitsPerByte;
 import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.training.CellTrainee;
 import org.actornas.runs.FinalsResult;
@@ -41,12 +42,12 @@ record LstmComparison(FinalsResult finals) {
   String sentence() {
     String test = Objective.PERPLEXITY.text(cell(CellTrainee.TEST));
     if (finals.yardstick().isEmpty()) {
-      return "In the finals, the found cell has a test perplexity of %s, but the LSTM could not be trained, so there is no comparison."
-          .formatted(test);
+      return "In the finals, the found cell has a test perplexity of %s, but the LSTM could not be trained, so there is no comparison.%s"
+          .formatted(test, bits());
     }
     return String.format(
         Locale.ROOT,
-        "In the finals, the found cell is %s %s after the same %,d minibatches%s: test perplexity %s against %s (%.1f %% %s), with %,.0f parameters against %,.0f, and %.1f microseconds per token against %.1f.%s%s",
+        "In the finals, the found cell is %s %s after the same %,d minibatches%s: test perplexity %s against %s (%.1f %% %s), with %,.0f parameters against %,.0f, and %.1f microseconds per token against %.1f.%s%s%s",
         gain() >= NOISE
             ? "better than"
             : gain() > 0 ? "not clearly better than" : "not better than",
@@ -65,11 +66,26 @@ record LstmComparison(FinalsResult finals) {
         hasModels()
             ? lstm(CellTrainee.SCORING_MICROSECONDS)
             : 1e6 * cell(CellTrainee.LSTM_SECONDS_PER_TOKEN),
+        bits(),
         estimate(),
         lstmWins()
             ? " The LSTM wins%s. Its model is in the run's folder best/yardstick."
                 .formatted(gain() > -NOISE ? ", but within the noise" : "")
             : "");
+  }
+
+  /** A sentence on the bits per byte of a raw text, after a space; otherwise empty. */
+  private String bits() {
+    if (Double.isNaN(cell(CellTrainee.TEST_BITS))) {
+      return "";
+    }
+    return " The cell needs %s bits per byte of the test split, %sand gzip %s."
+        .formatted(
+            BitsPerByte.text(cell(CellTrainee.TEST_BITS)),
+            finals.yardstick().isEmpty()
+                ? ""
+                : "the LSTM %s, ".formatted(BitsPerByte.text(lstm(CellTrainee.TEST_BITS))),
+            BitsPerByte.text(cell(CellTrainee.GZIP_BITS)));
   }
 
   /** Whether the finals chose the settings. Their table then shows the rates and the times. */
@@ -110,7 +126,7 @@ record LstmComparison(FinalsResult finals) {
         : " (the %s needed a lower learning rate)".formatted(order < 0 ? "cell" : "LSTM");
   }
 
-  private double cell(String name) {
+  double cell(String name) {
     return Objects.requireNonNullElse(finals.winner().get(name), Double.NaN);
   }
 

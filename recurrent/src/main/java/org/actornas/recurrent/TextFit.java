@@ -6,8 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.recurrent.cell.Dropouts;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.FinalsPlan;
@@ -19,6 +17,7 @@ import org.actornas.runs.plan.FinalsPlan;
 public final class TextFit {
   private static final String PARAMETERS = "nas.from-scratch.parameters";
   private static final String VOCABULARY = "nas.corpus.vocabulary.max-size";
+  private static final String SCORED = "nas.corpus.max-scored-tokens";
   private static final String DROPOUT = "nas.from-scratch.dropout.";
   private static final String DECAY = "nas.from-scratch.adamw.weight-decay";
 
@@ -58,21 +57,27 @@ public final class TextFit {
   public Optional<String> apply(int workers, boolean onGpu) throws SearchFailedException {
     RecurrentProblem given = keys.problem();
     Duration time = given.schedule().budget().time();
+    boolean isRaw = given.corpus().reading().isRaw();
     boolean fitsVocabulary =
-        !time.isZero() && !given.corpus().isGlosses() && keys.isDefault(VOCABULARY);
+        keys.isDefault(VOCABULARY) && (isRaw || (!time.isZero() && !given.corpus().isGlosses()));
     if (parameters() == 0 || given.recipe().limits().budget() == 0) {
       return Optional.of(
               "note: this search has fixed sizes or no finals, so model and vocabulary do not follow from --time. See docs/finals.md")
-          .filter(any -> fitsVocabulary);
+          .filter(any -> fitsVocabulary && !time.isZero() && !given.corpus().isGlosses());
     }
-    Corpus text = (fitsVocabulary ? keys.problemWith(VOCABULARY, 0) : given).corpus().load();
-    int tokens = text.tokens(Split.TRAIN).length;
-    Optional<FinalsPlan> plan = given.finals(CorpusWorkload.factsOf(text));
+    TextSurvey text =
+        isRaw
+            ? TextSurvey.of(given.corpus().raw(), given.corpus().maxVocabulary())
+            : TextSurvey.of(
+                (fitsVocabulary ? keys.problemWith(VOCABULARY, 0) : given).corpus().load());
+    int tokens = text.facts().trainTokens();
+    Optional<FinalsPlan> plan = given.finals(text.facts());
     if (plan.isEmpty()) {
       return Optional.empty();
     }
     // A vocabulary that is given needs room for a useful embedding.
-    int least = fitsVocabulary ? 0 : LEAST_PER_WORD * text.vocabulary().size();
+    int words = text.facts().vocabulary();
+    int least = fitsVocabulary ? 0 : LEAST_PER_WORD * words;
     TextRules rules;
     if (time.isZero()) {
       keys.set(PARAMETERS, Math.max(least, parameters()));
@@ -85,14 +90,15 @@ public final class TextFit {
     } else {
       int cores = onGpu ? CORES_OF_GPU : 1;
       rules = TextRules.within(tokens, time, workers > 1 ? cores : cores / 2.0);
-
       keys.set(PARAMETERS, Math.max(least, rules.parameters()));
+      rules
+          .mostScored(parameters(), Math.max(text.facts().validTokens(), text.facts().testTokens()))
+          .ifPresent(most -> keys.set(SCORED, most));
     }
-    int words = text.vocabulary().size();
     if (fitsVocabulary) {
-      int most = TextRules.vocabulary(text, parameters());
+      int most = text.vocabularyFor().applyAsInt(parameters());
       keys.set(VOCABULARY, most);
-      words = most == 0 ? words : Math.min(most, words);
+      words = most == 0 ? words : isRaw ? most : Math.min(most, words);
     }
     if (Stream.of("embedding", "input", "state", "output", "weights")
         .allMatch(place -> keys.isDefault(DROPOUT + place))) {
@@ -109,18 +115,26 @@ public final class TextFit {
           .forEach((place, rate) -> keys.set(DROPOUT + place, Double.valueOf(rate.toString())));
     }
     keys.set(DECAY, rules.weightDecay(parameters()));
+    int scored = keys.problem().corpus().maxScored();
     ScratchSettings fitted = keys.problem().recipe().settings();
     return Optional.of(
         String.format(
             Locale.ROOT,
-            "the model for %,d tokens and about %.1f passes: at most %,d parameters, %,d %s, dropout %s%s%s",
+            "the model for %s%,d tokens and about %.1f passes: at most %,d parameters, %,d %s, dropout %s%s%s%s",
+            isRaw ? "about " : "",
             tokens,
             rules.passes(parameters()),
             parameters(),
             words,
-            text.lexicon().hasCharacters() ? "characters" : "words",
+            text.units(),
             fitted.regularization().dropouts().output(),
             fitted.descent().adamW().map(adam -> ", weight decay " + adam.weightDecay()).orElse(""),
+            scored == given.corpus().maxScored()
+                ? ""
+                : String.format(
+                    Locale.ROOT,
+                    ". To save time, validation and test score %,d tokens each",
+                    scored),
             !time.isZero() && rules.passes(parameters()) > USEFUL_PASSES
                 ? ". A text this short needs less --time"
                 : ""));

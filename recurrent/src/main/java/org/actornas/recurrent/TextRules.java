@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.OptionalInt;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Vocabulary;
 
@@ -25,6 +26,20 @@ public record TextRules(int tokens, double work) {
   private static final int MOST_PASSES = 30;
   private static final int MOST_PARAMETERS_PER_TOKEN = 10;
   private static final int PARAMETERS_PER_WORD = 60;
+  private static final double SUBWORDS_PER_ROOT = 4.1;
+  private static final int BYTES_PER_SUBWORD = 100;
+  private static final int FEWEST_SUBWORDS = 300;
+  private static final int MOST_SUBWORDS = 32_000;
+
+  /**
+   * A split that has this share of the tokens that the winner trains on takes too long to score.
+   */
+  private static final double TOLERATED = 0.15;
+
+  /** The share to which such a split is cut. */
+  private static final double SCORED = 0.05;
+
+  private static final int FEWEST_SCORED = 20_000;
 
   /**
    * The rules for a budget of time.
@@ -60,6 +75,32 @@ public record TextRules(int tokens, double work) {
         : Math.max(Vocabulary.LEAST, Math.min(repeated + 1, room));
   }
 
+  /**
+   * The number of subwords. It grows as the state does, with the root of the parameters: 2,000 for
+   * 240,000. A short text gets fewer, so that each occurs often enough to be learned.
+   *
+   * @param bytes the length of the training split
+   */
+  public static int subwords(int bytes, int parameters) {
+    double wanted =
+        Math.min(SUBWORDS_PER_ROOT * Math.sqrt(parameters), (double) bytes / BYTES_PER_SUBWORD);
+    return (int) rounded(Math.max(FEWEST_SUBWORDS, Math.min(MOST_SUBWORDS, wanted)));
+  }
+
+  /**
+   * The tokens to which the validation and the test split are cut; empty if there is time to score
+   * all. Each is scored several times.
+   *
+   * @param longest the tokens of the longer one
+   */
+  public OptionalInt mostScored(int parameters, int longest) {
+    double trained = work / parameters;
+    int most = (int) rounded(Math.max(FEWEST_SCORED, SCORED * trained));
+    return longest > Math.max(most, TOLERATED * trained)
+        ? OptionalInt.of(most)
+        : OptionalInt.empty();
+  }
+
   public double passes(int parameters) {
     return work / parameters / tokens;
   }
@@ -76,7 +117,7 @@ public record TextRules(int tokens, double work) {
     return rounded(0.05 + 0.3 * dropout(parameters));
   }
 
-  private static double rounded(double value) {
+  static double rounded(double value) {
     return new BigDecimal(value).round(new MathContext(2)).doubleValue();
   }
 }

@@ -36,6 +36,9 @@ public final class TrainedResult {
                     result.validPerplexity(),
                     result.testPerplexity(),
                     result.epochs(),
-                    result.ended().equals(EndReason.TIME_BUDGET.label())));
+                    result.ended().equals(EndReason.TIME_BUDGET.label()),
+                    result.validBitsPerByte(),
+                    result.testBitsPerByte(),
+                    result.gzipBitsPerByte()));
   }
 }

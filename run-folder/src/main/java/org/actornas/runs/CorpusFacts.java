@@ -1,6 +1,9 @@
 package org.actornas.runs;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +27,7 @@ import org.actornas.protocol.status.UnknownWords;
  * @param vocabulary the number of words
  * @param unigramPerplexity the perplexity of a unigram model on the validation split
  * @param unknownWords the fraction of each split's words that the vocabulary lacks
+ * @param rawText what was read and left out, if the tokens are subwords; otherwise empty
  */
 public record CorpusFacts(
     String name,
@@ -33,14 +37,45 @@ public record CorpusFacts(
     int testTokens,
     int vocabulary,
     double unigramPerplexity,
-    UnknownWords unknownWords) {
+    UnknownWords unknownWords,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String rawText) {
+  /** The facts about a corpus of words or characters. */
+  public CorpusFacts(
+      String name,
+      String hash,
+      int trainTokens,
+      int validTokens,
+      int testTokens,
+      int vocabulary,
+      double unigramPerplexity,
+      UnknownWords unknownWords) {
+    this(
+        name,
+        hash,
+        trainTokens,
+        validTokens,
+        testTokens,
+        vocabulary,
+        unigramPerplexity,
+        unknownWords,
+        "");
+  }
+
+  /** What a token is called. */
+  public String unit() {
+    return rawText.isEmpty() ? "word" : "subword";
+  }
 
   /** The facts to show to users, by name. */
   public Map<String, String> shown() {
     Map<String, String> shown = new LinkedHashMap<>();
     shown.put("tokens (train / valid / test)", tokensText());
     shown.put("vocabulary", vocabularyText());
-    shown.put("unknown words (train / valid / test)", unknownWords.text());
+    if (rawText.isEmpty()) {
+      shown.put("unknown words (train / valid / test)", unknownWords.text());
+    } else {
+      shown.put("reading", rawText);
+    }
     return shown;
   }
 
@@ -50,7 +85,7 @@ public record CorpusFacts(
   }
 
   public String vocabularyText() {
-    return String.format(Locale.ROOT, "%,d words", vocabulary);
+    return String.format(Locale.ROOT, "%,d %ss", vocabulary, unit());
   }
 
   /** Writes the file into a run's folder atomically. */
@@ -68,10 +103,18 @@ public record CorpusFacts(
       return Optional.empty();
     }
     try {
-      return Optional.ofNullable(
-          RunFacts.JSON.readValue(Files.readAllBytes(file), CorpusFacts.class));
+      JsonNode json = RunFacts.JSON.readValue(Files.readAllBytes(file), JsonNode.class);
+      addOmittedKeys(json);
+      return Optional.ofNullable(RunFacts.JSON.treeToValue(json, CorpusFacts.class));
     } catch (JsonProcessingException e) {
       throw new DamagedFileException(file, e.getOriginalMessage(), e);
+    }
+  }
+
+  /** Adds the key that the JSON of a corpus of words leaves out. */
+  static void addOmittedKeys(JsonNode json) {
+    if (json instanceof ObjectNode corpus) {
+      corpus.putIfAbsent("raw_text", corpus.textNode(""));
     }
   }
 }

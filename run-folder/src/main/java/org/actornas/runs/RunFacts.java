@@ -111,6 +111,7 @@ public record RunFacts(
       if (json.path("corpus") instanceof ObjectNode corpus && !corpus.has(UNKNOWN_WORDS)) {
         corpus.putPOJO(UNKNOWN_WORDS, UnknownWords.NOT_RECORDED); // written by an older version
       }
+      CorpusFacts.addOmittedKeys(json.path("corpus"));
       if (json instanceof ObjectNode object) {
         List.of("objectives", "corpus").forEach(key -> object.putIfAbsent(key, object.nullNode()));
         object.putIfAbsent("amounts", object.objectNode());

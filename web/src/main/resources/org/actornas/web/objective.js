@@ -106,7 +106,12 @@ export function valueColumn({ columns, objective: { name } }, kind) {
 export function testResults({ trained }) {
   if (!trained) return new Map();
   return new Map(trained.numbers?.filter(({ name }) => name.startsWith('test_')).map(({ name, value }) => [name, short(value)])
-    ?? [['test ppl', decimal(trained.test_perplexity)]]);
+    ?? [['test ppl', decimal(trained.test_perplexity)], ...bitsPerByte(trained)]);
+}
+
+/* The bits per byte of a model of raw text, beside those of gzip. */
+function bitsPerByte({ test_bits_per_byte: bits, gzip_bits_per_byte: gzip }) {
+  return bits === undefined ? [] : [['test bits per byte', `${bits.toFixed(3)} (gzip ${gzip.toFixed(3)})`]];
 }
 
 function capital(text) {

@@ -8,7 +8,6 @@ import java.util.regex.Pattern;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.CorpusException;
-import org.actornas.recurrent.corpus.CorpusFolder;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.SearchFailedException;
@@ -49,11 +48,9 @@ final class CorpusChecks {
    * @throws CommandException with {@link ExitCode#CORPUS} if a file cannot be read
    */
   static void requireFiles(ResolvedConfig config) throws CommandException {
-    if (config.settings().text().map(ConfiguredCorpus::isGlosses).orElse(true)) {
-      return;
-    }
+
     try {
-      CorpusFolder.requireFiles(Path.of(config.settings().corpus().path()));
+      config.settings().text().ifPresent(ConfiguredCorpus::requireFiles);
     } catch (CorpusException e) {
       Matcher preset = PRESET.matcher(config.source("nas.corpus.path"));
       if (!preset.matches()) {

@@ -20,8 +20,8 @@ import picocli.CommandLine.Spec;
 
 @Command(
     description = {
-      "Write the text of a search to a folder, with <unk> for the words that its vocabulary lacks.",
-      "Perplexities are those of this text, with a token <eos> at the end of each line."
+      "Write the three splits of a text to a folder, as a search reads them.",
+      "With --data, <unk> replaces the words that the vocabulary lacks, and a token <eos> ends each line."
     })
 final class CorpusCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -48,6 +48,7 @@ final class CorpusCommand implements Callable<Integer> {
       throw new CommandException(
           ExitCode.CONFIGURATION, "the text can't be written: " + FailureText.of(e), e);
     }
+    corpus.note().ifPresent(text -> spec.commandLine().getErr().println("note: " + text));
     corpus.warning().ifPresent(text -> spec.commandLine().getErr().println("warning: " + text));
     spec.commandLine().getErr().flush();
     PrintWriter console = spec.commandLine().getOut();
@@ -58,7 +59,11 @@ final class CorpusCommand implements Callable<Integer> {
           out.resolve(split.label() + ".txt"),
           corpus.tokens(split).length);
     }
-    console.printf(Locale.ROOT, "%,d words with <eos> and <unk>%n", corpus.vocabulary().size());
+    console.printf(
+        Locale.ROOT,
+        "%,d %s%n",
+        corpus.vocabulary().size(),
+        corpus.lexicon().reading().isRaw() ? "subwords" : "words with <eos> and <unk>");
     console.flush();
     return ExitCode.OK.code();
   }

@@ -28,7 +28,7 @@ final class DoctorCommand implements Callable<Integer> {
   public Integer call() throws InvalidConfigException, JsonProcessingException {
     ResolvedConfig resolved =
         config
-            .sources()
+            .sourcesOfSearch()
             .resolve()
             .withWorkers(Runtime.getRuntime().availableProcessors())
             .withPrecision();

@@ -63,7 +63,13 @@ final class Machine {
         tokens += corpus.tokens(split).length;
       }
       var unused = settings.problem().load();
-      String detail = "%s, %,d tokens, %,d words".formatted(corpus.name(), tokens, words);
+      String detail =
+          "%s, %,d tokens, %,d %s"
+              .formatted(
+                  corpus.name(),
+                  tokens,
+                  words,
+                  corpus.lexicon().reading().isRaw() ? "subwords" : "words");
       checks.add(
           corpus
               .doubt()

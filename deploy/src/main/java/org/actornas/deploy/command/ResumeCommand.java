@@ -77,6 +77,9 @@ final class ResumeCommand implements Callable<Integer> {
       description = "Set a key that changes no existing result, such as evaluation.timeout=2h.")
   private List<String> assignments = new ArrayList<>();
 
+  @Option(names = "--text", paramLabel = "PATH", description = "New place of the run's raw text.")
+  private @Nullable String text;
+
   @Option(names = "--data", paramLabel = "PATH", description = "New place of the run's text.")
   private @Nullable String data;
 
@@ -271,6 +274,7 @@ final class ResumeCommand implements Callable<Integer> {
 
     assignments.forEach(assignment -> add(options, "--set", assignment));
     add(options, "--data", data);
+    add(options, "--text", text);
     return options;
   }
 

@@ -100,7 +100,7 @@ final class RunCommand implements Callable<Integer> {
   }
 
   private int begin() throws Exception {
-    ResolvedConfig written = StartFolder.record(config.sources()).resolve();
+    ResolvedConfig written = StartFolder.record(config.sourcesOfSearch()).resolve();
     written.notes().forEach(err::println);
     ResolvedConfig resolved =
         CorpusChecks.here(CorpusChecks.fitted(written, quiet ? line -> {} : err::println));

@@ -14,9 +14,9 @@ import java.util.function.UnaryOperator;
 import org.actornas.deploy.terminal.TextTable;
 import org.actornas.recurrent.corpus.CorpusException;
 import org.actornas.recurrent.corpus.Lexicon;
-import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.inference.ExportedModel;
 import org.actornas.recurrent.inference.TextScore;
+import org.actornas.recurrent.scratch.BitsPerByte;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,7 +26,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-@Command(description = "Compute the perplexity of a text with a trained model.")
+@Command(
+    description =
+        "Compute the perplexity of a text with a trained model, and for subwords its bits per byte.")
 final class ScoreCommand implements Callable<Integer> {
   /** Limits the memory, because each stream needs a probability for each word. */
   private static final int MAX_STREAMS = 4096;
@@ -35,10 +37,7 @@ final class ScoreCommand implements Callable<Integer> {
 
   @Mixin private GivenModel given = new GivenModel();
 
-  @Parameters(
-      index = "1",
-      paramLabel = "FILE",
-      description = "Text with one sentence per line, or - for standard input.")
+  @Parameters(index = "1", paramLabel = "FILE", description = "Text file, or - for standard input.")
   private Path file = Path.of("");
 
   @Option(
@@ -148,11 +147,15 @@ final class ScoreCommand implements Callable<Integer> {
       console.println("line\tperplexity\tlog_probability\ttokens\tunknown\ttext");
     }
     TextScore total = TextScore.EMPTY;
-    int from = 0;
-    for (int line = 1; from < text.size() && !console.checkError(); line++) {
-      int end = from + text.subList(from, text.size()).indexOf(Vocabulary.END_OF_SENTENCE);
-      TextScore score = score(model, text.subList(from, end + 1));
-      String words = model.lexicon().text(text.subList(from, end));
+    Lexicon lexicon = model.lexicon();
+    List<List<String>> lines = lexicon.lines(text);
+    for (int line = 1; line <= lines.size() && !console.checkError(); line++) {
+      List<String> tokens = lines.get(line - 1);
+      TextScore score = score(model, tokens);
+      String words =
+          lexicon.reading().isRaw()
+              ? lexicon.text(tokens).replaceFirst("\\r?\\n\\z", "")
+              : lexicon.text(tokens.subList(0, tokens.size() - 1));
       console.println(
           json
               ? jsonLine("line", score).put("line", line).put("text", words).toString()
@@ -163,9 +166,8 @@ final class ScoreCommand implements Callable<Integer> {
                       score.logProbability(),
                       score.tokens(),
                       score.unknownWords(),
-                      words));
+                      words.replaceAll("[\\t\\r]", " ")));
       total = total.plus(score);
-      from = end + 1;
     }
     return total;
   }
@@ -178,6 +180,13 @@ final class ScoreCommand implements Callable<Integer> {
             .formatted(100 * score.unknownShare(), score.unknownWords(), score.words());
     if (json) {
       console.println(jsonLine("summary", score));
+    } else if (!perLine && lexicon.reading().isRaw()) {
+      TextTable.lines(
+              List.of(
+                  List.of("perplexity", "%.2f".formatted(score.perplexity())),
+                  List.of("bits per byte", BitsPerByte.text(score.bitsPerByte())),
+                  List.of("tokens scored", "%,d".formatted(score.tokens()))))
+          .forEach(console::println);
     } else if (!perLine) {
       TextTable.lines(
               List.of(
@@ -192,14 +201,18 @@ final class ScoreCommand implements Callable<Integer> {
   }
 
   private static ObjectNode jsonLine(String type, TextScore score) {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("type", type)
-        .put("perplexity", Double.isFinite(score.perplexity()) ? score.perplexity() : null)
-        .put("log_probability", score.logProbability())
-        .put("tokens_scored", score.tokens())
-        .put("unknown", score.unknownWords())
-        .put("unknown_share", score.unknownShare());
+    ObjectNode line =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("type", type)
+            .put("perplexity", Double.isFinite(score.perplexity()) ? score.perplexity() : null)
+            .put("log_probability", score.logProbability())
+            .put("tokens_scored", score.tokens())
+            .put("unknown", score.unknownWords())
+            .put("unknown_share", score.unknownShare());
+    return score.bytes() == 0
+        ? line
+        : line.put("bits_per_byte", score.bitsPerByte()).put("bytes_scored", score.bytes());
   }
 
   private void warn(String message) {

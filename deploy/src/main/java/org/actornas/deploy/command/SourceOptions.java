@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.actornas.recurrent.corpus.Reading;
 import org.actornas.search.config.ConfigSources;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -19,7 +20,8 @@ class SourceOptions {
   @Option(
       names = "--preset",
       paramLabel = "NAME",
-      description = "Preset: demo (the default), ptb-small or paper.")
+      description =
+          "Preset: demo (the default sizes), ptb-small or paper. Each reads words, unless you add --text.")
   private @Nullable String preset;
 
   @Option(
@@ -36,9 +38,16 @@ class SourceOptions {
   private List<String> assignments = new ArrayList<>();
 
   @Option(
+      names = "--text",
+      paramLabel = "PATH",
+      description = "Text file or folder of files, read as it is into subwords; or glosses.")
+  private @Nullable String text;
+
+  @Option(
       names = "--data",
       paramLabel = "PATH",
-      description = "Text file, or folder with train.txt, valid.txt and test.txt; or glosses.")
+      description =
+          "Text file, or folder with train.txt, valid.txt and test.txt, read as words; or glosses.")
   private @Nullable String data;
 
   @Option(
@@ -66,6 +75,11 @@ class SourceOptions {
     return over(sources);
   }
 
+  /** The sources of a single new search, which is the demo unless they name a preset or a text. */
+  final ConfigSources sourcesOfSearch() {
+    return preset == null ? sources().demo() : sources();
+  }
+
   /**
    * Returns the configuration sources for an existing run: its config.conf and the command-line
    * options. If the user names a configuration file, that file replaces config.conf.
@@ -81,6 +95,13 @@ class SourceOptions {
   ConfigSources over(ConfigSources sources) {
     assignments.forEach(sources::assignment);
     set(sources, "--data", "corpus.path", data);
+    if (text != null) {
+      set(sources, "--text", "corpus.path", text);
+      sources.option("--text " + text, "corpus.tokens", Reading.Tokens.SUBWORDS.label());
+      if (data != null) {
+        sources.reject("--text " + text, "--data names another text; give only one of the two");
+      }
+    }
     set(sources, "--parameters", "from-scratch.parameters", parameters);
     return sources;
   }

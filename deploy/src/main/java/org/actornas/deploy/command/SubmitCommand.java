@@ -89,7 +89,7 @@ final class SubmitCommand implements Callable<Integer> {
                 resolved.settings(), resolved.settings().evaluation().program().folders().start());
     if (!searches.areGiven()) {
       SettingNotes.ofStrategy(resolved).forEach(note -> err.println(note.text()));
-      return follow(client, List.of(submit(client, config.sources(), version)));
+      return follow(client, List.of(submit(client, config.sourcesOfSearch(), version)));
     }
     SearchConfig settings = resolved.settings();
     SearchConfig.Run usual = settings.run();

@@ -33,17 +33,17 @@ final class ValidateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InvalidConfigException, CommandException, SearchFailedException {
-    ResolvedConfig resolved = config.sources().resolve();
+    ResolvedConfig resolved = config.sourcesOfSearch().resolve();
     PrintWriter err = spec.commandLine().getErr();
     resolved.notes().stream()
         .filter(note -> !quiet || note.startsWith("warning:"))
         .forEach(err::println);
-    SettingNotes.of(StartFolder.record(config.sources()).resolve())
+    SettingNotes.of(StartFolder.record(config.sourcesOfSearch()).resolve())
         .forEach(note -> err.println(note.text()));
     resolved = CorpusChecks.fitted(resolved, quiet || json ? line -> {} : err::println);
-    LifeCycle.check(CorpusChecks.here(resolved).settings(), ValidateCommand::load)
-        .warning()
-        .ifPresent(warning -> err.println("warning: " + warning));
+    Workload data = LifeCycle.check(CorpusChecks.here(resolved).settings(), ValidateCommand::load);
+    data.note().filter(any -> !quiet && !json).ifPresent(note -> err.println("note: " + note));
+    data.warning().ifPresent(warning -> err.println("warning: " + warning));
     err.flush();
     PrintWriter out = spec.commandLine().getOut();
     if (json) {

@@ -33,6 +33,7 @@ public final class TrainingJson implements TrainingListener {
       double testPerplexity,
       int epochs,
       @Nullable Long parameters,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double testBitsPerByte,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double microsecondsPerToken) {}
 
   /**
@@ -82,6 +83,7 @@ public final class TrainingJson implements TrainingListener {
             result.testPerplexity(),
             result.epochs(),
             result.parameters(),
+            result.testBitsPerByte(),
             time));
   }
 }

@@ -14,6 +14,7 @@ import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.recurrent.corpus.Quality;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.scratch.BitsPerByte;
 import org.actornas.recurrent.scratch.EndReason;
 import org.actornas.recurrent.scratch.ScratchSettings.Limits;
 import org.actornas.recurrent.scratch.export.TrainingResult;
@@ -30,8 +31,22 @@ public record TrainingSummary(
 
   public List<String> lines(TerminalProbe probe) {
     List<String> lines = new ArrayList<>(probe.wrapped(List.of("trained from scratch   " + cell)));
-    lines.add(number("validation", PERPLEXITY.text(result.validPerplexity())));
-    lines.add(number("test", PERPLEXITY.text(result.testPerplexity())));
+    lines.add(
+        number("validation", PERPLEXITY.text(result.validPerplexity()))
+            + result
+                .bits()
+                .map(bits -> "   %s bits per byte".formatted(BitsPerByte.text(bits.valid())))
+                .orElse(""));
+    lines.add(
+        number("test", PERPLEXITY.text(result.testPerplexity()))
+            + result
+                .bits()
+                .map(
+                    bits ->
+                        "   %s bits per byte, gzip %s"
+                            .formatted(
+                                BitsPerByte.text(bits.test()), BitsPerByte.text(bits.gzip())))
+                .orElse(""));
     lines.add(number("epochs", Integer.toString(result.epochs())) + ended());
     lines.add("  files                " + RunFile.BEST.in(run));
     lines.addAll(probe.wrapped(doubts()));

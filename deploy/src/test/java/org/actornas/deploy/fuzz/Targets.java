@@ -58,12 +58,14 @@ import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.corpus.CorpusException;
 import org.actornas.recurrent.corpus.CorpusFolder;
 import org.actornas.recurrent.corpus.Lexicon;
+import org.actornas.recurrent.corpus.RawText;
 import org.actornas.recurrent.corpus.Reading;
-import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.RecurrentSupernet;
+import org.actornas.recurrent.subword.Subwords;
+import org.actornas.recurrent.subword.TokenizerFile;
 import org.actornas.runs.plan.Asynchrony;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.ResultRules;
@@ -195,20 +197,32 @@ final class Targets {
             new Target.Sample("CHARACTERS", lines.getBytes(StandardCharsets.UTF_8)),
             new Target.Sample("ASCII_WORDS", lines.getBytes(StandardCharsets.UTF_16)),
             new Target.Sample("WORDS", records),
+            new Target.Sample(
+                "SUBWORDS",
+                lines.repeat(1 + 2000 / lines.length()).getBytes(StandardCharsets.UTF_8)),
             new Target.Sample("WORDS", packed.toByteArray())),
         Set.of(CorpusException.class),
-        (tokens, bytes) ->
-            CorpusFolder.load(
-                Files.write(folder.resolve("book.txt"), bytes),
-                new Reading(5, Reading.Tokens.valueOf(tokens), "text")));
+        (tokens, bytes) -> {
+          Path book = Files.write(folder.resolve("book.txt"), bytes);
+          Reading reading =
+              new Reading(
+                  tokens.equals("SUBWORDS") ? 260 : 5, Reading.Tokens.valueOf(tokens), "text");
+          var unused =
+              reading.isRaw()
+                  ? RawText.read(book, "text").tokenize(reading)
+                  : CorpusFolder.load(book, reading);
+        });
   }
 
   /** The vocabulary of a trained model, and its rules for reading. */
   static Target lexicon(Path folder) throws IOException {
-    Lexicon lexicon = new Lexicon(new Vocabulary(List.of("a", "b", "<eos>")), Reading.words(0));
+    Lexicon lexicon =
+        Lexicon.of(
+            Subwords.learn("ab ab abc abc".getBytes(StandardCharsets.UTF_8), 300),
+            new Reading(0, Reading.Tokens.SUBWORDS, ""));
     lexicon.write(folder);
     List<Target.Sample> samples = new ArrayList<>();
-    for (String name : List.of(Lexicon.VOCABULARY_FILE, Lexicon.READING_FILE)) {
+    for (String name : List.of(Lexicon.VOCABULARY_FILE, Lexicon.READING_FILE, TokenizerFile.NAME)) {
       samples.add(new Target.Sample(name, Files.readAllBytes(folder.resolve(name))));
     }
     return new Target(

@@ -104,6 +104,10 @@ public enum LogEvent implements Labelled {
       List.of("corpus", "reason"),
       "In at least one split, 30 % of the words or more are not in the vocabulary, so"
           + " perplexities may be misleading."),
+  TEXT_READ(
+      Level.INFO,
+      List.of("corpus", "note"),
+      "For a raw text, what was read and which files were left out. For words or characters, what only `--text` would keep."),
   TEXT_DOUBTFUL(
       Level.WARN,
       List.of("corpus", "reason"),

@@ -3,12 +3,15 @@ package org.actornas.recurrent.corpus;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.zip.Deflater;
 import org.actornas.checkpoint.Sha256;
 import org.actornas.protocol.status.UnknownWords;
 
@@ -23,6 +26,12 @@ public final class Corpus {
   /** The number of integers that are hashed at once. */
   private static final int INTEGERS = 1 << 14;
 
+  /** The number of passages that are left of a split that is too long to score. */
+  private static final int PASSAGES = 16;
+
+  /** The bytes of gzip's header and trailer. */
+  private static final int GZIP_FRAME = 18;
+
   private final String name;
   private final Lexicon lexicon;
   private final Part train;
@@ -30,6 +39,7 @@ public final class Corpus {
   private final Part test;
   private final String hash;
   private final Optional<String> doubt;
+  private final Optional<String> note;
 
   /** The token frequencies of each split, indexed by token id. */
   private final Map<Split, int[]> counts = new EnumMap<>(Split.class);
@@ -48,23 +58,36 @@ public final class Corpus {
    * @throws IllegalArgumentException if a part has a token id that the vocabulary lacks
    */
   public Corpus(String name, Vocabulary vocabulary, Part train, Part valid, Part test) {
-    this(name, new Lexicon(vocabulary, Reading.words(0)), train, valid, test, Optional.empty());
+    this(
+        name,
+        new Lexicon(vocabulary, Reading.words(0)),
+        List.of(train, valid, test),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /**
+   * @param parts in the order of {@link Split}
    * @param doubt see {@link #doubt}
+   * @param note see {@link #note}
    */
-  Corpus(String name, Lexicon lexicon, Part train, Part valid, Part test, Optional<String> doubt) {
+  Corpus(
+      String name,
+      Lexicon lexicon,
+      List<Part> parts,
+      Optional<String> doubt,
+      Optional<String> note) {
     this.doubt = doubt;
+    this.note = note;
     this.name = name;
     this.lexicon = lexicon;
-    this.train = train;
-    this.valid = valid;
-    this.test = test;
+    this.train = parts.get(0);
+    this.valid = parts.get(1);
+    this.test = parts.get(2);
     for (Split split : Split.values()) {
       counts.put(split, count(part(split), vocabulary().size()));
     }
-    this.hash = hash(vocabulary(), List.of(train, valid, test));
+    this.hash = hash(vocabulary(), parts);
   }
 
   private static int[] count(Part part, int vocabularySize) {
@@ -87,6 +110,76 @@ public final class Corpus {
   /** A warning with advice, if the text is probably not read as the user intends. */
   public Optional<String> doubt() {
     return doubt;
+  }
+
+  /** For a raw text, what was read and left out. Otherwise what only a raw reading would keep. */
+  public Optional<String> note() {
+    return note;
+  }
+
+  /**
+   * Returns a copy whose validation and test splits have at most about this many tokens each. A
+   * longer split is replaced by passages that are evenly spread over it.
+   */
+  public Corpus scoringAtMost(int tokens) {
+    return new Corpus(
+        name,
+        lexicon,
+        List.of(train, shortened(valid, tokens), shortened(test, tokens)),
+        doubt,
+        note);
+  }
+
+  private Part shortened(Part part, int most) {
+    int[] tokens = part.tokens();
+    if (tokens.length <= most) {
+      return part;
+    }
+    IntStream.Builder kept = IntStream.builder();
+    for (long passage = 0; passage < PASSAGES; passage++) {
+      int from = (int) (passage * tokens.length / PASSAGES);
+      int to = from + most / PASSAGES;
+      // whole lines, unless they are very long
+      Arrays.stream(
+              tokens,
+              lineStart(tokens, from, (from + to) / 2),
+              lineStart(tokens, to, Math.min(tokens.length, to + most / PASSAGES / 2)))
+          .forEach(kept);
+    }
+    return new Part(part.source() + " within nas.corpus.max-scored-tokens", kept.build().toArray());
+  }
+
+  /** The first start of a line from an index on; the index itself if none is before the limit. */
+  private int lineStart(int[] tokens, int from, int limit) {
+    return IntStream.range(from, limit)
+        .filter(at -> at == 0 || lexicon.endsLine(tokens[at - 1]))
+        .findFirst()
+        .orElse(from);
+  }
+
+  /**
+   * The bits per byte that gzip needs for a split at its best level; empty unless the text is raw.
+   */
+  public Optional<Double> gzipBitsPerByte(Split split) {
+    return lexicon
+        .subwords()
+        .map(subwords -> subwords.decode(tokens(split)))
+        .map(text -> (double) Byte.SIZE * gzipLength(text) / text.length);
+  }
+
+  private static long gzipLength(byte[] text) {
+    Deflater deflater = new Deflater(Deflater.BEST_COMPRESSION, true);
+    try {
+      deflater.setInput(text);
+      deflater.finish();
+      byte[] buffer = new byte[1 << 16];
+      while (!deflater.finished()) {
+        deflater.deflate(buffer);
+      }
+      return deflater.getBytesWritten() + GZIP_FRAME;
+    } finally {
+      deflater.end();
+    }
   }
 
   public Vocabulary vocabulary() {

@@ -6,7 +6,7 @@ import java.util.Optional;
  * Thrown for a corpus that cannot be used. The message names the file or folder, the line if there
  * is one, and the remedy.
  */
-public final class CorpusException extends RuntimeException {
+public class CorpusException extends RuntimeException {
   public CorpusException(String message) {
     super(message);
   }

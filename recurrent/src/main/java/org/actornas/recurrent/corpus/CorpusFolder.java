@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import org.actornas.recurrent.subword.Subwords;
 
 /**
  * Reads a corpus from a folder with {@linkplain SplitFiles one file per split}, or from one file,
@@ -25,24 +27,29 @@ public final class CorpusFolder {
    */
   public static Corpus load(Path path, Reading reading) {
     List<String> doubts = new ArrayList<>();
-    List<NumberedText> splits = splits(path, reading, doubts);
-    return new CorpusText(
-            Objects.toString(path.toAbsolutePath().normalize().getFileName(), "/"),
-            splits.get(0),
-            splits.get(1),
-            splits.get(2))
-        .tokenize(reading, doubts.stream().findFirst());
+    List<String> notes = new ArrayList<>();
+    List<NumberedText> splits = splits(path, reading, doubts, notes);
+    return new CorpusText(nameOf(path), splits.get(0), splits.get(1), splits.get(2))
+        .tokenize(reading, doubts.stream().findFirst(), notes.stream().findFirst());
   }
 
-  private static List<NumberedText> splits(Path path, Reading reading, List<String> doubts) {
+  static String nameOf(Path path) {
+    return Objects.toString(path.toAbsolutePath().normalize().getFileName(), "/");
+  }
+
+  private static List<NumberedText> splits(
+      Path path, Reading reading, List<String> doubts, List<String> notes) {
     List<NumberedText> texts = new ArrayList<>();
     List<Path> files = SplitFiles.of(path);
     if (files.size() > 1) {
       SplitFiles.unreadParts(path, files).ifPresent(doubts::add);
     }
     for (Path file : files) {
-      NumberedText text = Text.read(file, reading, "--set corpus.text-field", doubts::add);
+      NumberedText text = Text.read(file, reading, Text.FIELD_OPTION, doubts::add);
       Misreadings.ofWords(text, reading.tokens()).ifPresent(doubts::add);
+      if (texts.isEmpty()) {
+        Misreadings.ofLosses(file, text).ifPresent(notes::add);
+      }
       texts.add(text);
     }
     try {
@@ -55,6 +62,7 @@ public final class CorpusFolder {
   /**
    * Writes a corpus to {@code train.txt}, {@code valid.txt} and {@code test.txt}. Spaces separate
    * the tokens, so reading them as words restores the same corpus if {@code maxVocabulary} is 0.
+   * Subwords are written as the text that they stand for.
    *
    * @param folder the destination, created if necessary
    * @throws FileAlreadyExistsException if one of the files exists. Then nothing is written
@@ -68,7 +76,13 @@ public final class CorpusFolder {
     }
     Files.createDirectories(folder);
     for (Split split : Split.values()) {
-      try (BufferedWriter text = Files.newBufferedWriter(folder.resolve(split.label() + ".txt"))) {
+      Path file = folder.resolve(split.label() + ".txt");
+      Optional<Subwords> subwords = corpus.lexicon().subwords();
+      if (subwords.isPresent()) {
+        Files.write(file, subwords.get().decode(corpus.tokens(split)));
+        continue;
+      }
+      try (BufferedWriter text = Files.newBufferedWriter(file)) {
         boolean lineBegun = false;
         for (int token : corpus.tokens(split)) {
           String word = corpus.vocabulary().word(token);

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The texts of the three splits before tokenization.
@@ -23,16 +24,16 @@ record CorpusText(String name, NumberedText train, NumberedText valid, NumberedT
    *
    * @param reading the rules by which the texts were read
    * @param doubt see {@link Corpus#doubt}
+   * @param note see {@link Corpus#note}
    */
-  Corpus tokenize(Reading reading, Optional<String> doubt) {
+  Corpus tokenize(Reading reading, Optional<String> doubt, Optional<String> note) {
     Vocabulary vocabulary = vocabulary(reading.maxVocabulary());
     return new Corpus(
         name,
         new Lexicon(vocabulary, reading),
-        tokens(train, vocabulary),
-        tokens(valid, vocabulary),
-        tokens(test, vocabulary),
-        doubt);
+        Stream.of(train, valid, test).map(text -> tokens(text, vocabulary)).toList(),
+        doubt,
+        note);
   }
 
   /**

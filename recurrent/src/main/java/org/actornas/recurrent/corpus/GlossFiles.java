@@ -26,13 +26,18 @@ public final class GlossFiles {
 
   private GlossFiles() {}
 
-  /** Writes a {@link NumberedText} for each split to the folder given as the only argument. */
+  /**
+   * Writes the raw text, and a {@link NumberedText} for each split, to the folder given as the only
+   * argument.
+   */
   public static void main(String... arguments) throws IOException {
     Path folder = Files.createDirectories(Path.of(arguments[0]));
     Map<Split, StringBuilder> texts = new EnumMap<>(Split.class);
+    StringBuilder raw = new StringBuilder();
     int count = 0;
     for (String source : SOURCES) {
       for (String gloss : glosses(source)) {
+        raw.append(gloss.strip()).append('\n');
         Split split =
             switch (count++ % SPLIT_MODULUS) {
               case VALID_REMAINDER -> Split.VALID;
@@ -43,6 +48,7 @@ public final class GlossFiles {
         GlossText.sentences(gloss).forEach(sentence -> text.append(sentence).append('\n'));
       }
     }
+    Files.writeString(folder.resolve(GlossCorpus.RAW_FILE), raw);
     for (Map.Entry<Split, StringBuilder> split : texts.entrySet()) {
       NumberedText.Builder text = new NumberedText.Builder(GlossCorpus.NAME);
       new Tokenizer(Reading.Tokens.WORDS, text).accept(split.getValue().toString());

@@ -5,18 +5,28 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.recurrent.corpus.Reading.Tokens;
+import org.actornas.recurrent.subword.Subwords;
+import org.actornas.recurrent.subword.TokenizerFile;
 
-/** Converts between text and the tokens of a model: its vocabulary, and its rules for reading. */
-public record Lexicon(Vocabulary vocabulary, Reading reading) {
+/**
+ * Converts between text and the tokens of a model: its vocabulary, and its rules for reading.
+ *
+ * @param subwords empty unless the text is raw. The vocabulary then has their names
+ */
+public record Lexicon(Vocabulary vocabulary, Reading reading, Optional<Subwords> subwords) {
   /** The file with one token per line, ordered by id. */
   public static final String VOCABULARY_FILE = "vocabulary.txt";
 
@@ -25,8 +35,20 @@ public record Lexicon(Vocabulary vocabulary, Reading reading) {
 
   private static final JsonMapper JSON = new JsonMapper();
 
-  /** Writes both files to an existing folder. */
+  /** A lexicon of words or characters. */
+  public Lexicon(Vocabulary vocabulary, Reading reading) {
+    this(vocabulary, reading, Optional.empty());
+  }
+
+  public static Lexicon of(Subwords subwords, Reading reading) {
+    return new Lexicon(new Vocabulary(subwords.names()), reading, Optional.of(subwords));
+  }
+
+  /** Writes both files, and the {@link TokenizerFile} of subwords, to an existing folder. */
   public void write(Path folder) throws IOException {
+    if (subwords.isPresent()) {
+      TokenizerFile.write(folder.resolve(TokenizerFile.NAME), subwords.get());
+    }
     Files.writeString(
         folder.resolve(VOCABULARY_FILE), String.join("\n", vocabulary.words()) + "\n");
     JsonNode rules =
@@ -43,9 +65,17 @@ public record Lexicon(Vocabulary vocabulary, Reading reading) {
    */
   public static Lexicon read(Path folder, Reading fallback) throws IOException {
     Path rules = folder.resolve(READING_FILE);
-    return new Lexicon(
-        readVocabulary(folder.resolve(VOCABULARY_FILE)),
-        Files.exists(rules) ? readRules(rules) : fallback);
+    Vocabulary vocabulary = readVocabulary(folder.resolve(VOCABULARY_FILE));
+    Reading reading = Files.exists(rules) ? readRules(rules) : fallback;
+    if (!reading.isRaw()) {
+      return new Lexicon(vocabulary, reading);
+    }
+    Path file = folder.resolve(TokenizerFile.NAME);
+    Subwords subwords = TokenizerFile.read(file);
+    if (!subwords.names().equals(vocabulary.words())) {
+      throw new DamagedFileException(file, "its tokens are not those of " + VOCABULARY_FILE);
+    }
+    return new Lexicon(vocabulary, reading, Optional.of(subwords));
   }
 
   private static Vocabulary readVocabulary(Path file) throws IOException {
@@ -68,7 +98,8 @@ public record Lexicon(Vocabulary vocabulary, Reading reading) {
         return new Reading(0, tokens, rules.path("text_field").asText());
       }
     }
-    throw new DamagedFileException(file, "'tokens' must be words, characters or ascii-words");
+    throw new DamagedFileException(
+        file, "'tokens' must be words, characters, ascii-words or subwords");
   }
 
   /** Drops only a leading byte order mark, because an ASCII word may contain one. */
@@ -82,7 +113,26 @@ public record Lexicon(Vocabulary vocabulary, Reading reading) {
 
   /** Returns a lexicon that takes the text of JSON records from another field. */
   public Lexicon withTextField(String field) {
-    return new Lexicon(vocabulary, new Reading(reading.maxVocabulary(), reading.tokens(), field));
+    return new Lexicon(
+        vocabulary, new Reading(reading.maxVocabulary(), reading.tokens(), field), subwords);
+  }
+
+  /** What the tokens are called: words, characters or subwords. */
+  public String units() {
+    return hasCharacters() || reading.isRaw() ? reading.tokens().label() : "words";
+  }
+
+  /** Whether a token is {@code <eos>}, or a subword with a line end. */
+  public boolean endsLine(int id) {
+    return subwords
+        .map(all -> new String(all.decode(id), StandardCharsets.ISO_8859_1))
+        .map(bytes -> bytes.contains("\n") || bytes.contains("\r"))
+        .orElseGet(() -> vocabulary.word(id).equals(Vocabulary.END_OF_SENTENCE));
+  }
+
+  /** The number of bytes of the targets of some streams; 0 unless the tokens are subwords. */
+  public long bytesOf(Streams streams) {
+    return subwords.map(all -> streams.allTargets().mapToLong(all::length).sum()).orElse(0L);
   }
 
   public boolean hasCharacters() {
@@ -90,18 +140,47 @@ public record Lexicon(Vocabulary vocabulary, Reading reading) {
   }
 
   /**
-   * Reads the tokens of a file as those of a corpus are read. Each line ends with {@code <eos>}.
+   * Reads the tokens of a file as those of a corpus are read. Except for subwords, each line ends
+   * with {@code <eos>}.
    *
    * @param option the option that names the field of JSON records, for advice
    * @param doubts receives a warning if the file is probably not read as intended
    * @throws CorpusException if the file cannot be read or decoded, or has no word
    */
   public List<String> tokens(Path file, String option, Consumer<String> doubts) {
+    if (subwords.isPresent()) {
+      byte[] text = RawFile.named(file, reading.textField(), option);
+      Misreadings.ofRawFile(file, text).ifPresent(doubts);
+      return names(subwords.get().encode(text));
+    }
     return list(Text.read(file, reading, option, doubts));
+  }
+
+  private List<String> names(int[] ids) {
+    return Arrays.stream(ids).mapToObj(vocabulary::word).toList();
+  }
+
+  /** Divides the tokens of a file into lines, each with the tokens of its line end. */
+  public List<List<String>> lines(List<String> tokens) {
+    if (subwords.isPresent()) { // a subword may reach into the indentation of the next line
+      return Stream.of(text(tokens).split("(?<=\n)")).map(this::promptTokens).toList();
+    }
+    List<List<String>> lines = new ArrayList<>();
+    int from = 0;
+    for (int at = 0; at < tokens.size(); at++) {
+      if (tokens.get(at).equals(Vocabulary.END_OF_SENTENCE)) {
+        lines.add(tokens.subList(from, at + 1));
+        from = at + 1;
+      }
+    }
+    return lines;
   }
 
   /** Returns the tokens of the beginning of a sentence, without a final {@code <eos>}. */
   public List<String> promptTokens(String prompt) {
+    if (subwords.isPresent()) {
+      return names(subwords.get().encode(prompt.getBytes(StandardCharsets.UTF_8)));
+    }
     NumberedText.Builder text = new NumberedText.Builder("the prompt");
     new Tokenizer(reading.tokens(), text).accept(prompt.strip() + "\n");
     List<String> tokens = list(text.build());
@@ -118,8 +197,11 @@ public record Lexicon(Vocabulary vocabulary, Reading reading) {
     return tokens;
   }
 
-  /** Joins tokens to one line. */
+  /** Joins tokens to one line, or subwords to their text. */
   public String text(List<String> tokens) {
+    if (subwords.isPresent()) {
+      return new TextDecoder(this).text(ids(tokens));
+    }
     return hasCharacters()
         ? tokens.stream()
             .map(token -> token.equals(Vocabulary.SPACE) ? " " : token)
@@ -146,14 +228,12 @@ public record Lexicon(Vocabulary vocabulary, Reading reading) {
     return tokens.stream().flatMapToInt(token -> id(token).stream()).toArray();
   }
 
-  /**
-   * Returns the {@link #ids} after an {@code <eos>}, from which a model predicts the first token.
-   */
+  /** Returns the {@link #ids} after a line end, from which a model predicts the first token. */
   public int[] idsAfterLineEnd(List<String> tokens) {
     int[] ids = ids(tokens);
     int[] all = new int[ids.length + 1];
     // a training text without line ends has no <eos>, so its most frequent token stands in
-    all[0] = vocabulary.id(Vocabulary.END_OF_SENTENCE).orElse(0);
+    all[0] = reading.isRaw() ? '\n' : vocabulary.id(Vocabulary.END_OF_SENTENCE).orElse(0);
     System.arraycopy(ids, 0, all, 1, ids.length);
     return all;
   }

@@ -1,5 +1,9 @@
 package org.actornas.recurrent.corpus;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,6 +25,19 @@ final class Misreadings {
 
   /** The mean length of words, in letters, from which they must be phrases. */
   private static final int PHRASE = 20;
+
+  private static final String LFS_ADVICE =
+      "is a pointer of Git LFS, not the text. Run git lfs pull.";
+
+  /** A word that punctuation follows. */
+  private static final Pattern STUCK =
+      Pattern.compile(".*\\p{L}[\\p{P}&&[^.,;:!?]]*[.,;:!?]+\\p{P}*");
+
+  /** A share of words or lines that abbreviations and headings do not reach. */
+  private static final double OFTEN = 0.05;
+
+  /** The number of characters by which a file's layout is judged. */
+  private static final int BEGINNING = 1 << 16;
 
   private Misreadings() {}
 
@@ -44,11 +61,61 @@ final class Misreadings {
       doubt =
           "looks like HTML, XML, RTF or PDF, and its markup is read as text. Save it as plain text.";
     } else if (start.startsWith(LFS_POINTER)) {
-      doubt = "is a pointer of Git LFS, not the text. Run git lfs pull.";
+      doubt = LFS_ADVICE;
     } else if (reading.tokens() == Tokens.ASCII_WORDS && LONE_RETURN.matcher(start).find()) {
       doubt = "has a carriage return without a line feed, which ends no line." + UNICODE_WORDS;
     }
     return Optional.ofNullable(doubt).map(text -> name + " " + text);
+  }
+
+  /** Judges a single file that is read as raw text. Its markup may be what the user wants. */
+  static Optional<String> ofRawFile(Path file, byte[] text) {
+    String start = new String(text, 0, Math.min(text.length, BEGINNING), StandardCharsets.UTF_8);
+    String doubt = null;
+    if (JsonRecords.beginsLikeJson(start)) {
+      doubt =
+          "looks like JSON, but is read as plain text. To read only the field corpus.text-field, let its name end in .jsonl.";
+    } else if (start.startsWith(LFS_POINTER)) {
+      doubt = LFS_ADVICE;
+    }
+    return Optional.ofNullable(doubt).map(reason -> file + " " + reason);
+  }
+
+  /** Points to raw reading if words or characters lose what a file has. */
+  static Optional<String> ofLosses(Path file, NumberedText text) {
+    List<String> losses = new ArrayList<>();
+    if (hasStuckPunctuation(text)) {
+      losses.add("punctuation counts as a part of words, so 'king' and 'king,' are two words");
+    }
+    if (isIndented(file)) {
+      losses.add("indentation is dropped");
+    }
+    return Optional.of(
+            "In %s, %s. --text in place of --data reads a text as it is."
+                .formatted(file, String.join(", and ", losses)))
+        .filter(any -> !losses.isEmpty());
+  }
+
+  private static boolean hasStuckPunctuation(NumberedText text) {
+    long stuck = 0;
+    for (int number = 0; number < text.words().size(); number++) {
+      stuck += STUCK.matcher(text.words().get(number)).matches() ? text.counts()[number] : 0;
+    }
+    return stuck > OFTEN * text.numbers().size();
+  }
+
+  /** Prepared corpora begin each line with one space, which means nothing. */
+  private static boolean isIndented(Path file) {
+    String start;
+    try {
+      start = TextFile.beginning(file, BEGINNING);
+    } catch (IOException e) {
+      return false; // the file was read a moment ago, and a hint is not worth a failure
+    }
+    List<String> lines = start.lines().filter(line -> !line.isBlank()).toList();
+    long indented =
+        lines.stream().filter(line -> line.startsWith("  ") || line.startsWith("\t")).count();
+    return indented > OFTEN * lines.size() && !JsonRecords.beginsLikeJson(start);
   }
 
   private static boolean isTableHeader(String line) {
@@ -58,7 +125,7 @@ final class Misreadings {
   /** Judges the words of a text. */
   static Optional<String> ofWords(NumberedText text, Tokens tokens) {
     return switch (tokens) {
-      case CHARACTERS -> Optional.empty();
+      case CHARACTERS, SUBWORDS -> Optional.empty();
       case WORDS -> phrases(text);
       case ASCII_WORDS -> phrases(text).or(() -> separatorInWord(text));
     };
@@ -81,7 +148,7 @@ final class Misreadings {
         ? Optional.empty()
         : Optional.of(
             text.name()
-                + " has few spaces, as Chinese, Japanese and Thai have, so whole phrases count as words. Make its characters the tokens with --set corpus.tokens=characters.");
+                + " has few spaces, as Chinese, Japanese and Thai have, so whole phrases count as words. Read it with --text in place of --data, or make its characters the tokens with --set corpus.tokens=characters.");
   }
 
   /** The weight of a character in the length of a word. Scripts without spaces weigh more. */

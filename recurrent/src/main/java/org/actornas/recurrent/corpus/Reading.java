@@ -25,7 +25,13 @@ public record Reading(int maxVocabulary, Tokens tokens, String textField) {
      * Words exactly as they are written, separated by ASCII white space. Only a line feed ends a
      * line. Stored runs depend on these rules, so they must never change.
      */
-    ASCII_WORDS
+    ASCII_WORDS,
+    /** Byte pairs, which are learned from the raw text and keep all of it. */
+    SUBWORDS
+  }
+
+  public boolean isRaw() {
+    return tokens == Tokens.SUBWORDS;
   }
 
   /** The default rules, with a vocabulary of the given size. */

@@ -55,6 +55,11 @@ final class SplitFiles {
     return files;
   }
 
+  /** Whether a folder has a file for each split. */
+  static boolean areIn(Path folder) {
+    return isComplete(choose(folder, names(folder)));
+  }
+
   /** Warns of numbered files, such as train2.txt, that lie beside the files of the splits. */
   static Optional<String> unreadParts(Path folder, List<Path> files) {
     List<String> read = files.stream().map(file -> String.valueOf(file.getFileName())).toList();

@@ -2,6 +2,7 @@ package org.actornas.recurrent.corpus;
 
 import java.util.AbstractList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * A text that is divided into B contiguous streams of equal length, which are read in parallel. The
@@ -51,6 +52,13 @@ public final class Streams {
   /** The number of targets in a full pass over all streams. */
   public int targets() {
     return batch * length();
+  }
+
+  /** The targets of a full pass, stream by stream. */
+  IntStream allTargets() {
+    return IntStream.range(0, batch * tokensPerStream)
+        .filter(at -> at % tokensPerStream > 0)
+        .map(at -> tokens[at]);
   }
 
   /**

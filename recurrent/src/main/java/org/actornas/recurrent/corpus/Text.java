@@ -9,6 +9,9 @@ import org.actornas.recurrent.corpus.Reading.Tokens;
 
 /** Reads the tokens of one file, which has plain text or {@linkplain JsonRecords JSON records}. */
 final class Text {
+  /** The option that names the field of a corpus's JSON records. */
+  static final String FIELD_OPTION = "--set corpus.text-field";
+
   /** The number of characters that decide what kind of file it is. */
   private static final int START = 1 << 13;
 

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.StringWriter;
+import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.MalformedInputException;
@@ -67,6 +68,33 @@ public final class TextFile {
       throw new UndecodableException(
           file, "is compressed by gzip, but is incomplete or damaged. Copy it again", e);
     }
+  }
+
+  /**
+   * Whether the first bytes of a file have a NUL, and are not UTF-16 or UTF-32. Git tests the same.
+   */
+  static boolean isBinary(Path file) throws IOException {
+    try (InputStream raw = Files.newInputStream(file);
+        InputStream bytes = unpacked(raw)) {
+      String start = start(bytes, BUFFER);
+      return start.indexOf(0) >= 0
+          && Utf8.wide(start.substring(0, Math.min(start.length(), Utf8.START))).isEmpty();
+    }
+  }
+
+  /** Returns the first characters of a file. */
+  static String beginning(Path file, int count) throws IOException {
+    CharBuffer start = CharBuffer.allocate(count);
+    read(
+        file,
+        false,
+        characters -> {
+          int read = 0;
+          while (read >= 0 && start.hasRemaining()) {
+            read = characters.read(start);
+          }
+        });
+    return start.flip().toString();
   }
 
   private static InputStream unpacked(InputStream raw) throws IOException {

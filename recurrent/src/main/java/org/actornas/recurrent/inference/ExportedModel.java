@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.recurrent.corpus.Lexicon;
 import org.actornas.tensorflow.Feeds;
@@ -114,6 +115,15 @@ public final class ExportedModel implements AutoCloseable {
   /** Returns the state at the beginning of a text, [B, H]. */
   float[] zeroState(int batch) {
     return new float[batch * stateSize];
+  }
+
+  /** Reads a line end and a prompt, and predicts the next token. */
+  Outputs after(List<String> prompt) {
+    Outputs outputs = new Outputs(new float[0], zeroState(1));
+    for (int id : lexicon.idsAfterLineEnd(prompt)) {
+      outputs = predict(new int[] {id}, outputs.state());
+    }
+    return outputs;
   }
 
   /**

@@ -12,17 +12,19 @@ import org.actornas.recurrent.corpus.Vocabulary;
  * @param tokens the number of scored tokens, including {@code <eos>}
  * @param words the number of tokens in the text other than {@code <eos>}
  * @param unknownWords the number of words that are {@code <unk>} or not in the vocabulary
+ * @param bytes the length of the scored tokens; 0 unless they are subwords
  */
-public record TextScore(double logProbability, long tokens, long words, long unknownWords) {
+public record TextScore(
+    double logProbability, long tokens, long words, long unknownWords, long bytes) {
   /** The score of no text. */
-  public static final TextScore EMPTY = new TextScore(0, 0, 0, 0);
+  public static final TextScore EMPTY = new TextScore(0, 0, 0, 0, 0);
 
   /** The number of log probabilities to compute at once. It affects only speed and memory. */
   private static final int VALUES = 1 << 21;
 
   private static final int MAX_STEPS = 256;
 
-  /** Scores every token of a text. The model begins with a zero state and {@code <eos>}. */
+  /** Scores every token of a text. The model begins with a zero state and a line end. */
   public static TextScore of(ExportedModel model, List<String> text) {
     int[] ids = model.lexicon().idsAfterLineEnd(text);
     TextScore counts = counts(model, text);
@@ -44,7 +46,8 @@ public record TextScore(double logProbability, long tokens, long words, long unk
         0,
         0,
         text.stream().filter(token -> !token.equals(Vocabulary.END_OF_SENTENCE)).count(),
-        text.stream().filter(model.lexicon()::isUnknown).count());
+        text.stream().filter(model.lexicon()::isUnknown).count(),
+        0);
   }
 
   private static TextScore predict(ExportedModel model, Streams streams) {
@@ -61,7 +64,7 @@ public record TextScore(double logProbability, long tokens, long words, long unk
       }
       state = outputs.state();
     }
-    return new TextScore(sum, streams.targets(), 0, 0);
+    return new TextScore(sum, streams.targets(), 0, 0, model.lexicon().bytesOf(streams));
   }
 
   /** Transposes [T, B] to [B, T]. */
@@ -79,11 +82,17 @@ public record TextScore(double logProbability, long tokens, long words, long unk
         logProbability + other.logProbability,
         tokens + other.tokens,
         words + other.words,
-        unknownWords + other.unknownWords);
+        unknownWords + other.unknownWords,
+        bytes + other.bytes);
   }
 
   public double perplexity() {
     return Math.exp(-logProbability / tokens);
+  }
+
+  /** The loss for each byte; not finite unless the tokens are subwords. */
+  public double bitsPerByte() {
+    return -logProbability / Math.log(2) / bytes;
   }
 
   /** The share of unknown words, 0 to 1. */

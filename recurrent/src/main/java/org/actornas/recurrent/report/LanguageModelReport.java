@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.actornas.analysis.evidence.FinalsTable;
+import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.recurrent.corpus.Quality;
 import org.actornas.recurrent.form.CellOutput;
+import org.actornas.recurrent.scratch.BitsPerByte;
 import org.actornas.runs.CorpusFacts;
 
 /** Adds to the report on cells that share the weights of a language model. */
@@ -58,7 +60,7 @@ public final class LanguageModelReport extends CellReport {
     texts.put(Passage.DATA, describe(corpus));
     texts.put(Passage.DATA_NOUN, "corpus");
     corpus.unknownWords().warning().ifPresent(warning -> texts.put(Passage.DATA_DOUBT, warning));
-    texts.put(Passage.SCALE, "Perplexity is per word; lower is better.");
+    texts.put(Passage.SCALE, "Perplexity is per " + corpus.unit() + "; lower is better.");
     comparison.ifPresent(result -> texts.put(Passage.RESULT, result.sentence()));
     trained.ifPresentOrElse(
         best -> texts.put(Passage.TRAINED, fromScratch(best)),
@@ -69,13 +71,19 @@ public final class LanguageModelReport extends CellReport {
     if (Double.isFinite(corpus.unigramPerplexity())) {
       texts.put(
           Passage.REFERENCES,
-          " Word frequencies alone give %s on the validation split."
-              .formatted(PERPLEXITY.text(corpus.unigramPerplexity())));
+          " %s frequencies alone give %s on the validation split."
+              .formatted(
+                  SearchTerms.capitalized(corpus.unit()),
+                  PERPLEXITY.text(corpus.unigramPerplexity())));
     }
     texts.put(Passage.TRAINING, "perplexity");
     texts.put(
         Passage.LEARNING,
-        "Perplexity per word; lower is better. Shared weights: during training, with dropout, each minibatch with a newly drawn cell. Cells: the mean over the cells that the controller was rewarded for, each scored on one validation minibatch. Word frequencies: a model that ignores the context. A search whose cells stay above this line has learned nothing about sentences.");
+        "Perplexity per "
+            + corpus.unit()
+            + "; lower is better. Shared weights: during training, with dropout, each minibatch with a newly drawn cell. Cells: the mean over the cells that the controller was rewarded for, each scored on one validation minibatch. "
+            + SearchTerms.capitalized(corpus.unit())
+            + " frequencies: a model that ignores the context. A search whose cells stay above this line has learned nothing about sentences.");
     texts.put(
         Passage.CHOICES,
         " Activations have 4 choices. The parent of node j, the node that it reads, has j choices.");
@@ -89,11 +97,20 @@ public final class LanguageModelReport extends CellReport {
   }
 
   private static String fromScratch(TrainedBest best) {
-    return "After training from scratch for %s, the cell reaches a test perplexity of %s (validation %s).%s"
+    return "After training from scratch for %s, the cell reaches a test perplexity of %s (validation %s).%s%s"
         .formatted(
             best.epochs() == 1 ? "1 epoch" : best.epochs() + " epochs",
             PERPLEXITY.text(best.testPerplexity()),
             PERPLEXITY.text(best.validPerplexity()),
+            best.bits()
+                .map(
+                    bits ->
+                        " That is %s bits per byte (validation %s), where gzip needs %s."
+                            .formatted(
+                                BitsPerByte.text(bits.test()),
+                                BitsPerByte.text(bits.valid()),
+                                BitsPerByte.text(bits.gzip())))
+                .orElse(""),
             best.outOfTime()
                 ? " The time budget ended the training, so a longer one may give a better result."
                 : "");
@@ -121,7 +138,7 @@ public final class LanguageModelReport extends CellReport {
 
   @Override
   public Map<String, Double> references() {
-    return Map.of("word frequencies", corpus.unigramPerplexity());
+    return Map.of(corpus.unit() + " frequencies", corpus.unigramPerplexity());
   }
 
   @Override

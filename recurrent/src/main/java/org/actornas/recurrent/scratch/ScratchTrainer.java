@@ -378,7 +378,8 @@ public final class ScratchTrainer implements AutoCloseable {
             test,
             settings.testStreams(),
             corpus.unigramPerplexity(Split.VALID),
-            corpus.unknownWords()),
+            corpus.unknownWords(),
+            BitsPerByte.of(corpus, settings.testStreams(), bestScore, test)),
         settings.seed(),
         progress.pass().position() > 0 ? progress.epoch() : progress.epochsDone(),
         ended);

@@ -1,5 +1,6 @@
 package org.actornas.recurrent.scratch;
 
+import java.util.Optional;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.recurrent.corpus.Quality;
 import org.actornas.recurrent.scratch.model.CellShape;
@@ -32,13 +33,15 @@ public record TrainedCell(
    * @param streams the number of parallel streams for both scores
    * @param unigramPerplexity the validation perplexity of a model that knows only word frequencies
    * @param unknownWords the fraction of unknown words in each split
+   * @param bits empty unless the text is raw
    */
   public record Scores(
       SplitScore valid,
       SplitScore test,
       int streams,
       double unigramPerplexity,
-      UnknownWords unknownWords) {}
+      UnknownWords unknownWords,
+      Optional<BitsPerByte> bits) {}
 
   /** Rates the model by its validation perplexity. */
   public Quality quality() {

@@ -48,6 +48,9 @@ public final class CellTrainee implements Trainee {
   /** The numbers that the report on a whole training has besides the validation perplexity. */
   public static final String TEST = "test_perplexity";
 
+  public static final String VALID_BITS = "valid_bits_per_byte";
+  public static final String TEST_BITS = "test_bits_per_byte";
+  public static final String GZIP_BITS = "gzip_bits_per_byte";
   public static final String PARAMETERS = "parameters";
   public static final String SECONDS_PER_TOKEN = "seconds_per_token";
   public static final String LSTM_SECONDS_PER_TOKEN = "yardstick_seconds_per_token";
@@ -282,6 +285,15 @@ public final class CellTrainee implements Trainee {
     Map<String, Number> numbers = new LinkedHashMap<>(validated.numbersByName());
     numbers.put(Objective.PERPLEXITY.name(), trained.scores().valid().perplexity());
     numbers.put(TEST, trained.scores().test().perplexity());
+    trained
+        .scores()
+        .bits()
+        .ifPresent(
+            bits -> {
+              numbers.put(VALID_BITS, bits.valid());
+              numbers.put(TEST_BITS, bits.test());
+              numbers.put(GZIP_BITS, bits.gzip());
+            });
     numbers.put(PARAMETERS, trained.shape().parameters());
 
     numbers.put(LEARNING_RATE, settings.descent().learningRate());

@@ -152,7 +152,7 @@ class CellReportTest {
   @Test
   void the_page_has_the_best_cell_its_test_perplexity_and_the_numbers_of_the_paper()
       throws IOException {
-    TrainedBest best = new TrainedBest(31.204, 30.877, 24, false);
+    TrainedBest best = new TrainedBest(31.204, 30.877, 24, false, null, null, null);
 
     assertThat(report(run("enas", 5, 100, model(5, FEW, Optional.of(best)))))
         .contains(

@@ -81,6 +81,7 @@ public final class ConfigSources {
   private ConfigResolveOptions resolving = ConfigResolveOptions.defaults();
   private boolean forCluster;
   private boolean hasFinals = true;
+  private boolean isDemo;
   private boolean isAccepted;
 
   /** Whether the command in the config.conf of the continued run is the one that it runs. */
@@ -389,6 +390,11 @@ public final class ConfigSources {
     return this;
   }
 
+  /** Notes a mistake in the options, which {@link #resolve} reports. */
+  public void reject(String option, String mistake) {
+    report(option, mistake);
+  }
+
   /**
    * Prepares a configuration for submission to a cluster. Node-specific keys ({@link NodeKeys}) are
    * rejected on the command line. In a file they are ignored, so that users can submit a local
@@ -396,6 +402,14 @@ public final class ConfigSources {
    */
   public ConfigSources forCluster() {
     forCluster = true;
+    return this;
+  }
+
+  /**
+   * Lets a search for cells read the glosses as raw text, unless a source sets a key of the corpus.
+   */
+  public ConfigSources demo() {
+    isDemo = true;
     return this;
   }
 
@@ -538,6 +552,11 @@ public final class ConfigSources {
             .withFallback(file)
             .withFallback(preset)
             .withFallback(stored);
+    if (isDemo) {
+      given =
+          given.withFallback(
+              ProgramDefaults.ofDemo(given, resolving.appendResolver(new HiddenDefaults())));
+    }
     return given.withFallback(
         ProgramDefaults.below(
             hasFinals ? given : given.withValue("nas.finals.budget", plain(0, "a study")),

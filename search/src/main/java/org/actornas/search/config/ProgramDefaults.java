@@ -6,7 +6,9 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.ArrayList;
+import java.util.Map;
 import java.util.Optional;
+import org.actornas.recurrent.corpus.Reading;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ProblemKind.Keys;
@@ -49,6 +51,19 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
     return Goals.KEYS.read(reader).filter(goals -> goals.objectives().size() > 1).isPresent()
         ? with(supernet, STRATEGY, StrategyName.EVOLUTION.label())
         : supernet;
+  }
+
+  /**
+   * Returns the demo's way of reading, if the sources leave the text of a search for cells to it.
+   */
+  static Config ofDemo(Config given, ConfigResolveOptions resolving) {
+    Config all = given.withFallback(ConfigSources.REFERENCE).resolve(resolving);
+    Optional<ProblemKind> kind = SearchKeys.KIND.read(new SettingsReader(all, new ArrayList<>()));
+    return sets(given, "nas.corpus")
+            || kind.filter(one -> one.toString().equals("shared")).isEmpty()
+        ? ConfigFactory.empty()
+        : ConfigFactory.parseMap(
+            Map.of("nas.corpus.tokens", Reading.Tokens.SUBWORDS.label()), "reference.conf");
   }
 
   /** Changes the resolved configuration of all sources. Its mistakes are reported later. */

@@ -386,7 +386,8 @@ public record SearchConfig(
     String text = node.cluster().storage().corpusPath();
     return new SearchConfig(
         new Run(node.run().directory(), id, run.seed(), run.strategy(), run.warmStart()),
-        new ConfiguredCorpus(text.isEmpty() ? textOnNode() : text, corpus.reading()),
+        new ConfiguredCorpus(
+            text.isEmpty() ? textOnNode() : text, corpus.reading(), corpus.maxScored()),
         writtenSpace,
         goals,
         startWith,
@@ -472,7 +473,8 @@ public record SearchConfig(
    * identity, because the hash of the corpus covers their effect.
    */
   public Map<String, String> readingSettings() {
-    return settings(List.of("nas.corpus.tokens", "nas.corpus.text-field"));
+    return settings(
+        List.of("nas.corpus.tokens", "nas.corpus.text-field", "nas.corpus.max-scored-tokens"));
   }
 
   /** The settings of some keys or groups of keys, keyed by name. */

@@ -90,7 +90,11 @@ final class SearchKeys {
                   "0 for all words, or at least 3: <eos>, <unk> and a word",
                   words -> words == 0 || words >= Vocabulary.LEAST),
               choice("corpus.tokens", Reading.Tokens.class),
-              Key.text("corpus.text-field", "the name of a JSON field", any -> true)));
+              Key.text("corpus.text-field", "the name of a JSON field", any -> true)),
+          whole(
+              "corpus.max-scored-tokens",
+              "0 for no limit, or at least 1000",
+              tokens -> tokens == 0 || tokens >= 1000));
 
   private static final Key<Integer> NODES = whole("search-space.nodes", 1, RecurrentCell.MAX_NODES);
   private static final Key<List<Decision>> DECISIONS = decisions("search-space.decisions");

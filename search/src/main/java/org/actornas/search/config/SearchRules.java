@@ -13,9 +13,11 @@ import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.recurrent.cell.Normalization;
 import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.speed.TimeGoal;
+import org.actornas.recurrent.subword.Subwords;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ProblemKind.Keys;
@@ -33,6 +35,12 @@ final class SearchRules {
   static void check(SettingsReader keys) {
     Goals.checkPatterns(keys);
     checkSupernet(keys);
+    keys.compare(
+        "corpus.vocabulary.max-size",
+        "corpus.tokens",
+        (Integer size, Reading.Tokens tokens) ->
+            tokens != Reading.Tokens.SUBWORDS || size >= Subwords.BYTES,
+        "expected at least 256 with nas.corpus.tokens = %s, because each byte is a token");
     NodeForm form =
         keys.has("search-space.node", NodeForm.PLAIN) ? NodeForm.PLAIN : NodeForm.HIGHWAY;
     keys.compare(

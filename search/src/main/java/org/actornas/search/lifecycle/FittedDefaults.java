@@ -4,6 +4,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.TextFit;
+import org.actornas.recurrent.corpus.Reading;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
@@ -11,6 +12,8 @@ import org.actornas.search.warmstart.WarmStart;
 
 /** Chooses the defaults of a new search that follow from its text, its time and its warm start. */
 public final class FittedDefaults implements TextFit.Keys {
+  private static final String TOKENS = "nas.corpus.tokens";
+
   private ResolvedConfig config;
 
   private FittedDefaults(ResolvedConfig config) {
@@ -28,11 +31,21 @@ public final class FittedDefaults implements TextFit.Keys {
       throws SearchFailedException {
     SearchConfig settings = written.settings();
     FittedDefaults defaults = new FittedDefaults(written);
-    WarmStart.nodes(settings).ifPresent(nodes -> defaults.set("nas.search-space.nodes", nodes));
+    WarmStart.earlier(settings).ifPresent(defaults::follow);
     if (settings.problem() instanceof RecurrentProblem) {
       new TextFit(defaults).apply(workers, settings.workers().device(0).isGpu()).ifPresent(lines);
     }
     return defaults.config;
+  }
+
+  /**
+   * A warm start needs the nodes and the text of the earlier search, so the demo reads as it did.
+   */
+  private void follow(SearchConfig earlier) {
+    set("nas.search-space.nodes", earlier.model().cells().nodes());
+    if (isDefault(TOKENS) && !earlier.corpus().reading().isRaw()) {
+      config = config.with(TOKENS, Reading.Tokens.WORDS.label());
+    }
   }
 
   @Override

@@ -84,16 +84,14 @@ public final class WarmStart {
         : config;
   }
 
-  /**
-   * The number of cell nodes that the earlier search had; empty if it is unknown or has no meaning.
-   */
-  public static Optional<Integer> nodes(SearchConfig config) {
+  /** The settings of the earlier search for cells; empty if they are unknown or have no meaning. */
+  public static Optional<SearchConfig> earlier(SearchConfig config) {
     Path earlier = config.run().warmStart();
     if (earlier.toString().isEmpty() || config.text().isEmpty()) {
       return Optional.empty();
     }
     try {
-      return Optional.of(settings(earlier).model().cells().nodes());
+      return Optional.of(settings(earlier));
     } catch (IOException e) {
       return Optional.empty(); // require reports it
     }

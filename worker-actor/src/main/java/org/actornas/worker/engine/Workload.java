@@ -53,6 +53,11 @@ public interface Workload {
     return Optional.empty();
   }
 
+  /** What the user should know about how the data was read. */
+  default Optional<String> note() {
+    return Optional.empty();
+  }
+
   /** Logs what was loaded, and all doubts. */
   default void log() {}
 

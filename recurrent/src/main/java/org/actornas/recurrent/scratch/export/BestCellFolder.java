@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
@@ -17,7 +18,9 @@ import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Lexicon;
 import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.inference.ExportedModel;
+import org.actornas.recurrent.inference.Sampling;
 import org.actornas.recurrent.inference.SentenceSampler;
+import org.actornas.recurrent.inference.TextSampler;
 import org.actornas.recurrent.scratch.TrainedCell;
 
 /**
@@ -31,6 +34,7 @@ public final class BestCellFolder {
   private static final int SAMPLE_COUNT = 5;
   private static final int SAMPLE_DRAWS = 20;
   private static final int SAMPLE_WORDS = 14;
+  private static final int SAMPLE_SUBWORDS = 160;
   private static final int SAMPLE_CHARACTERS = 72;
   private static final double SAMPLE_TEMPERATURE = 0.8;
   private static final String RESULT = RunFile.TRAINING_RESULT.fileName();
@@ -71,12 +75,14 @@ public final class BestCellFolder {
 
   /** Draws sentences that are about a line long at most, and prefers those that are not cut off. */
   private static List<String> samples(Path folder, Lexicon lexicon, long seed) {
-    SentenceSampler.Settings settings =
-        new SentenceSampler.Settings(
-            lexicon.hasCharacters() ? SAMPLE_CHARACTERS : SAMPLE_WORDS, SAMPLE_TEMPERATURE, false);
+    Sampling sampling = new Sampling(SAMPLE_TEMPERATURE, 1, false);
     try (ExportedModel model = ExportedModel.open(folder, lexicon)) {
+      if (lexicon.reading().isRaw()) {
+        return passage(new TextSampler(model, List.of(), sampling, new SplittableRandom(seed)));
+      }
+      int length = lexicon.hasCharacters() ? SAMPLE_CHARACTERS : SAMPLE_WORDS;
       SentenceSampler sampler =
-          new SentenceSampler(model, List.of(), settings, new SplittableRandom(seed));
+          new SentenceSampler(model, List.of(), length, sampling, new SplittableRandom(seed));
       return Stream.generate(sampler::next)
           .limit(SAMPLE_DRAWS)
           .sorted(Comparator.comparing(sentence -> !sentence.complete()))
@@ -87,6 +93,13 @@ public final class BestCellFolder {
       // Examples are not worth losing a trained model. nas generate reports the cause.
       return List.of();
     }
+  }
+
+  /** Returns the first lines of a passage that are not blank. */
+  private static List<String> passage(TextSampler sampler) {
+    String text =
+        Stream.generate(sampler::next).limit(SAMPLE_SUBWORDS).collect(Collectors.joining());
+    return text.lines().filter(line -> !line.isBlank()).limit(SAMPLE_COUNT).toList();
   }
 
   private static String result(TrainedCell trained) throws IOException {

@@ -1,8 +1,11 @@
 package org.actornas.recurrent.scratch.export;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import java.util.Optional;
 import org.actornas.protocol.status.UnknownWords;
+import org.actornas.recurrent.scratch.BitsPerByte;
 import org.actornas.recurrent.scratch.TrainedCell;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param quality the label of a {@link org.actornas.recurrent.corpus.Quality}
  * @param parameters the number of weights
  * @param memory whether node 0 has a memory
+ * @param validBitsPerByte null unless the text is raw, like the two after it
  */
 @JsonNaming(SnakeCaseStrategy.class)
 public record TrainingResult(
@@ -30,7 +34,15 @@ public record TrainingResult(
     String quality,
     @Nullable UnknownWords unknownWords,
     @Nullable Long parameters,
-    boolean memory) {
+    boolean memory,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double validBitsPerByte,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double testBitsPerByte,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double gzipBitsPerByte) {
+  /** Empty unless the text is raw. */
+  public Optional<BitsPerByte> bits() {
+    return BitsPerByte.ofStored(validBitsPerByte, testBitsPerByte, gzipBitsPerByte);
+  }
+
   public static TrainingResult of(TrainedCell trained) {
     TrainedCell.Scores scores = trained.scores();
     return new TrainingResult(
@@ -47,6 +59,9 @@ public record TrainingResult(
         trained.quality().label(),
         scores.unknownWords(),
         trained.shape().parameters(),
-        trained.shape().sizes().memory());
+        trained.shape().sizes().memory(),
+        scores.bits().map(BitsPerByte::valid).orElse(null),
+        scores.bits().map(BitsPerByte::test).orElse(null),
+        scores.bits().map(BitsPerByte::gzip).orElse(null));
   }
 }

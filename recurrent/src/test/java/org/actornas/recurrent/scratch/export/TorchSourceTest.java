@@ -4,31 +4,42 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.CorpusFolder;
+import org.actornas.recurrent.corpus.RawText;
 import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.corpus.Reading.Tokens;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.inference.ExportedModel;
+import org.actornas.recurrent.inference.Sampling;
+import org.actornas.recurrent.inference.TextSampler;
 import org.actornas.recurrent.scratch.ScratchTrainer;
 import org.actornas.recurrent.scratch.SmallTraining;
+import org.actornas.recurrent.scratch.TrainedCell;
 import org.actornas.recurrent.scratch.TrainingListener;
 import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.recurrent.subword.AnyText;
 import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs exported models in the Python that NAS_PYTORCH names. It needs torch, safetensors and ruff.
+ * Runs exported models in the Python that NAS_PYTORCH names. It needs torch, safetensors,
+ * tokenizers and ruff.
  */
 class TorchSourceTest {
   private static final String PYTHON = System.getenv().getOrDefault("NAS_PYTORCH", "");
@@ -50,8 +61,28 @@ class TorchSourceTest {
           model, ids = module["load"](), module["encode"](text)
           streams = json.loads((best / "result.json").read_text())["test_streams"]
           (best / "torch.txt").write_text(str(module["perplexity"](model, ids, streams)))
+          assert module["encode"](module["decode"](ids)).equal(ids), best
+          assert len(module["generate"](model, "the", 9)) > len("the"), best
           model(ids[None, :9])[0].mean().backward()
           assert all(weight.grad.isfinite().all() for weight in model.parameters()), best
+      """;
+
+  private static final String SUBWORDS =
+      """
+      import json, math, pathlib, tokenizers
+      from model import decode, encode, generate, load, perplexity, vocabulary
+      other, test = (pathlib.Path(name).read_bytes().decode() for name in ("other.txt", "test.txt"))
+      library = tokenizers.Tokenizer.from_file("tokenizer.json")
+      ids = library.encode(other).ids
+      assert encode(other).tolist() == ids
+      assert library.decode(ids) == other and decode(encode(other)) == other
+      model, rows = load(), encode(test)
+      targets = rows[: len(rows) // 3 * 3].view(3, -1)[:, 1:].flatten().tolist()
+      names = vocabulary()
+      bits = math.log2(perplexity(model, rows, 3)) * len(targets) / sum(len(names[i]) for i in targets)
+      greedy = generate(model, "ab \\u4e02", 20, temperature=0)
+      assert generate(model, "ab \\u4e02", 20, top_p=1e-6) == greedy != generate(model, "ab \\u4e02", 20)
+      pathlib.Path("found.json").write_text(json.dumps({"ids": ids, "bits": bits, "greedy": greedy}))
       """;
 
   @TempDir private Path dir;
@@ -88,6 +119,39 @@ class TorchSourceTest {
     }
     python("-m", "ruff", "check", "--isolated", "--extend-select=ANN,E", ".");
     python("-m", "ruff", "format", "--isolated", "--diff", ".");
+  }
+
+  @Test
+  void hugging_face_and_pytorch_agree_with_the_subwords_of_any_text() throws Exception {
+    assumeTrue(!PYTHON.isEmpty(), "NAS_PYTORCH names no Python with PyTorch");
+    Path book = Files.writeString(dir.resolve("book.txt"), "a" + AnyText.of(1, 2500));
+    Corpus corpus = RawText.read(book, "").tokenize(new Reading(600, Tokens.SUBWORDS, ""));
+    CorpusFolder.write(dir, corpus);
+    TrainedCell trained =
+        BestCellFolderTest.trained(
+            corpus, NodeForm.HIGHWAY, cell("0", CellOutput.ALL), 7, NO_LIMIT);
+    BestCellFolder.write(dir, trained, corpus);
+    Path other = Files.writeString(dir.resolve("other.txt"), "\0" + AnyText.of(2, 20_000));
+
+    python("-c", SUBWORDS);
+
+    JsonNode found = new JsonMapper().readTree(dir.resolve("found.json").toFile());
+    assertThat(found.get("ids").valueStream().mapToInt(JsonNode::asInt).toArray())
+        .isEqualTo(corpus.lexicon().subwords().orElseThrow().encode(Files.readAllBytes(other)));
+    assertThat(found.get("bits").asDouble())
+        .isCloseTo(trained.scores().bits().orElseThrow().test(), withinPercentage(1e-3));
+    try (ExportedModel model = ExportedModel.open(dir, corpus.lexicon())) {
+      TextSampler greedy =
+          new TextSampler(
+              model,
+              corpus.lexicon().promptTokens("ab 丂"),
+              new Sampling(0, 1, false),
+              new SplittableRandom(1));
+      assertThat(
+              greedy.prompt()
+                  + Stream.generate(greedy::next).limit(20).collect(Collectors.joining()))
+          .isEqualTo(found.get("greedy").asText());
+    }
   }
 
   private static RecurrentCell cell(String decisions, CellOutput output) {

@@ -1,0 +1,50 @@
+package org.actornas.recurrent;
+
+import java.util.function.IntUnaryOperator;
+import org.actornas.protocol.status.UnknownWords;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.corpus.RawText;
+import org.actornas.recurrent.corpus.Split;
+import org.actornas.runs.CorpusFacts;
+
+/**
+ * What a {@link TextFit} needs to know of a text before its vocabulary is chosen.
+ *
+ * @param facts for a raw text only estimated sizes, because its tokens depend on the vocabulary
+ * @param units what the tokens are called
+ * @param vocabularyFor returns the size of the vocabulary for a bound on the parameters
+ */
+record TextSurvey(CorpusFacts facts, String units, IntUnaryOperator vocabularyFor) {
+  /** The usual length of a subword. */
+  private static final double BYTES_PER_TOKEN = 3.3;
+
+  /**
+   * @param whole the text with all words that it may keep
+   */
+  static TextSurvey of(Corpus whole) {
+    return new TextSurvey(
+        CorpusWorkload.factsOf(whole),
+        whole.lexicon().units(),
+        parameters -> TextRules.vocabulary(whole, parameters));
+  }
+
+  static TextSurvey of(RawText text, int vocabulary) {
+    int bytes = text.bytes(Split.TRAIN);
+    return new TextSurvey(
+        new CorpusFacts(
+            "",
+            "",
+            tokens(bytes),
+            tokens(text.bytes(Split.VALID)),
+            tokens(text.bytes(Split.TEST)),
+            vocabulary,
+            Double.NaN,
+            UnknownWords.NOT_RECORDED),
+        "subwords",
+        parameters -> TextRules.subwords(bytes, parameters));
+  }
+
+  private static int tokens(int bytes) {
+    return (int) TextRules.rounded(Math.ceil(bytes / BYTES_PER_TOKEN));
+  }
+}

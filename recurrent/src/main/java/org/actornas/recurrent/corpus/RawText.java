@@ -1,0 +1,129 @@
+package org.actornas.recurrent.corpus;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.actornas.recurrent.subword.Subwords;
+
+/** The three splits of a text as it was written, before subwords are learned from it. */
+public final class RawText {
+  /** A shorter text cannot even be split. Most settings need much more. */
+  private static final int LEAST_BYTES = 2000;
+
+  private final String name;
+  private final List<byte[]> splits;
+  private final String description;
+  private final Optional<String> doubt;
+
+  /**
+   * @param splits UTF-8, in the order of {@link Split}
+   * @param description says what was read
+   */
+  private RawText(String name, List<byte[]> splits, String description, Optional<String> doubt) {
+    this.name = name;
+    this.splits = splits;
+    this.description = description;
+    this.doubt = doubt;
+  }
+
+  /**
+   * Reads a file, or all texts in a folder. If the folder has {@linkplain SplitFiles one file per
+   * split}, only these are read.
+   *
+   * @param field the field of JSON records that has the text
+   * @throws CorpusException if there is no text that can be read, or too little
+   */
+  public static RawText read(Path path, String field) {
+    requireExists(path);
+    String name = CorpusFolder.nameOf(path);
+    if (!Files.isDirectory(path)) {
+      byte[] text = RawFile.named(SplitFiles.of(path).get(0), field, Text.FIELD_OPTION);
+      return of(name, List.of(text), "", Misreadings.ofRawFile(path, text));
+    }
+    if (SplitFiles.areIn(path)) {
+      return ofSplitFiles(name, SplitFiles.of(path), field);
+    }
+    TextFolder folder = TextFolder.read(path, field);
+    return of(name, folder.texts(), folder.omissions(), folder.doubt());
+  }
+
+  /**
+   * @throws CorpusException if there is no such file or folder
+   */
+  public static void requireExists(Path path) {
+    if (!Files.exists(path)) {
+      throw new CorpusException(
+          path + " does not exist. Name a text file, or a folder of such files.");
+    }
+  }
+
+  static RawText of(String name, List<byte[]> files, String omissions, Optional<String> doubt) {
+    long bytes = files.stream().mapToLong(file -> file.length).sum();
+    if (bytes < LEAST_BYTES) {
+      throw new CorpusException(
+              String.format(
+                  Locale.ROOT,
+                  "%s has only %,d bytes of text. A search needs about 50,000.%s",
+                  name,
+                  bytes,
+                  omissions))
+          .with(doubt);
+    }
+    List<byte[]> splits = Passages.split(files);
+    String from =
+        files.size() == 1 ? "" : String.format(Locale.ROOT, " of %,d files", files.size());
+    return new RawText(
+        name, splits, "Read %s%s.%s".formatted(sizes(splits), from, omissions), doubt);
+  }
+
+  private static RawText ofSplitFiles(String name, List<Path> files, String field) {
+    List<byte[]> splits =
+        files.stream().map(file -> RawFile.named(file, field, Text.FIELD_OPTION)).toList();
+    List<String> names = files.stream().map(file -> String.valueOf(file.getFileName())).toList();
+    boolean repeats = splits.stream().map(ByteBuffer::wrap).distinct().count() < splits.size();
+    return new RawText(
+        name,
+        splits,
+        "Read %s of %s, and no other file.".formatted(sizes(splits), String.join(" / ", names)),
+        Optional.of(
+                "Two of %s are the same text, so the scores are too good."
+                    .formatted(String.join(", ", names)))
+            .filter(any -> repeats));
+  }
+
+  private static String sizes(List<byte[]> splits) {
+    return String.format(
+        Locale.ROOT,
+        "%,d / %,d / %,d bytes (train / valid / test)",
+        splits.get(0).length,
+        splits.get(1).length,
+        splits.get(2).length);
+  }
+
+  /** The length of a split. */
+  public int bytes(Split split) {
+    return text(split).length;
+  }
+
+  private byte[] text(Split split) {
+    return splits.get(List.of(Split.values()).indexOf(split));
+  }
+
+  /** Learns subwords from the training split, and turns all splits into them. */
+  public Corpus tokenize(Reading reading) {
+    Subwords subwords = Subwords.learn(text(Split.TRAIN), reading.maxVocabulary());
+    List<Corpus.Part> parts =
+        Stream.of(Split.values())
+            .map(
+                split ->
+                    new Corpus.Part(
+                        "the %s split of %s".formatted(split.label(), name),
+                        subwords.encode(text(split))))
+            .toList();
+    return new Corpus(name, Lexicon.of(subwords, reading), parts, doubt, Optional.of(description));
+  }
+}

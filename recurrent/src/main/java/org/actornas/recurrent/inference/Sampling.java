@@ -1,0 +1,78 @@
+package org.actornas.recurrent.inference;
+
+import java.util.Arrays;
+import java.util.function.IntPredicate;
+import java.util.random.RandomGenerator;
+import org.actornas.recurrent.corpus.Vocabulary;
+
+/**
+ * The rules for drawing a token.
+ *
+ * @param temperature divides the log probabilities; 0 always takes the most probable token
+ * @param topP only the most probable tokens with this probability in all may be drawn (Holtzman et
+ *     al., 2020); 1 for all tokens
+ * @param allowsUnknown whether {@code <unk>} may be drawn
+ */
+public record Sampling(double temperature, double topP, boolean allowsUnknown) {
+  /**
+   * Draws a token.
+   *
+   * @param logProbabilities [V]
+   * @param forbidden further tokens that may not be drawn
+   * @throws ArithmeticException if no allowed token has a probability
+   */
+  int draw(
+      float[] logProbabilities,
+      Vocabulary vocabulary,
+      IntPredicate forbidden,
+      RandomGenerator random) {
+    float[] allowed = logProbabilities.clone();
+    int unknown = allowsUnknown ? -1 : vocabulary.id(Vocabulary.UNKNOWN).orElse(-1);
+    for (int id = 0; id < allowed.length; id++) {
+      if (id == unknown || forbidden.test(id)) {
+        allowed[id] = Float.NEGATIVE_INFINITY;
+      }
+    }
+    if (topP < 1 && temperature > 0) {
+      keepNucleus(allowed);
+    }
+    return draw(allowed, temperature, random);
+  }
+
+  private void keepNucleus(float[] logits) {
+    float[] sorted = logits.clone();
+    Arrays.sort(sorted);
+    double[] weights = new double[sorted.length];
+    Arrays.setAll(weights, i -> Math.exp((sorted[i] - sorted[sorted.length - 1]) / temperature));
+    double left = topP * Arrays.stream(weights).sum();
+    int least = sorted.length;
+    do {
+      left -= weights[--least];
+    } while (left > 0 && least > 0);
+    for (int id = 0; id < logits.length; id++) {
+      if (logits[id] < sorted[least]) {
+        logits[id] = Float.NEGATIVE_INFINITY;
+      }
+    }
+  }
+
+  /**
+   * Draws an index from {@code softmax(logits / temperature)}, as the maximum after adding Gumbel
+   * noise.
+   */
+  static int draw(float[] logits, double temperature, RandomGenerator random) {
+    int best = -1;
+    double highest = Double.NEGATIVE_INFINITY;
+    for (int id = 0; id < logits.length; id++) {
+      double value = logits[id] - temperature * Math.log(-Math.log(random.nextDouble()));
+      if (value > highest) {
+        best = id;
+        highest = value;
+      }
+    }
+    if (best < 0) {
+      throw new ArithmeticException("the model gives no word a probability");
+    }
+    return best;
+  }
+}
