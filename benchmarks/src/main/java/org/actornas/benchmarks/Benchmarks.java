@@ -53,7 +53,7 @@ public final class Benchmarks implements Callable<Integer> {
       description =
           "Parts to measure: step, profile, controller, actors, transfer, checkpoint, idle, workers,"
               + " joint, scaling, nodes, snapshot, ranking, worth, gains, race, search; links, which needs iproute2"
-              + " and network namespaces; pytorch, which needs PyTorch; release, which needs"
+              + " and network namespaces; pytorch, which needs PyTorch; subwords, which needs tokenizers; release, which needs"
               + " --against; optuna and conditions, which need Optuna; supernet_overhead, supernet_memory,"
               + " supernet_nodes, supernet_optuna and shrink, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
@@ -61,6 +61,7 @@ public final class Benchmarks implements Callable<Integer> {
           EnumSet.of(
               Part.PYTORCH,
               Part.LINKS,
+              Part.SUBWORDS,
               Part.RELEASE,
               Part.OPTUNA,
               Part.CONDITIONS,

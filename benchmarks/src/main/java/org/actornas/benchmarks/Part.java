@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.actornas.benchmarks.checkpoints.CheckpointProcess;
 import org.actornas.benchmarks.checkpoints.RecoveryProcess;
 import org.actornas.benchmarks.demo.GainsProcess;
+import org.actornas.benchmarks.demo.SubwordsProcess;
 import org.actornas.benchmarks.demo.WorthProcess;
 import org.actornas.benchmarks.harness.ForkedJvm;
 import org.actornas.benchmarks.harness.Result;
@@ -48,6 +49,7 @@ enum Part {
   RANKING,
   WORTH,
   GAINS,
+  SUBWORDS,
   RACE,
   SEARCH,
   OPTUNA,
@@ -65,7 +67,8 @@ enum Part {
   List<String> variants() {
     return switch (this) {
       case STEP, PYTORCH -> List.of("64", "200", "650", "1000");
-      case PROFILE, CONTROLLER, ACTORS, TRANSFER, SCALING, LINKS, NODES, SNAPSHOT -> List.of("");
+      case PROFILE, CONTROLLER, ACTORS, TRANSFER, SCALING, LINKS, NODES, SNAPSHOT, SUBWORDS ->
+          List.of("");
       case CHECKPOINT -> List.of("saving", "recovery");
       case IDLE ->
           List.of(
@@ -159,6 +162,7 @@ enum Part {
       case RANKING -> RankingProcess.measure(RankingProcess.Variant.valueOf(variant));
       case WORTH -> WorthProcess.measure(Integer.parseInt(variant), directory);
       case GAINS -> GainsProcess.measure(Integer.parseInt(variant), directory);
+      case SUBWORDS -> SubwordsProcess.measure();
       case RACE -> {
         String[] words = variant.split(" ");
         yield RaceProcess.measure(words[0], Integer.parseInt(words[1]));

@@ -46,6 +46,7 @@ public final class GainsProcess {
             Files.createTempDirectory(directory, "gains-"),
             "fixed",
             "--seed=" + seed,
+            "--data=glosses",
             "--parameters=0",
             "--set=finals.yardstick=same-width");
     Corpus corpus = ProductSettings.preset("demo").resolve().corpus().load();

@@ -55,6 +55,7 @@ public final class ReleaseProcess {
             nas,
             "run",
             "--json",
+            "--data=glosses",
             "--set=model.hidden-size=64", // fixed sizes, which every build has
             // a race would only estimate most perplexities
             "--set=search.race-size=1",

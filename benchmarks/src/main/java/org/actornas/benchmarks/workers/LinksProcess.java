@@ -107,6 +107,7 @@ public final class LinksProcess {
       }
       cluster.awaitNodes(1 + NODES);
       List<String> options = new ArrayList<>(List.of("--epochs=" + ScalingProcess.EPOCH));
+      options.add("--data=glosses");
       options.add("--set=search.final-samples=1");
       SEARCH.forEach((key, value) -> options.add("--set=%s=%s".formatted(key, value)));
       cluster.submit("links", options);

@@ -14,6 +14,7 @@ public final class NodesProcess {
   private static final int EPOCHS = 4;
   private static final List<String> SEARCH =
       List.of(
+          "--data=glosses",
           "--epochs=" + EPOCHS,
           "--set=finals.budget=0",
           "--set=search.shared-minibatches=300",
