@@ -951,6 +951,9 @@ components:
           properties:
             valid_perplexity: {type: number}
             test_perplexity: {type: number}
+            valid_bits_per_byte: {type: number, description: only for subwords}
+            test_bits_per_byte: {type: number, description: only for subwords}
+            gzip_bits_per_byte: {type: number, description: what gzip needs for the test split}
             finalists: {type: integer}
             minibatches: {type: integer}
             numbers:

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.OptionalInt;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Vocabulary;
+import org.actornas.recurrent.subword.Subwords;
 
 /**
  * Rules of thumb for the model of a text. They assume a usual speed, so that a command chooses the
@@ -29,7 +30,6 @@ public record TextRules(int tokens, double work) {
   private static final double SUBWORDS_PER_ROOT = 4.1;
   private static final int BYTES_PER_SUBWORD = 100;
   private static final int FEWEST_SUBWORDS = 300;
-  private static final int MOST_SUBWORDS = 32_000;
 
   /**
    * A split that has this share of the tokens that the winner trains on takes too long to score.
@@ -84,7 +84,7 @@ public record TextRules(int tokens, double work) {
   public static int subwords(int bytes, int parameters) {
     double wanted =
         Math.min(SUBWORDS_PER_ROOT * Math.sqrt(parameters), (double) bytes / BYTES_PER_SUBWORD);
-    return (int) rounded(Math.max(FEWEST_SUBWORDS, Math.min(MOST_SUBWORDS, wanted)));
+    return (int) rounded(Math.max(FEWEST_SUBWORDS, Math.min(Subwords.MOST, wanted)));
   }
 
   /**

@@ -5,6 +5,7 @@ import org.actornas.protocol.status.UnknownWords;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.RawText;
 import org.actornas.recurrent.corpus.Split;
+import org.actornas.recurrent.subword.Subwords;
 import org.actornas.runs.CorpusFacts;
 
 /**
@@ -37,7 +38,7 @@ record TextSurvey(CorpusFacts facts, String units, IntUnaryOperator vocabularyFo
             tokens(bytes),
             tokens(text.bytes(Split.VALID)),
             tokens(text.bytes(Split.TEST)),
-            vocabulary,
+            vocabulary == 0 ? Subwords.MOST : vocabulary,
             Double.NaN,
             UnknownWords.NOT_RECORDED),
         "subwords",

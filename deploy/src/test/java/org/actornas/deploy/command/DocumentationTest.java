@@ -93,7 +93,7 @@ class DocumentationTest {
     Files.copy(ROOT.resolve("examples/tune/tune.conf"), folder.resolve("tune.conf"));
     Files.move(SmallRuns.corpus(folder), folder.resolve("FOLDER"));
     Files.writeString(
-        folder.resolve("book.txt"), Files.readString(folder.resolve("FOLDER/train.txt")).repeat(2));
+        folder.resolve("book.txt"), Files.readString(folder.resolve("FOLDER/train.txt")).repeat(8));
   }
 
   @AfterEach

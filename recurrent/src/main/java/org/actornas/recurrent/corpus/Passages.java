@@ -66,7 +66,7 @@ final class Passages {
         List.of(new ByteArrayOutputStream(), new ByteArrayOutputStream());
     int done = 0;
     for (int passage = 0; passage < 2 * count; passage++) {
-      int middle = (int) ((2L * passage + 1) * text.length / (4 * count));
+      int middle = (int) ((2L * passage + 1) * text.length / (4L * count));
       int start = boundary(middle - length / 2, length);
       int end = boundary(start + length, length);
       train.write(text, done, start - done);

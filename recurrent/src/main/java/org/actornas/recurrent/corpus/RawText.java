@@ -52,6 +52,8 @@ public final class RawText {
   }
 
   /**
+   * Checks a path without reading it.
+   *
    * @throws CorpusException if there is no such file or folder
    */
   public static void requireExists(Path path) {

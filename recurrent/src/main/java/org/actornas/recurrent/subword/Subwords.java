@@ -16,6 +16,9 @@ public final class Subwords {
   /** The number of tokens that are single bytes. The id of such a token is its byte. */
   public static final int BYTES = 256;
 
+  /** The most tokens, unless the user asks for more. */
+  public static final int MOST = 32_000;
+
   /** Bounds the memory for the tokens of pieces that have occurred before. */
   private static final int MOST_REMEMBERED = 1 << 18;
 
@@ -47,10 +50,10 @@ public final class Subwords {
    * on every machine.
    *
    * @param text valid UTF-8
-   * @param size the most tokens, at least {@link #BYTES}
+   * @param size the most tokens, at least {@link #BYTES}; 0 for {@link #MOST}
    */
   public static Subwords learn(byte[] text, int size) {
-    return new Subwords(MergeLearner.learn(text, size));
+    return new Subwords(MergeLearner.learn(text, size == 0 ? MOST : size));
   }
 
   private static char[] symbols() {

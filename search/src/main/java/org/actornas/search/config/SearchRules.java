@@ -39,8 +39,8 @@ final class SearchRules {
         "corpus.vocabulary.max-size",
         "corpus.tokens",
         (Integer size, Reading.Tokens tokens) ->
-            tokens != Reading.Tokens.SUBWORDS || size >= Subwords.BYTES,
-        "expected at least 256 with nas.corpus.tokens = %s, because each byte is a token");
+            tokens != Reading.Tokens.SUBWORDS || size == 0 || size >= Subwords.BYTES,
+        "expected 0 or at least 256 with nas.corpus.tokens = %s, because each byte is a token");
     NodeForm form =
         keys.has("search-space.node", NodeForm.PLAIN) ? NodeForm.PLAIN : NodeForm.HIGHWAY;
     keys.compare(
