@@ -1,6 +1,5 @@
 package org.actornas.controller.schedule;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -142,7 +141,6 @@ public record SearchSnapshot(
   }
 
   /** Whether finals have begun and not ended. */
-  @JsonIgnore
   public boolean isInFinals() {
     return phases.finals().filter(finals -> !finals.open().isEmpty()).isPresent();
   }
