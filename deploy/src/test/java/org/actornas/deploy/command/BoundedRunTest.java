@@ -131,7 +131,7 @@ class BoundedRunTest {
 
   @Test
   void a_bound_that_no_model_meets_is_rejected_at_once() {
-    Ended ended = SmallSearch.plain("run", "--parameters=3k", "--out=" + folder);
+    Ended ended = SmallSearch.plain("run", "--data=glosses", "--parameters=3k", "--out=" + folder);
 
     assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());
     assertThat(ended.err()).contains("is 3,000", "Raise --parameters");

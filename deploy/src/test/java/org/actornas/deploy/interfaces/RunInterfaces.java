@@ -22,6 +22,7 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Course;
 import org.actornas.protocol.work.Remarks;
 import org.actornas.protocol.work.Report;
+import org.actornas.recurrent.subword.TokenizerFile;
 import org.actornas.runs.json.JsonText;
 import org.actornas.runs.results.HistoryFile;
 import org.actornas.search.SmallRuns;
@@ -86,6 +87,7 @@ final class RunInterfaces {
         inventory,
         "json nas show",
         SmallSearch.plain("show", "--json", folder.resolve(PROGRAM).toString()));
+    addRawText(inventory, Files.createDirectories(folder.resolveSibling("raw")));
     addResume(inventory, Files.createDirectories(folder.resolveSibling("resumed")));
     addPlan(inventory, Files.createDirectories(folder.resolveSibling("timed")));
     // a real supernet needs NumPy, so SupernetCommandsTest checks that its training prints this
@@ -104,6 +106,27 @@ final class RunInterfaces {
     }
     addKeysOfEveryEvent(inventory, folder.resolve(PROGRAM).resolve("logs"));
     addVariables(inventory, folder.resolve("environment"));
+  }
+
+  /** Adds what a model of raw text has besides one of words. */
+  private static void addRawText(Inventory inventory, Path folder) throws IOException {
+    Path text = SmallRuns.corpus(folder);
+    List<String> search =
+        SmallSearch.arguments(folder, "run", "--json", "--set=finals.budget=3", "--run-id=raw");
+    search.set(search.indexOf("--data"), "--text");
+    addLines(inventory, "json nas run " + CELLS, SmallSearch.plain(search.toArray(String[]::new)));
+    Path run = folder.resolve("raw");
+    addLines(inventory, "json nas train", SmallSearch.plain("train", "--json", run.toString()));
+    addLines(
+        inventory,
+        "json nas generate",
+        SmallSearch.plain("generate", "--json", "--tokens=5", run.toString()));
+    addLines(
+        inventory,
+        "json nas score",
+        SmallSearch.plain(
+            "score", "--json", "--per-line", run.toString(), text.resolve("test.txt").toString()));
+    addFiles(inventory, "file " + CELLS + " ", run);
   }
 
   /** Adds the files of settings, of which a search by time has one more. */
@@ -172,7 +195,9 @@ final class RunInterfaces {
       inventory.add(owner);
       if (Files.isDirectory(file) && !OPAQUE.contains(name)) {
         addFiles(inventory, owner + "/", file);
-      } else if (name.endsWith(".json")) {
+      } else if (name.endsWith(".json")
+          && !name.equals(TokenizerFile.NAME)) { // its keys are Hugging Face's
+
         inventory.addKeys(owner, JSON.readTree(file.toFile()));
       } else if (name.endsWith(".jsonl")) {
         for (String line : Files.readAllLines(file)) {

@@ -212,7 +212,7 @@ class RawTextTest {
         .startsWith(
             "that which is perceived or known or inferred to have its own distinct existence (living or nonliving)\n");
     assertThat(glosses.tokens(Split.TEST)).hasSize(86_792);
-    assertThat(glosses.hash()).startsWith("HASH");
+    assertThat(glosses.hash()).startsWith("0ea679ad3cdc467ef931e12ee0d82949");
   }
 
   @Test
