@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.actornas.protocol.trial.NumberText;
 import org.actornas.recurrent.cell.Dropouts;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.runs.SearchFailedException;
@@ -18,11 +20,15 @@ public final class TextFit {
   private static final String PARAMETERS = "nas.from-scratch.parameters";
   private static final String VOCABULARY = "nas.corpus.vocabulary.max-size";
   private static final String SCORED = "nas.corpus.max-scored-tokens";
+  private static final String READING = "nas.budget.reading-time";
   private static final String DROPOUT = "nas.from-scratch.dropout.";
   private static final String DECAY = "nas.from-scratch.adamw.weight-decay";
 
   /** A guess, because small recurrent steps leave most of a GPU idle. */
   private static final int CORES_OF_GPU = 20;
+
+  /** The plan of the finals allows for this many seconds. */
+  private static final int USUAL_READING = 5;
 
   private static final int LEAST_PER_WORD = 40;
   private static final int USEFUL_PASSES = 100;
@@ -39,12 +45,14 @@ public final class TextFit {
     boolean isDefault(String key);
 
     /** Changes a key, unless the user has set it. */
-    void set(String key, Number value);
+    void set(String key, Object value);
   }
 
   private final Keys keys;
+  private final LongSupplier nanoTime;
 
-  public TextFit(Keys keys) {
+  public TextFit(Keys keys, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.keys = keys;
   }
 
@@ -65,6 +73,7 @@ public final class TextFit {
               "note: this search has fixed sizes or no finals, so model and vocabulary do not follow from --time. See docs/finals.md")
           .filter(any -> fitsVocabulary && !time.isZero() && !given.corpus().isGlosses());
     }
+    long began = nanoTime.getAsLong();
     TextSurvey text =
         isRaw
             ? TextSurvey.of(given.corpus().raw(), given.corpus().maxVocabulary())
@@ -88,8 +97,15 @@ public final class TextFit {
                   * given.recipe().settings().sizes().tokens()
                   * parameters());
     } else {
+      // the search reads the text once more
+      double reading = 2 * (nanoTime.getAsLong() - began) / 1e9 + text.furtherSeconds();
+      if (reading > USUAL_READING) {
+        keys.set(READING, Math.round(reading) + " s");
+      }
       int cores = onGpu ? CORES_OF_GPU : 1;
-      rules = TextRules.within(tokens, time, workers > 1 ? cores : cores / 2.0);
+      rules =
+          TextRules.within(
+              tokens, keys.problem().schedule().budget().time(), workers > 1 ? cores : cores / 2.0);
       keys.set(PARAMETERS, Math.max(least, rules.parameters()));
       rules
           .mostScored(parameters(), Math.max(text.facts().validTokens(), text.facts().testTokens()))
@@ -120,10 +136,10 @@ public final class TextFit {
     return Optional.of(
         String.format(
             Locale.ROOT,
-            "the model for %s%,d tokens and about %.1f passes: at most %,d parameters, %,d %s, dropout %s%s%s%s",
+            "the model for %s%,d tokens and about %s passes: at most %,d parameters, %,d %s, dropout %s%s%s%s",
             isRaw ? "about " : "",
             tokens,
-            rules.passes(parameters()),
+            passes(rules.passes(parameters())),
             parameters(),
             words,
             text.units(),
@@ -138,6 +154,10 @@ public final class TextFit {
             !time.isZero() && rules.passes(parameters()) > USEFUL_PASSES
                 ? ". A text this short needs less --time"
                 : ""));
+  }
+
+  private static String passes(double passes) {
+    return NumberText.decimal(passes, passes < 0.05 ? 3 : 1);
   }
 
   private int parameters() {

@@ -14,8 +14,13 @@ import org.actornas.runs.CorpusFacts;
  * @param facts for a raw text only estimated sizes, because its tokens depend on the vocabulary
  * @param units what the tokens are called
  * @param vocabularyFor returns the size of the vocabulary for a bound on the parameters
+ * @param furtherSeconds an estimate of the work on the text that the survey has left out
  */
-record TextSurvey(CorpusFacts facts, String units, IntUnaryOperator vocabularyFor) {
+record TextSurvey(
+    CorpusFacts facts, String units, IntUnaryOperator vocabularyFor, double furtherSeconds) {
+  /** How fast a usual core turns text into subwords. */
+  private static final double BYTES_PER_SECOND = 17e6;
+
   /** The usual length of a subword. */
   private static final double BYTES_PER_TOKEN = 3.3;
 
@@ -26,7 +31,8 @@ record TextSurvey(CorpusFacts facts, String units, IntUnaryOperator vocabularyFo
     return new TextSurvey(
         CorpusWorkload.factsOf(whole),
         whole.lexicon().units(),
-        parameters -> TextRules.vocabulary(whole, parameters));
+        parameters -> TextRules.vocabulary(whole, parameters),
+        0);
   }
 
   static TextSurvey of(RawText text, int vocabulary) {
@@ -42,7 +48,8 @@ record TextSurvey(CorpusFacts facts, String units, IntUnaryOperator vocabularyFo
             Double.NaN,
             UnknownWords.NOT_RECORDED),
         "subwords",
-        parameters -> TextRules.subwords(bytes, parameters));
+        parameters -> TextRules.subwords(bytes, parameters),
+        bytes / BYTES_PER_SECOND);
   }
 
   private static int tokens(int bytes) {

@@ -110,8 +110,8 @@ export function testResults({ trained }) {
 }
 
 /* The bits per byte of a model of raw text, beside those of gzip. */
-function bitsPerByte({ test_bits_per_byte: bits, gzip_bits_per_byte: gzip }) {
-  return bits === undefined ? [] : [['test bits per byte', `${bits.toFixed(3)} (gzip ${gzip.toFixed(3)})`]];
+function bitsPerByte({ valid_bits_per_byte: valid, test_bits_per_byte: test, gzip_bits_per_byte: gzip }) {
+  return test === undefined ? [] : [['test bits per byte', `${test.toFixed(3)} (validation ${valid.toFixed(3)}, gzip ${gzip.toFixed(3)})`]];
 }
 
 function capital(text) {

@@ -102,7 +102,9 @@ final class ScoreCommand implements Callable<Integer> {
   /** Saves a pipe to a file, because the reader needs a second pass to explain a wrong encoding. */
   private List<String> readCopy(Lexicon lexicon, InputStream pipe, String name)
       throws IOException, CommandException {
-    Path copy = Files.createTempFile("nas-score-", ".txt");
+    // only its name says that a raw text consists of records
+    boolean isJson = lexicon.reading().isRaw() && textField != null;
+    Path copy = Files.createTempFile("nas-score-", isJson ? ".jsonl" : ".txt");
     copy.toFile().deleteOnExit(); // for Ctrl-C
     try {
       try (OutputStream out = Files.newOutputStream(copy)) {

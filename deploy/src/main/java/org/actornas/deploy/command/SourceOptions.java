@@ -94,7 +94,10 @@ class SourceOptions {
   /** Adds the command-line overrides to the sources. */
   ConfigSources over(ConfigSources sources) {
     assignments.forEach(sources::assignment);
-    set(sources, "--data", "corpus.path", data);
+    if (data != null) {
+      set(sources, "--data", "corpus.path", data);
+      sources.withoutSubwords();
+    }
     if (text != null) {
       set(sources, "--text", "corpus.path", text);
       sources.option("--text " + text, "corpus.tokens", Reading.Tokens.SUBWORDS.label());

@@ -200,6 +200,47 @@ class RawTextCommandsTest {
   }
 
   @Test
+  void data_reads_words_even_with_the_settings_of_a_raw_run(@TempDir Path folder)
+      throws IOException {
+    String settings =
+        nas(
+                "validate",
+                "--config",
+                run.resolve("config.conf"),
+                "--data",
+                SmallRuns.corpus(folder),
+                "--set=evaluation.batch-size=4",
+                "--set=model.batch-size=4")
+            .out();
+
+    assertThat(ConfigFactory.parseString(settings).getString("nas.corpus.tokens"))
+        .isEqualTo("words");
+  }
+
+  @Test
+  void the_demo_starts_warm_from_a_search_on_words(@TempDir Path folder) {
+    nas(
+        "run",
+        "--data=glosses",
+        "--out",
+        folder,
+        "--run-id=words",
+        "--epochs=1",
+        "--workers=1",
+        "--parameters=240k",
+        "--set=finals.budget=0",
+        "--set=search.shared-minibatches=1",
+        "--set=search.controller-steps=1",
+        "--set=search.final-samples=1");
+
+    assertThat(
+            ConfigFactory.parseString(
+                    nas("validate", "--warm-start", folder.resolve("words")).out())
+                .getString("nas.corpus.tokens"))
+        .isEqualTo("words");
+  }
+
+  @Test
   void mistakes_are_named() {
     assertThat(tried("run", "--text", book, "--data", book).err()).contains("give only one");
     assertThat(tried("run", "--text", book, "--set=corpus.vocabulary.max-size=100").err())

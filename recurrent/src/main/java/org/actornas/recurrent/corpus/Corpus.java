@@ -149,12 +149,22 @@ public final class Corpus {
     return new Part(part.source() + " within nas.corpus.max-scored-tokens", kept.build().toArray());
   }
 
-  /** The first start of a line from an index on; the index itself if none is before the limit. */
+  /** The first start of a line from an index on; of a character if none is before the limit. */
   private int lineStart(int[] tokens, int from, int limit) {
     return IntStream.range(from, limit)
         .filter(at -> at == 0 || lexicon.endsLine(tokens[at - 1]))
         .findFirst()
-        .orElse(from);
+        .orElseGet(
+            () ->
+                IntStream.range(from, tokens.length)
+                    .filter(
+                        at ->
+                            lexicon
+                                .subwords()
+                                .map(all -> all.beginsCharacter(tokens[at]))
+                                .orElse(true))
+                    .findFirst()
+                    .orElse(tokens.length));
   }
 
   /**

@@ -233,7 +233,10 @@ public record Lexicon(Vocabulary vocabulary, Reading reading, Optional<Subwords>
     int[] ids = ids(tokens);
     int[] all = new int[ids.length + 1];
     // a training text without line ends has no <eos>, so its most frequent token stands in
-    all[0] = reading.isRaw() ? '\n' : vocabulary.id(Vocabulary.END_OF_SENTENCE).orElse(0);
+    all[0] =
+        subwords
+            .map(Subwords::lineEnd)
+            .orElseGet(() -> vocabulary.id(Vocabulary.END_OF_SENTENCE).orElse(0));
     System.arraycopy(ids, 0, all, 1, ids.length);
     return all;
   }

@@ -68,9 +68,9 @@ final class Misreadings {
     return Optional.ofNullable(doubt).map(text -> name + " " + text);
   }
 
-  /** Judges a single file that is read as raw text. Its markup may be what the user wants. */
+  /** Judges a file that is read as raw text. Its markup may be what the user wants. */
   static Optional<String> ofRawFile(Path file, byte[] text) {
-    String start = new String(text, 0, Math.min(text.length, BEGINNING), StandardCharsets.UTF_8);
+    String start = new String(text, 0, Math.min(text.length, Utf8.START), StandardCharsets.UTF_8);
     String doubt = null;
     if (JsonRecords.beginsLikeJson(start)) {
       doubt =

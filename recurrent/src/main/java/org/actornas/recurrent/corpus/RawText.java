@@ -45,10 +45,11 @@ public final class RawText {
       return of(name, List.of(text), "", Misreadings.ofRawFile(path, text));
     }
     if (SplitFiles.areIn(path)) {
-      return ofSplitFiles(name, SplitFiles.of(path), field);
+      return ofSplitFiles(path, field);
     }
     TextFolder folder = TextFolder.read(path, field);
-    return of(name, folder.texts(), folder.omissions(), folder.doubt());
+    return of(
+        name, folder.texts(), folder.omissions(), SplitFiles.joinedSplits(path).or(folder::doubt));
   }
 
   /**
@@ -82,19 +83,22 @@ public final class RawText {
         name, splits, "Read %s%s.%s".formatted(sizes(splits), from, omissions), doubt);
   }
 
-  private static RawText ofSplitFiles(String name, List<Path> files, String field) {
+  private static RawText ofSplitFiles(Path folder, String field) {
+    List<Path> files = SplitFiles.of(folder);
     List<byte[]> splits =
         files.stream().map(file -> RawFile.named(file, field, Text.FIELD_OPTION)).toList();
     List<String> names = files.stream().map(file -> String.valueOf(file.getFileName())).toList();
     boolean repeats = splits.stream().map(ByteBuffer::wrap).distinct().count() < splits.size();
     return new RawText(
-        name,
+        CorpusFolder.nameOf(folder),
         splits,
         "Read %s of %s, and no other file.".formatted(sizes(splits), String.join(" / ", names)),
         Optional.of(
                 "Two of %s are the same text, so the scores are too good."
                     .formatted(String.join(", ", names)))
-            .filter(any -> repeats));
+            .filter(any -> repeats)
+            .or(() -> SplitFiles.unreadParts(folder, files))
+            .or(() -> Misreadings.ofRawFile(files.get(0), splits.get(0))));
   }
 
   private static String sizes(List<byte[]> splits) {

@@ -55,9 +55,33 @@ final class SplitFiles {
     return files;
   }
 
-  /** Whether a folder has a file for each split. */
+  /**
+   * Whether a folder of raw text has one file for each split. Names such as requirements-test.txt
+   * count only if it has no other text.
+   */
   static boolean areIn(Path folder) {
-    return isComplete(choose(folder, names(folder)));
+    List<String> files;
+    try {
+      files = inFolder(folder).stream().map(file -> String.valueOf(file.getFileName())).toList();
+    } catch (CorpusException noSuchSet) {
+      return false;
+    }
+    return files.stream().allMatch(name -> stem(name).matches("|ptb|wiki"))
+        || names(folder).stream()
+            .allMatch(name -> files.contains(name) || name.matches("(?i)(readme|licen[cs]e).*"));
+  }
+
+  /** Warns if a folder that is read as one text seems to have splits of its own. */
+  static Optional<String> joinedSplits(Path folder) {
+    List<String> named =
+        names(folder).stream().filter(name -> isText(name) && splitsOf(name).size() == 1).toList();
+    return byStem(named).stream()
+        .filter(set -> set.size() > 1 && set.containsKey(Split.TRAIN))
+        .findFirst()
+        .map(
+            set ->
+                "folder %s has %s, but they are read as one text and split anew, so the model trains on all of them. To keep your splits, make them train.txt, valid.txt and test.txt."
+                    .formatted(folder, shown(namesOf(set).toList(), ", ")));
   }
 
   /** Warns of numbered files, such as train2.txt, that lie beside the files of the splits. */

@@ -53,6 +53,11 @@ final class TextFolder {
   private Optional<String> doubt = Optional.empty();
   private long bytes;
 
+  /** The first doubt about a file that was read, and the length of all such files. */
+  private Optional<String> misreading = Optional.empty();
+
+  private long misreadBytes;
+
   private TextFolder(Path root, String field, Optional<GitIgnores> ignores) throws IOException {
     this.root = root;
     this.field = field;
@@ -91,9 +96,9 @@ final class TextFolder {
     return texts;
   }
 
-  /** Why the first file that seems to be a text could not be read. */
+  /** Warns if most of the text seems misread, or else if a file that is not binary was left out. */
   Optional<String> doubt() {
-    return doubt;
+    return misreading.filter(any -> misreadBytes > bytes / 2).or(() -> doubt);
   }
 
   /** A sentence on what was left out, after a space; empty if nothing was. */
@@ -199,6 +204,9 @@ final class TextFolder {
     bytes += text.length;
     RawFile.requireRoom(root, bytes);
     texts.add(text);
+    Optional<String> misread = Misreadings.ofRawFile(file, text);
+    misreading = misreading.or(() -> misread);
+    misreadBytes += misread.isPresent() ? text.length : 0;
     return Optional.empty();
   }
 

@@ -81,6 +81,16 @@ public final class Subwords {
     return name.toString();
   }
 
+  /** The token that ends a line. A text with CR LF has taught a model little about a lone LF. */
+  public int lineEnd() {
+    return tokenOfPair.getOrDefault(new Merge('\r', '\n'), (int) '\n');
+  }
+
+  /** Whether a token begins with the first byte of a character. */
+  public boolean beginsCharacter(int token) {
+    return (spellings.get(token).charAt(0) & 0xC0) != 0x80;
+  }
+
   /** The number of bytes of a token. */
   public int length(int token) {
     return spellings.get(token).length();

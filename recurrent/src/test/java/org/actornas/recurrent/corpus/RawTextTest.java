@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -86,7 +87,8 @@ class RawTextTest {
   @ParameterizedTest
   @ValueSource(ints = {400, 1000, 5000, 30_000})
   void the_splits_have_each_byte_of_any_text_once(int runs) throws IOException {
-    byte[] text = ("a" + AnyText.of(runs, runs).replace("\n", "")).getBytes(UTF_8);
+    byte[] text =
+        ("a" + AnyText.of(runs, runs).replace("\n", runs % 3 == 0 ? "" : "\n")).getBytes(UTF_8);
     Corpus corpus = load(file("any.txt", text));
     String all =
         Stream.of(Split.values()).map(split -> text(corpus, split)).collect(Collectors.joining());
@@ -186,6 +188,55 @@ class RawTextTest {
 
     file("test.txt", Files.readAllBytes(folder.resolve("valid.txt")));
     assertThat(load(folder).doubt().orElseThrow()).contains("the same text");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "train.txt test.txt, split anew",
+    "train/a.txt valid/a.txt test/a.txt, split anew",
+    "train-0.txt train-1.txt valid.txt test.txt, split anew",
+    "main.py needs-train.txt needs-dev.txt needs-test.txt, split anew",
+    "train.txt train2.txt valid.txt test.txt, also has train2.txt",
+    "tales-train.txt tales-valid.txt tales-test.txt README.md,",
+    "train.py test.py,"
+  })
+  void splits_that_are_not_kept_give_a_warning(String names, String warning) throws IOException {
+    for (String name : names.split(" ")) {
+      file(name, chapter(name, 300));
+    }
+
+    assertThat(load(folder).doubt().orElse("none")).contains(warning == null ? "none" : warning);
+  }
+
+  @Test
+  void json_that_is_most_of_a_folder_gives_a_warning() throws IOException {
+    file("book.txt", BOOK);
+    file("settings.json", "{\"a\": 1}");
+    assertThat(load(folder).doubt()).isEmpty();
+
+    file("shard.json", "{\"text\": \"a\"}\n".repeat(2000));
+    assertThat(load(folder).doubt().orElseThrow()).contains("looks like JSON");
+  }
+
+  @Test
+  void a_model_starts_after_the_line_end_that_its_text_has() throws IOException {
+    for (String end : List.of("\n", "\r\n")) {
+      Lexicon lexicon = load(file("book.txt", chapter("a line", 500).replace("\n", end))).lexicon();
+
+      assertThat(new TextDecoder(lexicon).text(lexicon.idsAfterLineEnd(List.of()))).isEqualTo(end);
+    }
+  }
+
+  @Test
+  void a_limit_cuts_a_text_without_line_ends_between_characters() throws IOException {
+    Path text =
+        file(
+            "long.txt",
+            new String(new SplittableRandom(1).ints(50_000, 0x4E00, 0x9000).toArray(), 0, 50_000));
+    Corpus cut = load(text).scoringAtMost(1000);
+    byte[] bytes = cut.lexicon().subwords().orElseThrow().decode(cut.tokens(Split.TEST));
+
+    assertThat(new String(bytes, UTF_8)).hasSizeBetween(300, 600).doesNotContain("\uFFFD");
   }
 
   @Test

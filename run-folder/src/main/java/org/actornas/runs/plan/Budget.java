@@ -1,6 +1,7 @@
 package org.actornas.runs.plan;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -43,6 +44,11 @@ public record Budget(
     TIME,
     TARGET,
     PATIENCE
+  }
+
+  /** The time for a search whose text must be read first. It keeps at least half. */
+  public static Duration timeAfterReading(Duration whole, Duration reading) {
+    return Collections.max(List.of(whole.minus(reading), whole.dividedBy(2)));
   }
 
   /** The parts that are set. */

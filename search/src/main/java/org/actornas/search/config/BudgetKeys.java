@@ -22,12 +22,11 @@ final class BudgetKeys {
       Setting.record(
           Budget.class,
           Key.whole("budget.evaluations", 0),
-          new Key<Duration>(
-              "budget.time",
-              "a duration with its unit, such as 90s, 30m or 2h, or 0 for no limit",
-              List.of(),
-              BudgetKeys::time,
-              time -> !time.isNegative()),
+          Setting.record(
+                  Times.class,
+                  duration("budget.time", "0 for no limit"),
+                  duration("budget.reading-time", "0"))
+              .as(Times::left),
           new Key<OptionalDouble>(
               "budget.target",
               "a number, or " + NONE,
@@ -49,7 +48,23 @@ final class BudgetKeys {
                   .toList(),
           BudgetKeys::leadToTheEnd);
 
+  /** The whole time, and the part of it that reading the text takes. */
+  public record Times(Duration whole, Duration reading) {
+    Duration left() {
+      return Budget.timeAfterReading(whole, reading);
+    }
+  }
+
   private BudgetKeys() {}
+
+  private static Key<Duration> duration(String path, String zero) {
+    return new Key<>(
+        path,
+        "a duration with its unit, such as 90s, 30m or 2h, or " + zero,
+        List.of(),
+        BudgetKeys::time,
+        time -> !time.isNegative());
+  }
 
   private static boolean leadToTheEnd(List<Stretch> rounds) {
     long done = 0;

@@ -28,6 +28,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.recurrent.ConfiguredCorpus;
+import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.corpus.Utf8;
 import org.actornas.search.text.FailureText;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +68,7 @@ public final class ConfigSources {
   private static final String RUN_ID = "nas.run.id";
   private static final String COMMAND = "nas.evaluation.command";
   private static final String CORPUS = "nas.corpus.path";
+  private static final String TOKENS = "nas.corpus.tokens";
   private static final String REPEATS = "nas.evaluation.repeats";
   private static final String DECISIONS = "nas.search-space.decisions";
 
@@ -82,6 +84,7 @@ public final class ConfigSources {
   private boolean forCluster;
   private boolean hasFinals = true;
   private boolean isDemo;
+  private boolean readsWords;
   private boolean isAccepted;
 
   /** Whether the command in the config.conf of the continued run is the one that it runs. */
@@ -413,6 +416,11 @@ public final class ConfigSources {
     return this;
   }
 
+  /** Reads words even if a file or a stored run has subwords, as the demo's config.conf does. */
+  public void withoutSubwords() {
+    readsWords = true;
+  }
+
   /** Chooses the defaults for work without finals: a study or a training run. */
   public ConfigSources withoutFinals() {
     hasFinals = false;
@@ -545,6 +553,12 @@ public final class ConfigSources {
         .over(merged);
   }
 
+  private boolean isRaw(Config given) {
+    Config all =
+        given.withFallback(REFERENCE).resolve(resolving.appendResolver(new HiddenDefaults()));
+    return all.hasPath(TOKENS) && all.getAnyRef(TOKENS).equals(Reading.Tokens.SUBWORDS.label());
+  }
+
   private Config merged() {
     Config given =
         options
@@ -552,6 +566,9 @@ public final class ConfigSources {
             .withFallback(file)
             .withFallback(preset)
             .withFallback(stored);
+    if (readsWords && !ProgramDefaults.sets(assignments, TOKENS) && isRaw(given)) {
+      given = given.withValue(TOKENS, plain(Reading.Tokens.WORDS.label(), "--data"));
+    }
     if (isDemo) {
       given =
           given.withFallback(

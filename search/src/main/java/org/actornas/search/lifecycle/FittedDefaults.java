@@ -16,7 +16,7 @@ public final class FittedDefaults implements TextFit.Keys {
 
   private ResolvedConfig config;
 
-  private FittedDefaults(ResolvedConfig config) {
+  FittedDefaults(ResolvedConfig config) {
     this.config = config;
   }
 
@@ -33,7 +33,9 @@ public final class FittedDefaults implements TextFit.Keys {
     FittedDefaults defaults = new FittedDefaults(written);
     WarmStart.earlier(settings).ifPresent(defaults::follow);
     if (settings.problem() instanceof RecurrentProblem) {
-      new TextFit(defaults).apply(workers, settings.workers().device(0).isGpu()).ifPresent(lines);
+      new TextFit(defaults, System::nanoTime)
+          .apply(workers, settings.workers().device(0).isGpu())
+          .ifPresent(lines);
     }
     return defaults.config;
   }
@@ -65,7 +67,7 @@ public final class FittedDefaults implements TextFit.Keys {
   }
 
   @Override
-  public void set(String key, Number value) {
+  public void set(String key, Object value) {
     config = isDefault(key) ? config.with(key, value) : config;
   }
 }
