@@ -67,7 +67,7 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
   }
 
   private Optional<String> doubt() {
-    return quality().flatMap(quality -> quality.doubt(PERPLEXITY.text(perplexity())));
+    return quality().flatMap(quality -> quality.doubt(PERPLEXITY.text(perplexity()), text.unit()));
   }
 
   Optional<Note> note() {
@@ -119,7 +119,7 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
     rows.addAll(ValueTable.averages(summary, "cells"));
     rows.add(
         new ValueTable.Row(
-            text.unit() + " frequencies only",
+            text.rawText().isEmpty() ? "word frequencies only" : "subword frequencies",
             text.unigramPerplexity(),
             isEarly ? "on the whole split" : ""));
     boolean isEstimated =

@@ -46,14 +46,15 @@ public enum Quality implements Labelled {
    * Returns a warning for a search whose best cell has this quality; empty if the quality is good.
    *
    * @param perplexity the perplexity of the best cell, as text
+   * @param unit what a token is called
    */
-  public Optional<String> doubt(String perplexity) {
+  public Optional<String> doubt(String perplexity, String unit) {
     return switch (this) {
       case USEFUL -> Optional.empty();
       case WORSE_THAN_FREQUENCIES ->
           Optional.of(
-              "the best cell (perplexity %s) is worse than word frequencies alone, so the shared weights cannot judge cells yet. %s"
-                  .formatted(perplexity, Remedy.SHORT_SEARCH.sentence()));
+              "the best cell (perplexity %s) is worse than %s frequencies alone, so the shared weights cannot judge cells yet. %s"
+                  .formatted(perplexity, unit, Remedy.SHORT_SEARCH.sentence()));
       case GUESSING ->
           Optional.of(
               "the best cell (perplexity %s) is no better than guessing, so the search diverged or was too short. %s Or %s."

@@ -60,7 +60,8 @@ public final class RawText {
   public static void requireExists(Path path) {
     if (!Files.exists(path)) {
       throw new CorpusException(
-          path + " does not exist. Name a text file, or a folder of such files.");
+          path
+              + " does not exist. Name a text file, or a folder of such files. If the text of a run has moved, name its new place with --text.");
     }
   }
 
