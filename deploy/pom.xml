@@ -152,10 +152,10 @@
                   <include>org.actornas.api</include>
                 </includes>
                 <accessModifier>protected</accessModifier>
-                <!-- Package-private classes in api.jar implement internal interfaces, which may
-                     move to other packages. -->
+                <!-- Package-private classes in api.jar implement these internal interfaces,
+                     which may move to other packages. -->
                 <ignoreMissingClassesByRegularExpressions>
-                  <ignoreMissingClassesByRegularExpression>org\.actornas\.(?!api\.).*</ignoreMissingClassesByRegularExpression>
+                  <ignoreMissingClassesByRegularExpression>org\.actornas\.(programs\.EvaluationMethod|search\.ProgressListener|controller\.strategy\.Explorer)</ignoreMissingClassesByRegularExpression>
                 </ignoreMissingClassesByRegularExpressions>
                 <onlyModified>true</onlyModified>
                 <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
