@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.actornas.recurrent.subword.Subwords;
 
 /**
  * Divides a raw text into the three splits, and keeps each in the order of the text. Validation and
@@ -85,7 +86,7 @@ final class Passages {
         .or(() -> nearest(near, length / 4, this::beginsParagraph))
         .or(() -> nearest(near, length / 4, at -> text[at - 1] == '\n'))
         .or(() -> nearest(near, length / 4, at -> text[at] == ' '))
-        .or(() -> nearest(near, 3, at -> (text[at] & 0xC0) != 0x80))
+        .or(() -> nearest(near, 3, at -> Subwords.isFirstByte(text[at])))
         .orElseThrow();
   }
 

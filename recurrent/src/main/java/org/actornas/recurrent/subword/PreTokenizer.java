@@ -51,7 +51,7 @@ final class PreTokenizer {
   /** Returns the first index from {@code at} on that is not inside a character. */
   static int characterStart(byte[] text, int at) {
     int start = at;
-    while (start < text.length && (text[start] & 0xC0) == 0x80) {
+    while (start < text.length && !Subwords.isFirstByte(text[start])) {
       start++;
     }
     return start;

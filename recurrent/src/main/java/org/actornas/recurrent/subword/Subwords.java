@@ -88,7 +88,12 @@ public final class Subwords {
 
   /** Whether a token begins with the first byte of a character. */
   public boolean beginsCharacter(int token) {
-    return (spellings.get(token).charAt(0) & 0xC0) != 0x80;
+    return isFirstByte((byte) spellings.get(token).charAt(0));
+  }
+
+  /** Whether a byte of UTF-8 begins a character. */
+  public static boolean isFirstByte(byte value) {
+    return (value & 0xC0) != 0x80;
   }
 
   /** The number of bytes of a token. */
