@@ -272,6 +272,8 @@ paths:
                   node: {enum: [highway, plain], description: what a node computes}
                   output: {enum: [leaves, all], description: the nodes whose mean is the output}
                   activations: {type: array, items: {type: string}}
+                  notation: {type: string, description: the architecture in one line}
+                  parts: {type: object, description: "only in a search with parts: lstm, gate, and the window of copying or 0"}
                   parents: {type: array, items: {type: integer}, description: the nodes that nodes 1 to N-1 read}
                   decisions: {$ref: "#/components/schemas/Decisions"}
                   names: {type: array, items: {type: string}, description: "names of the decisions: act_0, prev_1, ..."}
@@ -756,6 +758,7 @@ components:
         epoch: {type: integer}
         step: {type: integer}
         decisions: {$ref: "#/components/schemas/Decisions"}
+        notation: {type: string, description: the architecture in one line}
         perplexity: {$ref: "#/components/schemas/Number", description: the value if the objective is the perplexity}
         reward: {$ref: "#/components/schemas/Number"}
         entropy: {$ref: "#/components/schemas/Number"}

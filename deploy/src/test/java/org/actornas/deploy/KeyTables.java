@@ -25,6 +25,7 @@ final class KeyTables {
   private static final Pattern SUBSTITUTION = Pattern.compile("\\$\\{nas\\.(.*)}");
 
   private final Config bounded = parse("bounded-defaults.conf").toConfig();
+  private final Config parts = parse("parts-defaults.conf").toConfig();
   private final Config supernet = parse("supernet-defaults.conf").toConfig();
 
   /** A group of keys. Each row has a key, its defaults and its meaning. */
@@ -80,6 +81,9 @@ final class KeyTables {
     String defaults = otherKey.matches() ? "as `" + otherKey.group(1) + "`" : code(value);
     if (bounded.hasPath(key)) {
       defaults += "<br>bounded: " + code(bounded.getValue(key));
+    }
+    if (parts.hasPath(key)) {
+      defaults += "<br>parts: " + code(parts.getValue(key));
     }
     if (supernet.hasPath(key)) {
       defaults += "<br>supernet: " + code(supernet.getValue(key));

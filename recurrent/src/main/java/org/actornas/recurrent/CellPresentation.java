@@ -1,5 +1,6 @@
 package org.actornas.recurrent;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,12 +17,14 @@ import org.actornas.recurrent.drawing.CellImage;
 import org.actornas.recurrent.drawing.CellSvg;
 import org.actornas.recurrent.form.ArchitectureForm;
 import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.report.CellReport;
 import org.actornas.runs.Note;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.Run;
 import org.actornas.runs.RunSnapshot;
+import org.jspecify.annotations.Nullable;
 
 /** Shows architectures as recurrent cells. */
 public class CellPresentation implements Presentation {
@@ -61,7 +64,7 @@ public class CellPresentation implements Presentation {
 
   @Override
   public ReportAdditions report(Run run) throws IOException {
-    return new CellReport(cells.nodes(), cells.output(), run.corpus());
+    return new CellReport(cells, run.corpus());
   }
 
   @Override
@@ -103,25 +106,36 @@ public class CellPresentation implements Presentation {
    * @param node what a node computes: {@code highway} or {@code plain}
    * @param output the nodes whose mean is the output: {@code leaves} or {@code all}
    * @param parents the index of each node's input node. Node 0 has no entry
+   * @param parts null unless the search has parts. An LSTM has no nodes
    */
   private record Structure(
-      int nodes, String node, String output, List<String> activations, List<Integer> parents) {}
+      int nodes,
+      String node,
+      String output,
+      List<String> activations,
+      List<Integer> parents,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Parts parts) {}
 
   @Override
   public Optional<Object> structure(Architecture architecture) {
     RecurrentCell cell = cells.cell(architecture);
+    int nodes = cell.parts().lstm() ? 0 : cell.nodes();
     return Optional.of(
         new Structure(
-            cell.nodes(),
+            nodes,
             cells.nodeForm().label(),
             cell.output().label(),
-            IntStream.range(0, cell.nodes()).mapToObj(i -> cell.activation(i).label()).toList(),
-            IntStream.range(1, cell.nodes()).mapToObj(cell::parent).toList()));
+            IntStream.range(0, nodes).mapToObj(i -> cell.activation(i).label()).toList(),
+            IntStream.range(1, nodes).mapToObj(cell::parent).toList(),
+            cells.hasParts() ? cell.parts() : null));
   }
 
   @Override
   public String group(int decision) {
-    return decision % 2 == 0 ? "activations" : "connections";
+    int ofCell = decision - cells.leading();
+    return ofCell < 0
+        ? "parts"
+        : RecurrentCell.isActivation(ofCell) ? "activations" : "connections";
   }
 
   @Override

@@ -12,6 +12,8 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.corpus.Quality;
+import org.actornas.recurrent.form.CellOutput;
+import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.BitsPerByte;
 import org.actornas.recurrent.training.CellTrainee;
 import org.actornas.runs.CorpusFacts;
@@ -58,6 +60,10 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
     return trial.stage() == Phase.CONTROLLER;
   }
 
+  private static String notation(Trial cell) {
+    return RecurrentCell.ofSearch(cell.architecture(), CellOutput.LEAVES).toString();
+  }
+
   private double perplexity() {
     return best.map(cell -> PERPLEXITY.of(cell.result())).orElse(Double.NaN);
   }
@@ -83,7 +89,7 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
   String sentence(Trial cell) {
     return "the best cell is %s, with perplexity %s on %s%s"
         .formatted(
-            cell.architecture(),
+            notation(cell),
             PERPLEXITY.text(perplexity()),
             measuredOn(cell),
             doubt().map(doubt -> "; " + doubt).orElse(""));
@@ -139,7 +145,7 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
   Record json(Summary summary) {
     Summary.Samples samples = summary.samples();
     return new Perplexities(
-        best.map(cell -> cell.architecture().text()).orElse(null),
+        best.map(CellResult::notation).orElse(null),
         perplexity(),
         best.map(cell -> isOnMinibatch(cell) ? "minibatch" : "whole-split").orElse("none"),
         samples.scored(),

@@ -4,8 +4,10 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
@@ -13,6 +15,7 @@ import java.util.stream.Stream;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.Choice;
 import org.actornas.recurrent.training.CellTrainee;
@@ -23,7 +26,7 @@ import org.actornas.runs.FinalsResult.Model;
 final class FinalsModels {
   private static final String NONE = "-";
   private static final String CAPTION =
-      "Each row is a model of the finals, and * marks the chosen ones. Early ppl is the perplexity on a part of the validation split, after the same short training for all. That test also gives the rough time in microseconds (us). Batches counts the minibatches until the model left the finals.";
+      "Each row is a model of the finals, and * marks %s. Early ppl is the perplexity on a part of the validation split, after the same short training for all. That test also gives the rough time in microseconds (us). Batches counts the minibatches until the model left the finals.";
 
   /** A number of a model, with its short name for the table and its full name for a sentence. */
   private record Column(String key, String head, String name, DoubleFunction<String> format) {
@@ -50,6 +53,10 @@ final class FinalsModels {
           "early ppl",
           "early perplexity",
           Objective.PERPLEXITY::text);
+  private static final Column FINAL =
+      new Column(
+          Objective.PERPLEXITY.name(), "final ppl", "final perplexity", Objective.PERPLEXITY::text);
+
   private static final List<Column> SETTINGS =
       List.of(
           new Column(Choice.EMBEDDING_SIZE.key(), "embed", "embedding", FinalsModels::count),
@@ -60,19 +67,47 @@ final class FinalsModels {
   private final long length;
   private final List<Model> models;
   private final List<Column> columns;
+  private final boolean hasParts;
 
   private FinalsModels(FinalsResult finals) {
     length = finals.minibatches();
+    hasParts = hasParts(finals);
     // A model that diverges in the last round keeps its first place in the file.
+    boolean hasOneLstm = hasParts && finals.models().stream().filter(Model::yardstick).count() == 1;
     models =
         finals.models().stream()
+            .map(one -> one.yardstick() && hasOneLstm ? withoutEarly(one) : one)
             .sorted(
                 Comparator.comparing(Model::yardstick).thenComparingLong(one -> -one.minibatches()))
             .toList();
     columns =
         Stream.concat(SETTINGS.stream(), Stream.of(PARAMETERS, TIME, EARLY))
             .filter(column -> finals.models().stream().anyMatch(column::isIn))
+            // the names of models with parts need the room
+            .filter(column -> !hasParts || models.stream().map(column::text).distinct().count() > 1)
             .toList();
+  }
+
+  /** A single LSTM skips the short rounds, so its first test comes after a longer training. */
+  private static Model withoutEarly(Model lstm) {
+    Map<String, Double> numbers = new HashMap<>(lstm.numbers());
+    numbers.remove(EARLY.key());
+    return new Model(lstm.architecture(), true, lstm.minibatches(), numbers);
+  }
+
+  /** Whether the search has decided the parts of its models. */
+  static boolean hasParts(FinalsResult finals) {
+    return finals.models().stream()
+        .anyMatch(
+            one ->
+                !one.yardstick()
+                    && cell(one).architecture().size()
+                        < Architecture.parse(one.architecture()).size());
+  }
+
+  /** Returns the model of a finalist, which is no yardstick. */
+  static RecurrentCell cell(Model model) {
+    return RecurrentCell.ofSearch(Architecture.parse(model.architecture()), CellOutput.LEAVES);
   }
 
   /** Returns the table; empty if all finalists had the same settings. */
@@ -85,13 +120,13 @@ final class FinalsModels {
   private FinalsTable table() {
     List<String> head = new ArrayList<>(List.of("model"));
     columns.forEach(column -> head.add(column.head()));
-    head.addAll(List.of("batches", "cell"));
+    head.addAll(hasParts ? List.of("batches", FINAL.head()) : List.of("batches", "cell"));
     return new FinalsTable(
-        models.stream()
-            .filter(this::isChosen)
-            .map(FinalsModels::sentence)
-            .collect(Collectors.joining(" ")),
-        CAPTION,
+        models.stream().filter(this::isChosen).map(this::sentence).collect(Collectors.joining(" ")),
+        CAPTION.formatted(
+            hasParts
+                ? "those that were trained to the end. Their final ppl on the validation split decides"
+                : "the chosen ones"),
         head,
         models.stream().map(this::row).toList(),
         Stream.of(
@@ -105,10 +140,12 @@ final class FinalsModels {
     return model.minibatches() == length;
   }
 
-  private static String sentence(Model model) {
+  private String sentence(Model model) {
+    String ofCell =
+        hasParts ? "finalist, " + name(model) + ", has" : "cell has " + name(model) + ",";
     return "The best %s %s and %s parameters."
         .formatted(
-            model.yardstick() ? "LSTM has" : "cell has " + name(model) + ",",
+            model.yardstick() ? name(model) + " has" : ofCell,
             settings(model),
             PARAMETERS.text(model));
   }
@@ -117,7 +154,7 @@ final class FinalsModels {
     List<String> row = new ArrayList<>(List.of(name(model) + (isChosen(model) ? "*" : "")));
     columns.forEach(column -> row.add(column.text(model)));
     row.add(model.minibatches() == 0 ? "failed" : count((double) model.minibatches()));
-    row.add(model.architecture());
+    row.add(!hasParts ? model.architecture() : isChosen(model) ? FINAL.text(model) : NONE);
     return row;
   }
 
@@ -127,9 +164,9 @@ final class FinalsModels {
         across.name(),
         EARLY.name(),
         Stream.of(
-                group("other cells", false, false, across),
+                group(hasParts ? "other finalists" : "other cells", false, false, across),
                 group("other LSTMs", true, false, across),
-                group("best cell", false, true, across),
+                group(hasParts ? "best finalist" : "best cell", false, true, across),
                 group("best LSTM", true, true, across))
             .filter(group -> !group.dots().isEmpty())
             .toList());
@@ -152,11 +189,13 @@ final class FinalsModels {
             .toList());
   }
 
-  private static String name(Model model) {
+  private String name(Model model) {
     if (model.yardstick()) {
-      return "LSTM";
+      return hasParts ? "plain LSTM" : "LSTM";
+    } else if (hasParts) {
+      return (cell(model).parts().lstm() ? "" : "cell ") + cell(model);
     }
-    int nodes = RecurrentCell.nodeOf(Architecture.parse(model.architecture()).size() - 1) + 1;
+    int nodes = cell(model).nodes();
     return nodes == 1 ? "1 node" : nodes + " nodes";
   }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.checkpoint.RunFile;
@@ -50,8 +51,7 @@ final class LanguageModelPresentation extends CellPresentation {
   public ReportAdditions report(Run run) throws IOException {
     Optional<FinalsResult> finals = FinalsResult.read(run.folder());
     return new LanguageModelReport(
-        model.cells().nodes(),
-        model.cells().output(),
+        model.cells(),
         RunFacts.read(run.folder())
             .corpus()
             .orElseThrow(() -> new IOException("run.json has no corpus")),
@@ -140,7 +140,7 @@ final class LanguageModelPresentation extends CellPresentation {
 
   @Override
   public Optional<Function<Architecture, String>> notation() {
-    return Optional.of(Architecture::text);
+    return Optional.of(architecture -> model.cell(architecture).toString());
   }
 
   @Override
@@ -207,7 +207,11 @@ final class LanguageModelPresentation extends CellPresentation {
         .finals()
         .ifPresent(
             finals -> {
-              paragraphs.put("Result", List.of(new LstmComparison(finals).sentence()));
+              LstmComparison comparison = new LstmComparison(finals);
+              paragraphs.put(
+                  "Result",
+                  Stream.concat(comparison.choice().stream(), Stream.of(comparison.sentence()))
+                      .toList());
               paragraphs.put("The model writes", samples(summary.run().folder()));
             });
     paragraphs.values().removeIf(List::isEmpty);

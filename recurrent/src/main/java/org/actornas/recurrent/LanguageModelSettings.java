@@ -4,6 +4,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.recurrent.cell.Normalization;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 
 /**
@@ -18,8 +19,13 @@ public record LanguageModelSettings(
     int bpttSteps,
     float initialRange,
     Extras extras) {
-  /** What the shared model has beyond that of the paper. */
-  public record Extras(Normalization normalization, boolean memory, boolean sharesDepth) {}
+  /**
+   * What the shared model has beyond that of the paper.
+   *
+   * @param timeWeight how much a model is charged for the time of its parts
+   */
+  public record Extras(
+      Normalization normalization, boolean memory, boolean sharesDepth, float timeWeight) {}
 
   /** Converts an architecture to a cell. */
   public RecurrentCell cell(Architecture architecture) {
@@ -30,6 +36,7 @@ public record LanguageModelSettings(
   public WeightsShape shape(int vocabulary) {
     return new WeightsShape(vocabulary, embedding, hidden, cells.nodes(), cells.nodeForm())
         .with(extras.normalization())
+        .with(cells.hasParts() ? Parts.ALL : Parts.NONE)
         .withMemory(extras.memory());
   }
 }

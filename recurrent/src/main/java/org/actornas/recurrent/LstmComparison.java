@@ -2,6 +2,7 @@ package org.actornas.recurrent;
 
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.recurrent.scratch.BitsPerByte;
 import org.actornas.recurrent.speed.TimeGoal;
@@ -39,15 +40,57 @@ record LstmComparison(FinalsResult finals) {
         sentence());
   }
 
+  /**
+   * Says in a line what the search has chosen; empty unless it has decided the parts with success.
+   */
+  Optional<String> choice() {
+    if (isPlain()) {
+      return Optional.of("Chosen for this text: the plain LSTM.");
+    }
+    return found()
+        .filter(any -> !lstmWins())
+        .map(one -> "Chosen for this text: %s.".formatted(FinalsModels.cell(one).description()));
+  }
+
+  /** The finalist with parts that was trained to the end. */
+  private Optional<FinalsResult.Model> found() {
+    return finals.models().stream()
+        .filter(one -> !one.yardstick() && one.minibatches() == finals.minibatches())
+        .findFirst()
+        .filter(any -> FinalsModels.hasParts(finals));
+  }
+
+  /** Whether the yardstick is the winner. */
+  private boolean isPlain() {
+    return found().isPresent() && finals.winner().equals(finals.yardstick());
+  }
+
+  private String noun() {
+    return found().isPresent() ? "model" : "cell";
+  }
+
   String sentence() {
+    if (isPlain()) {
+      FinalsResult.Model rival = found().orElseThrow();
+      return String.format(
+          Locale.ROOT,
+          "In the finals, the plain LSTM is better than the best finalist, %s, after the same %,d minibatches: validation perplexity %s against %s. So the LSTM is the run's model. Its test perplexity is %s.%s",
+          FinalsModels.cell(rival),
+          finals.minibatches(),
+          Objective.PERPLEXITY.text(lstm(Objective.PERPLEXITY.name())),
+          Objective.PERPLEXITY.text(rival.number(Objective.PERPLEXITY.name())),
+          Objective.PERPLEXITY.text(lstm(CellTrainee.TEST)),
+          bits());
+    }
     String test = Objective.PERPLEXITY.text(cell(CellTrainee.TEST));
     if (finals.yardstick().isEmpty()) {
-      return "In the finals, the found cell has a test perplexity of %s, but the LSTM could not be trained, so there is no comparison.%s"
-          .formatted(test, bits());
+      return "In the finals, the found %s has a test perplexity of %s, but the LSTM could not be trained, so there is no comparison.%s"
+          .formatted(noun(), test, bits());
     }
     return String.format(
         Locale.ROOT,
-        "In the finals, the found cell is %s %s after the same %,d minibatches%s: test perplexity %s against %s (%.1f %% %s), with %,.0f parameters against %,.0f, and %.1f microseconds per token against %.1f.%s%s%s",
+        "In the finals, the found %s is %s %s after the same %,d minibatches%s: test perplexity %s against %s (%.1f %% %s), with %,.0f parameters against %,.0f, and %.1f microseconds per token against %.1f.%s%s%s",
+        noun(),
         gain() >= NOISE
             ? "better than"
             : gain() > 0 ? "not clearly better than" : "not better than",
@@ -79,10 +122,11 @@ record LstmComparison(FinalsResult finals) {
     if (Double.isNaN(cell(CellTrainee.TEST_BITS))) {
       return "";
     }
-    return " The cell needs %s bits per byte of the test split, %sand gzip %s."
+    return " The %s needs %s bits per byte of the test split, %sand gzip %s."
         .formatted(
+            noun(),
             BitsPerByte.text(cell(CellTrainee.TEST_BITS)),
-            finals.yardstick().isEmpty()
+            finals.yardstick().isEmpty() || isPlain()
                 ? ""
                 : "the LSTM %s, ".formatted(BitsPerByte.text(lstm(CellTrainee.TEST_BITS))),
             BitsPerByte.text(cell(CellTrainee.GZIP_BITS)));
@@ -100,7 +144,7 @@ record LstmComparison(FinalsResult finals) {
 
   private String rival() {
     if (Math.abs(handicap()) <= SAME_SIZE) {
-      return "an LSTM of the same size";
+      return found().isPresent() ? "a plain LSTM of the same size" : "an LSTM of the same size";
     }
     return String.format(
         Locale.ROOT,

@@ -15,6 +15,7 @@ import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.engine.EngineSettings;
 import org.actornas.recurrent.engine.WorkerEngine;
+import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
@@ -27,6 +28,7 @@ import org.actornas.recurrent.speed.TokenTimes;
 import org.actornas.recurrent.speed.TokenTimesFile;
 import org.actornas.recurrent.training.CellTrainee;
 import org.actornas.recurrent.training.CellVariants;
+import org.actornas.recurrent.training.PartsCost;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.RemainingTime;
@@ -58,8 +60,10 @@ public record RecurrentProblem(
    * @param batch the number of parallel streams in the minibatch from which a reward is computed
    * @param splitStreams the number of parallel streams used to score a whole split
    * @param gradients whether the strategy needs a gradient for each choice
+   * @param timeWeight see {@link PartsCost#weight}
    */
-  public record Validation(int batch, int splitStreams, boolean gradients, TimeGoal time) {}
+  public record Validation(
+      int batch, int splitStreams, boolean gradients, TimeGoal time, float timeWeight) {}
 
   @Override
   public SearchSpace space() {
@@ -139,8 +143,9 @@ public record RecurrentProblem(
             validation.batch(),
             validation.splitStreams(),
             validation.gradients(),
-            schedule.controller().rewardScale(),
-            model.extras().sharesDepth());
+            new EngineSettings.Reward(
+                schedule.controller().rewardScale(), partsCost(text.vocabulary().size())),
+            model.extras().sharesDepth() && !model.cells().hasParts());
     Supernet supernet =
         new RecurrentSupernet(
             settings.model(),
@@ -169,6 +174,17 @@ public record RecurrentProblem(
         return progress;
       }
     };
+  }
+
+  private PartsCost partsCost(int vocabulary) {
+    if (!model.cells().hasParts()) {
+      return PartsCost.FREE;
+    }
+    CellShape lstm =
+        recipe
+            .settings()
+            .shape(RecurrentCell.lstm(Parts.NONE), model.cells().nodeForm(), vocabulary);
+    return new PartsCost(lstm.parameters(), validation.timeWeight());
   }
 
   private Optional<TimeCost> timeCost(Corpus text, Workload.Seat seat) {
@@ -222,12 +238,13 @@ public record RecurrentProblem(
     if (recipe.limits().budget() == 0) {
       return Variants.NONE;
     }
-    RecurrentCell any = RecurrentCell.of(new int[space().size()]);
+    RecurrentCell any = RecurrentCell.of(new int[2 * model.cells().nodes() - 1]);
     double weights = (double) new CellShape(any, model.shape(text.vocabulary())).parameters();
     return new CellVariants(recipe, model.cells(), text.vocabulary())
         .all(
             weights * model.batch() * model.bpttSteps(),
-            2.0 * text.validTokens() + text.testTokens());
+            2.0 * text.validTokens() + text.testTokens(),
+            partsCost(text.vocabulary()));
   }
 
   @Override

@@ -20,6 +20,7 @@ public final class TextFit {
   private static final String PARAMETERS = "nas.from-scratch.parameters";
   private static final String VOCABULARY = "nas.corpus.vocabulary.max-size";
   private static final String SCORED = "nas.corpus.max-scored-tokens";
+  private static final String STREAMS = "nas.from-scratch.score-streams";
   private static final String READING = "nas.budget.reading-time";
   private static final String DROPOUT = "nas.from-scratch.dropout.";
   private static final String DECAY = "nas.from-scratch.adamw.weight-decay";
@@ -131,6 +132,15 @@ public final class TextFit {
           .forEach((place, rate) -> keys.set(DROPOUT + place, Double.valueOf(rate.toString())));
     }
     keys.set(DECAY, rules.weightDecay(parameters()));
+    if (given.model().cells().hasParts()) {
+      int most = keys.problem().corpus().maxScored();
+      int shortest = Math.min(text.facts().validTokens(), text.facts().testTokens());
+      keys.set(
+          STREAMS,
+          TextRules.scoreStreams(
+              most == 0 ? shortest : Math.min(most, shortest),
+              given.recipe().settings().testStreams()));
+    }
     int scored = keys.problem().corpus().maxScored();
     ScratchSettings fitted = keys.problem().recipe().settings();
     return Optional.of(

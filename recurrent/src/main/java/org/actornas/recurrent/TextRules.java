@@ -41,6 +41,8 @@ public record TextRules(int tokens, double work) {
 
   private static final int FEWEST_SCORED = 20_000;
 
+  private static final int SHORTEST_STREAM = 7_000;
+
   /**
    * The rules for a budget of time.
    *
@@ -99,6 +101,11 @@ public record TextRules(int tokens, double work) {
     return longest > Math.max(most, TOLERATED * trained)
         ? OptionalInt.of(most)
         : OptionalInt.empty();
+  }
+
+  /** The streams for scoring a split. Each begins with nothing to copy from, so it must be long. */
+  public static int scoreStreams(int tokens, int most) {
+    return Math.max(1, Math.min(most, tokens / SHORTEST_STREAM));
   }
 
   public double passes(int parameters) {

@@ -137,8 +137,11 @@ public record Note(String kind, String text) {
     List<Note> notes = new ArrayList<>();
     Summary.Samples samples = Summary.Samples.of(record);
     String noun = record.presentation().noun();
-    // a user's space is often so small that candidates repeat
-    boolean isUsual = record.presentation().program().isPresent() && samples.distinct() > 1;
+    // a user's space is often so small that candidates repeat, and so is a branch of a conditional
+    // one
+    boolean isUsual =
+        (record.presentation().program().isPresent() || !record.problem().space().isUnconditional())
+            && samples.distinct() > 1;
     Doubts.repetition(samples.scored(), samples.distinct(), noun)
         .filter(any -> hasChoice(record))
         .ifPresent(text -> notes.add(new Note(isUsual ? "info" : "bad", sentence(text))));

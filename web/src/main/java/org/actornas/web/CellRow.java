@@ -52,7 +52,8 @@ record CellRow(
     String started,
     double seconds,
     boolean confirms,
-    boolean invalid) {
+    boolean invalid,
+    String notation) {
   /** The name of the number that has keys and parameters of its own in the released answers. */
   static final String PERPLEXITY = "perplexity";
 
@@ -92,7 +93,13 @@ record CellRow(
             .orElse(""),
         seconds(trial),
         trial.confirms(),
-        trial.result().isInvalid());
+        trial.result().isInvalid(),
+        notation(trial.architecture(), record));
+  }
+
+  /** The architecture in one line, as the commands read it. */
+  static String notation(Architecture architecture, RunSnapshot record) {
+    return record.presentation().notation().orElse(Architecture::text).apply(architecture);
   }
 
   static double seconds(Trial trial) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 record CellView(
     @JsonUnwrapped @Nullable Object structure,
     List<Integer> decisions,
+    String notation,
     List<String> names,
     List<@Nullable String> choices,
     List<CellRow> measurements) {
@@ -27,6 +28,7 @@ record CellView(
     return new CellView(
         record.presentation().structure(architecture).orElse(null),
         IntStream.of(architecture.decisions()).boxed().toList(),
+        CellRow.notation(architecture, record),
         record.problem().space().decisions().stream()
             .limit(architecture.size())
             .map(Decision::name)

@@ -195,7 +195,7 @@ record RunDetails(
       String data = best.trial().stage() == Phase.CONTROLLER ? "minibatch" : "whole-split";
       return new Best(
           row.decisions(),
-          best.architecture().text(),
+          row.notation(),
           row.perplexity(),
           row.report() != null && record.ranksAllTrials() ? "program" : data,
           row.report(),

@@ -87,7 +87,7 @@ export function Text({ detail, architecture }) {
   const { decisions } = architecture;
   const [copied, setCopied] = useState(false);
   const text = detail.has_drawings
-    ? decisions.join(' ')
+    ? architecture.notation ?? architecture.text
     : `{ ${active(detail, architecture).map(([name, , json]) => `${JSON.stringify(name)}: ${json}`).join(', ')} }`;
   const file = form => url('api/export', { run: detail.run, decisions: decisions.join(','), form });
   async function copy() {

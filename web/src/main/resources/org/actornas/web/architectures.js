@@ -87,7 +87,7 @@ function Decisions({ chosen, detail, filters }) {
 /* The columns of the table. If a drawing explains the choices, their numbers share one column. */
 function columns(detail) {
   const decisions = detail.has_drawings
-    ? [{ label: 'decisions', text: true, value: one => html`<code>${one.decisions.join(' ')}</code>` }]
+    ? [{ label: 'decisions', text: true, value: one => html`<code>${one.notation}</code>` }]
     : detail.texts.map(({ label }, i) =>
       ({ name: 'decision:' + i, label, text: !isNumeric(detail, i), value: one => one.choices[i] }));
   const results = resultColumns(detail);

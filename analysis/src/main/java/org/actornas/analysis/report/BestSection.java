@@ -27,9 +27,10 @@ final class BestSection {
     run.bestCandidate()
         .ifPresentOrElse(
             best -> {
-              parts.add(new Paragraph(results(study, run, best)));
               Architecture trained = run.winner().orElse(best.architecture());
-              if (!trained.equals(best.architecture())) {
+              boolean wasSampled = trained.equals(best.architecture().first(trained.size()));
+              parts.add(new Paragraph(wasSampled ? results(study, run, best) : ofRival(run)));
+              if (wasSampled && !trained.equals(best.architecture())) {
                 parts.add(
                     new Paragraph(
                         study.say(
@@ -60,6 +61,11 @@ final class BestSection {
         study.terms().space().choicesOf(best).entrySet().stream()
             .map(choice -> List.of(choice.getKey(), choice.getValue().toString()))
             .toList());
+  }
+
+  private static String ofRival(RunEvidence run) {
+    return "%s It entered the finals of run %s as a rival of the best sample, so it has no score under the shared weights."
+        .formatted(run.text(Passage.TRAINED, ""), run.id());
   }
 
   private static String results(Study study, RunEvidence run, Trial best) {

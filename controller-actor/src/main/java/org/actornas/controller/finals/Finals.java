@@ -28,6 +28,7 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.Lineup;
 
 /**
  * Trains the best candidates from scratch in successive halving, as a {@link FinalsPlan} says. A
@@ -56,7 +57,8 @@ public final class Finals {
   /**
    * The end of finals that have a winner.
    *
-   * @param winners the winner of each bracket, the best first
+   * @param winners the winner of each bracket, the best first. The {@linkplain Lineup#yardstick
+   *     yardstick} may be the winner
    * @param yardstick empty if there is none, or if it diverged each time
    * @param plan the rounds as they took place
    * @param all every model that took part
@@ -220,7 +222,7 @@ public final class Finals {
       all.sort(
           Comparator.comparing(Finalist::yardstick)
               .thenComparingLong(one -> -one.done())
-              .thenComparing(Finalist::trial, objectives.bestFirst()));
+              .thenComparing(one -> lineup().charged(one.trial()), objectives.bestFirst()));
       for (List<Finalist> rivals : byBracket(field().stream())) {
         double best = objectives.of(rivals.get(0).trial());
         all.replaceAll(one -> rivals.contains(one) ? one.ledBy(best) : one);
@@ -310,11 +312,20 @@ public final class Finals {
 
     List<Trial> lines = new ArrayList<>();
     if (!after.yardstick() && after.done() < plan.total()) {
-      lines.add(trial.with(line(trial).result().asLast()));
+      lines.add(stopped(trial));
     }
     List<Task> tasks = plan(nextTask);
-    result().ifPresent(result -> result.winners().forEach(one -> lines.add(line(one.trial()))));
+    for (Finalist winner : result().map(Result::winners).orElse(List.of())) {
+      if (winner.yardstick()) {
+        lines.add(stopped(field().get(0).trial()));
+      }
+      lines.add(line(winner.trial()));
+    }
     return new Effects(tasks, lines, List.of());
+  }
+
+  private Trial stopped(Trial trial) {
+    return trial.with(line(trial).result().asLast());
   }
 
   /** Adds the numbers that a lease does not measure again. */
@@ -361,9 +372,21 @@ public final class Finals {
         field().stream()
             .sorted(Comparator.comparing(Finalist::trial, objectives.bestFirst()))
             .toList();
-    return open.isEmpty() && !winners.isEmpty()
-        ? Optional.of(new Result(winners, yardsticks().findFirst(), plan, List.copyOf(all)))
-        : Optional.empty();
+    if (!open.isEmpty() || winners.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Finalist> yardstick = yardsticks().findFirst();
+    List<Finalist> best =
+        yardstick
+            .filter(one -> lineup().yardstick().equals(Optional.of(one.trial().architecture())))
+            .filter(one -> objectives.bestFirst().compare(one.trial(), winners.get(0).trial()) < 0)
+            .map(List::of)
+            .orElse(winners);
+    return Optional.of(new Result(best, yardstick, plan, List.copyOf(all)));
+  }
+
+  private Lineup lineup() {
+    return pace.variants().lineup();
   }
 
   List<Task.ScratchTraining> openTasks() {

@@ -13,6 +13,7 @@ import org.actornas.controller.task.Finalist;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.Lineup;
 import org.actornas.runs.plan.Variant;
 import org.actornas.runs.plan.Variants;
 
@@ -75,15 +76,18 @@ final class FinalsField {
 
   private static Finals.Snapshot withVariants(
       List<Trial> given, List<Trial> found, FinalsPlan usual, FinalsPace pace) {
+    Lineup lineup = pace.variants().lineup();
     int least = given.size() + Math.min(1, found.size());
     List<Finalist> all = new ArrayList<>();
-    List<Finalist> models = models(given, found, pace.variants().all());
+    List<Finalist> models = models(given, lineup.finalists(found), pace.variants().all());
     Variants tried =
         new Variants(models.stream().map(one -> one.variant().orElseThrow()).toList(), 1, 0);
     FinalsPlan plan = pace.begin(usual, Math.min(least, models.size()), models.size(), tried);
     all.addAll(models.subList(0, plan.finalists()));
+    Trial first = all.get(0).trial();
+    Trial yardstick = lineup.yardstick().map(first::with).orElse(first);
     for (Variant variant : tried.ofYardstick(plan.finalists())) {
-      all.add(Finalist.entering(all.get(0).trial(), true, Optional.of(variant)));
+      all.add(Finalist.entering(yardstick, true, Optional.of(variant)));
     }
     return new Finals.Snapshot(plan, all, List.of(), 0);
   }

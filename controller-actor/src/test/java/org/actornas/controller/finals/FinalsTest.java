@@ -26,11 +26,13 @@ import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.Lineup;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variant;
 import org.actornas.runs.plan.Variants;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FinalsTest {
@@ -73,6 +75,14 @@ class FinalsTest {
   }
 
   private Finals play(Finals finals, long seed, ToDoubleFunction<Task.ScratchTraining> perplexity) {
+    return play(finals, PACE, seed, perplexity);
+  }
+
+  private Finals play(
+      Finals finals,
+      FinalsPace pace,
+      long seed,
+      ToDoubleFunction<Task.ScratchTraining> perplexity) {
     long next = finals.plan(0).size();
     Random random = new Random(seed);
     while (!finals.openTasks().isEmpty()) {
@@ -87,7 +97,7 @@ class FinalsTest {
       next += effects.tasks().size();
       history.addAll(effects.history());
       done.add(task);
-      finals = new Finals(Objectives.PERPLEXITY, PACE, finals.snapshot());
+      finals = new Finals(Objectives.PERPLEXITY, pace, finals.snapshot());
     }
     return finals;
   }
@@ -321,6 +331,50 @@ class FinalsTest {
     assertThat(finals.plan(0))
         .extracting(task -> ((Task.ScratchTraining) task).finalist().number())
         .containsExactly(2L, 3L, 0L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"41, 1", "39.5, 9"})
+  void a_lineup_picks_and_charges_the_finalists_and_its_yardstick_can_win(
+      double ofYardstick, int winner) {
+    Lineup lineup =
+        new Lineup() {
+          @Override
+          public List<Trial> finalists(List<Trial> ranked) {
+            return ranked.subList(0, 2);
+          }
+
+          @Override
+          public Trial charged(Trial trial) {
+            return trial.step() == 0 ? trial.with(Objective.PERPLEXITY.report(99, 0)) : trial;
+          }
+
+          @Override
+          public Optional<Architecture> yardstick() {
+            return Optional.of(Architecture.of(9));
+          }
+        };
+    FinalsPace pace = pace(new Variants(List.of(variant(0, 1, 1)), 1, 0, lineup));
+    List<Trial> scored = List.of(candidate(0, 0), candidate(1, 1), candidate(2, 2));
+
+    Finals finals =
+        play(
+            Finals.among(scored, List.of(), Optional.empty(), Objectives.PERPLEXITY, PLAN, pace)
+                .orElseThrow(),
+            pace,
+            1,
+            task ->
+                task.finalist().yardstick()
+                    ? ofYardstick
+                    : task.finalist().number() == 1 ? 40 : 30);
+
+    assertThat(finals.result().orElseThrow().winner().trial().architecture())
+        .isEqualTo(Architecture.of(winner));
+    assertThat(history)
+        .filteredOn(Objectives.PERPLEXITY::isWinner)
+        .extracting(Trial::architecture)
+        .containsExactly(Architecture.of(winner));
+    assertThat(done).noneMatch(task -> task.finalist().number() == 2);
   }
 
   private static Variant variant(int number, int decisions, double rate) {

@@ -34,7 +34,8 @@ final class ExportCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "CELL",
-      description = "A run (its best cell), a file, or text such as the 23 integers.")
+      description =
+          "A run (its best cell), a file, or text such as '0 0 1' or 'lstm + gate + copying 1600'.")
   private String cell = "";
 
   @Option(

@@ -71,6 +71,13 @@ final class GenerateCommand implements Callable<Integer> {
   private double topP;
 
   @Option(
+      names = "--remember",
+      paramLabel = "N",
+      description =
+          "How many of its own last tokens a model with copying can copy, besides the prompt (${DEFAULT-VALUE}).")
+  private int remembered = Sampling.USUAL_REMEMBERED;
+
+  @Option(
       names = "--seed",
       paramLabel = "N",
       description = "Seed that makes the text repeatable (default: a random seed).")
@@ -91,6 +98,7 @@ final class GenerateCommand implements Callable<Integer> {
         "--temperature is %s. It must be a number of at least 0.".formatted(temperature));
     require(
         topP > 0 && topP <= 1, "--top-p is %s. It must be above 0, and at most 1.".formatted(topP));
+    require(remembered >= 0, "--remember is %d. It must be at least 0.".formatted(remembered));
     if (passage != null) {
       require(passage >= 1, "--tokens is %d. It must be at least 1.".formatted(passage));
       for (String other : List.of("--sentences", "--max-length")) {
@@ -126,7 +134,7 @@ final class GenerateCommand implements Callable<Integer> {
               lexicon.skipsUnknown() ? "skips them" : "reads them as <unk>",
               String.join(" ", unknown));
     }
-    Sampling sampling = new Sampling(temperature, topP, allowsUnknown);
+    Sampling sampling = new Sampling(temperature, topP, allowsUnknown, remembered);
     SplittableRandom random = new SplittableRandom(chosenSeed);
     PrintWriter console = spec.commandLine().getOut();
     if (passage != null) {

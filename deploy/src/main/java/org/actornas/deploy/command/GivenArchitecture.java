@@ -37,7 +37,13 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
         .orElseGet(
             () ->
                 new ArchitectureJson(
-                    model.cell(architecture.architecture()), model.cells().nodeForm()));
+                    architecture.parts().lstm()
+                        ? architecture
+                        : new RecurrentCell(
+                            architecture.architecture(),
+                            model.cells().output(),
+                            architecture.parts()),
+                    model.cells().nodeForm()));
   }
 
   /**

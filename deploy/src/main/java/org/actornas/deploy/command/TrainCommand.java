@@ -83,7 +83,7 @@ final class TrainCommand implements Callable<Integer> {
       names = "--architecture",
       paramLabel = "CELL",
       description =
-          "best (the best cell of RUN, the default), a file, or text: a cell, or JSON choices. A"
+          "best (the best cell of RUN, the default), a file, or text: a cell such as '0 0 1 + copying 1600', or JSON choices. A"
               + " file or text is trained in a folder of its own.")
   private @Nullable String architecture;
 

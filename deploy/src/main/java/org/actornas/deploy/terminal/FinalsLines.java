@@ -5,6 +5,9 @@ import ch.qos.logback.core.AppenderBase;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.runs.Presentation;
@@ -13,6 +16,8 @@ import org.actornas.search.text.Printable;
 
 /** Tells the progress of the finals in words, in place of their log events. */
 public final class FinalsLines extends AppenderBase<ILoggingEvent> {
+  private static final Pattern DECISIONS = Pattern.compile("^\\d[\\d ]*(?=,)");
+
   /** The events that these lines replace. */
   public static final Set<String> EVENTS =
       Set.of(LogEvent.FINALIST_TRAINED.label(), LogEvent.FINALIST_DIVERGED.label());
@@ -58,9 +63,17 @@ public final class FinalsLines extends AppenderBase<ILoggingEvent> {
             result(number(event, "perplexity").doubleValue(), done, goal),
             event.getKeyValuePairs().stream()
                 .filter(pair -> pair.key.equals("settings"))
-                .map(pair -> "  (" + pair.value + ")")
+                .map(pair -> "  (" + inNotation(pair.value.toString()) + ")")
                 .findAny()
                 .orElse("")));
+  }
+
+  /** Rewrites the decisions with which the settings of a finalist begin. */
+  private String inNotation(String settings) {
+    Function<Architecture, String> notation = presentation.notation().orElse(Architecture::text);
+    return DECISIONS
+        .matcher(settings)
+        .replaceFirst(found -> notation.apply(Architecture.parse(found.group())));
   }
 
   /** Only the value at the end of a round counts. Before that, it may be an old validation. */

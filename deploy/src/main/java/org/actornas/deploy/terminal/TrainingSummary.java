@@ -94,8 +94,9 @@ public record TrainingSummary(
   private Optional<String> quality() {
     if (result.quality().equals(Quality.WORSE_THAN_FREQUENCIES.label())) {
       return Optional.of(
-          "Word frequencies alone reach a perplexity of %s, so the model has learned too little. %s"
+          "%s frequencies alone reach a perplexity of %s, so the model has learned too little. %s"
               .formatted(
+                  result.bits().isPresent() ? "Subword" : "Word",
                   PERPLEXITY.text(result.unigramValidPerplexity()),
                   result.ended().equals(EndReason.TIME_BUDGET.label())
                       ? "Raise nas.from-scratch.time-budget."

@@ -111,10 +111,22 @@ final class RunInterfaces {
   /** Adds what a model of raw text has besides one of words. */
   private static void addRawText(Inventory inventory, Path folder) throws IOException {
     Path text = SmallRuns.corpus(folder);
-    List<String> search =
-        SmallSearch.arguments(folder, "run", "--json", "--set=finals.budget=3", "--run-id=raw");
+    List<String> search = SmallSearch.arguments(folder, "run", "--json", "--set=finals.budget=3");
     search.set(search.indexOf("--data"), "--text");
-    addLines(inventory, "json nas run " + CELLS, SmallSearch.plain(search.toArray(String[]::new)));
+    for (List<String> options :
+        List.of(
+            List.of("--run-id=raw", "--set=search-space.parts=false"), List.of("--run-id=parts"))) {
+      String[] arguments = Stream.concat(search.stream(), options.stream()).toArray(String[]::new);
+      addLines(inventory, "json nas run " + CELLS, SmallSearch.plain(arguments));
+    }
+    // which parts win depends on the machine
+    inventory.addKeys(
+        "file " + CELLS + " best/architecture.json",
+        JSON.readTree(
+            SmallSearch.plain("export", "--format=json", "lstm + gate + copying 400").out()));
+    inventory.addKeys(
+        "file " + CELLS + " best/finals.json",
+        JSON.readTree(folder.resolve("parts/best/finals.json").toFile()));
     Path run = folder.resolve("raw");
     addLines(inventory, "json nas train", SmallSearch.plain("train", "--json", run.toString()));
     addLines(

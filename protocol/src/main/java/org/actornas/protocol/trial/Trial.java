@@ -73,7 +73,12 @@ public record Trial(Position position, Architecture architecture, Report result,
 
   /** Returns a copy whose architecture has only its first decisions. */
   public Trial shortened(int decisions) {
-    return new Trial(position, architecture.first(decisions), result, origin);
+    return with(architecture.first(decisions));
+  }
+
+  /** Returns a copy with another architecture. */
+  public Trial with(Architecture other) {
+    return new Trial(position, other, result, origin);
   }
 
   /** Returns a copy with another result. */

@@ -2,6 +2,7 @@ package org.actornas.recurrent.cell;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.actornas.recurrent.cell.TimeLoop.LoopVariable;
@@ -36,6 +37,7 @@ final class BackwardPass {
   private final ForwardPass.Trace trace;
   private final Wiring.Gradients gradients;
   private final @Nullable LoopVariable<TFloat32> dMemory; // from step t+1 to node 0
+  private final Operand<TFloat32> dRead; // of what the recurrent matrix has read, [H, B]
   private final List<Operand<TFloating>> dz = new ArrayList<>(); // by group, [k C, B] each
   private final SortedMap<Integer, Operand<TFloat32>> dValues = new TreeMap<>(); // [H, B] each
 
@@ -45,7 +47,10 @@ final class BackwardPass {
    * @param matrices the gradients of the matrices of nodes 0 to N-1, [H, C] each
    * @param projection the gradient of the input projection {@code x_t W_x + b}, [T*B, C]
    */
-  record Gradients(List<Operand<TFloat32>> matrices, Operand<TFloating> projection) {}
+  record Gradients(
+      List<Operand<TFloat32>> matrices,
+      Operand<TFloating> projection,
+      Optional<InputGate.Gradients> gate) {}
 
   /**
    * @param dStates the gradients that the hidden states h_1 to h_T receive from the softmax and the
@@ -76,7 +81,8 @@ final class BackwardPass {
     if (dMemory != null) {
       var unused = dMemory.update(terms.remove(0));
     }
-    terms.add(0, forward.dropped(loop, dPrevious.through()));
+    this.dRead = dPrevious.through();
+    terms.add(0, forward.previousState().apply(loop, dRead));
     var unused = fromNext.update(body.math.addN(terms));
   }
 
@@ -127,6 +133,7 @@ final class BackwardPass {
     Sequences<TFloating> dzByStep = loop.collect(dz);
     List<Operand<TFloating>> copies = new ArrayList<>(); // dz by group, [T*B, k C] or [k C, T*B]
     SortedMap<Integer, Operand<TFloat32>> matrices = new TreeMap<>();
+    Optional<InputGate.Gradients> gate = Optional.empty();
     for (int group = 0; group < dz.size(); group++) {
       // Copy one group at a time, so that its product is likely to find the copy in the cache.
       Ops inTurn =
@@ -136,7 +143,11 @@ final class BackwardPass {
       // Columns are faster to copy, but the product must then transpose them. The first group's
       // copy is also the gradient of the projection, which needs rows.
       boolean asColumns = group > 0 && transposesCheaply(cell.hidden(), width);
-      Operand<TFloating> p = cell.tokenColumns(parents.get(inTurn, group), cell.hidden());
+      Operand<TFloating> read = parents.get(inTurn, group);
+      if (group == 0) {
+        gate = forward.previousState().gradients(tf, read, loop, dRead);
+      }
+      Operand<TFloating> p = cell.tokenColumns(read, cell.hidden());
       Operand<TFloating> ofGroup = dzByStep.get(inTurn, group);
       copies.add(asColumns ? cell.tokenColumns(ofGroup, width) : cell.tokenRows(ofGroup, width));
       Operand<TFloat32> sideBySide = // [H, k C]
@@ -146,7 +157,7 @@ final class BackwardPass {
         matrices.put(nodes.get(i), ofNodes.get(i));
       }
     }
-    return new Gradients(List.copyOf(matrices.values()), copies.get(0));
+    return new Gradients(List.copyOf(matrices.values()), copies.get(0), gate);
   }
 
   /** Returns whether a product whose result has this shape transposes an operand at no cost. */

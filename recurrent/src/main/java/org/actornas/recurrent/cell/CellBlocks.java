@@ -1,5 +1,6 @@
 package org.actornas.recurrent.cell;
 
+import java.util.List;
 import org.actornas.protocol.weights.BlockName;
 
 /** The names of the language model's blocks. */
@@ -18,7 +19,18 @@ public final class CellBlocks {
 
   /** Whether a block is a vector, not a matrix. */
   public static boolean isBias(BlockName block) {
-    return block.equals(SOFTMAX_BIAS) || block.equals(INPUT_BIAS);
+    return List.of(SOFTMAX_BIAS, INPUT_BIAS, ofLstm(INPUT_BIAS), ofPart(Copying.BIAS))
+        .contains(block);
+  }
+
+  /** Returns the block that the LSTM has in place of a cell's. */
+  public static BlockName ofLstm(BlockName block) {
+    return new BlockName("lstm-" + block.text());
+  }
+
+  /** Returns the block for some {@linkplain WeightsShape#partWeights weights of a part}. */
+  public static BlockName ofPart(String weights) {
+    return new BlockName(weights.replace('_', '-'));
   }
 
   /** Returns the name of the weight matrix for the edge between two cell nodes. */

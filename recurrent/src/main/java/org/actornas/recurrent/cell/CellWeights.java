@@ -1,6 +1,8 @@
 package org.actornas.recurrent.cell;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
@@ -17,7 +19,8 @@ import org.tensorflow.types.TFloat32;
  * @param inputBias the bias b of the input projection, [C]
  * @param matrices one [H, C] matrix per node: W_h for node 0, and the incoming edge's matrix for
  *     each later node
- * @param projection the matrix P, [H, E], if the softmax reads {@code o P}. D is then the embedding
+ * @param further the weights that only some models have, by name: the {@link #PROJECTION} and the
+ *     {@link WeightsShape#partWeights}
  */
 public record CellWeights(
     Operand<TFloat32> embedding,
@@ -26,4 +29,15 @@ public record CellWeights(
     Operand<TFloat32> input,
     Operand<TFloat32> inputBias,
     List<Operand<TFloat32>> matrices,
-    Optional<Operand<TFloat32>> projection) {}
+    Map<String, Operand<TFloat32>> further) {
+  /** The matrix P, [H, E], if the softmax reads {@code o P}. D is then the embedding. */
+  public static final String PROJECTION = "projection";
+
+  Optional<Operand<TFloat32>> projection() {
+    return Optional.ofNullable(further.get(PROJECTION));
+  }
+
+  Operand<TFloat32> part(String name) {
+    return Objects.requireNonNull(further.get(name), name);
+  }
+}

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.Activation;
+import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
@@ -45,7 +46,7 @@ public final class ChoiceGraph {
     LanguageModel model = new LanguageModel(scope, shape, maxHiddenNorm, weights, architecture);
     Operand<TFloating> factors = scope.factor(edges);
     for (int i = 0; i < scope.shardsFor(shape); i++) {
-      TextInput text = TextInput.create(scope.tf(), hidden);
+      TextInput text = TextInput.create(scope.tf(), shape);
       Prediction prediction = model.predict(text);
       SoftmaxLoss.WithGradients softmax = prediction.softmax().meanWithGradients(1);
       replicas.add(
@@ -65,7 +66,7 @@ public final class ChoiceGraph {
     List<Shard> shards = Shard.divide(minibatch.batch(), replicas.size());
     for (int i = 0; i < shards.size(); i++) {
       Replica replica = replicas.get(i);
-      replica.text().feed(run, shards.get(i), minibatch, state);
+      replica.text().feed(run, shards.get(i), minibatch, state, Parts.NONE);
       run.fetch(replica.loss()).fetch(replica.gradients());
     }
     try (Result result = run.run()) {

@@ -4,6 +4,7 @@ import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.actornas.recurrent.corpus.Minibatch;
+import org.actornas.recurrent.form.Parts;
 import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
 import org.tensorflow.Result;
@@ -26,9 +27,9 @@ public final class EvaluationGraph {
     this.hidden = shape.state();
     LanguageModel model = new LanguageModel(scope, shape, maxHiddenNorm, weights, wiring);
     for (int i = 0; i < scope.shardsFor(shape); i++) {
-      TextInput text = TextInput.create(scope.tf(), hidden);
+      TextInput text = TextInput.create(scope.tf(), shape);
       Prediction prediction = model.predict(text);
-      replicas.add(new Replica(text, prediction.softmax().total(), prediction.carry()));
+      replicas.add(new Replica(text, prediction.totalLoss(), prediction.carry()));
     }
   }
 
@@ -39,8 +40,9 @@ public final class EvaluationGraph {
    * @param run the session run to use. If the graph has an {@link ArchitectureInput}, the caller
    *     must already have fed the cell
    * @param state the hidden state before the minibatch, [B, H] row-major
+   * @param used the parts of the graph that are turned on
    */
-  public MinibatchScore evaluate(Feeds run, Minibatch minibatch, float[] state) {
+  public MinibatchScore evaluate(Feeds run, Minibatch minibatch, float[] state, Parts used) {
     TextInput.check(minibatch, state, hidden);
     List<Shard> shards = Shard.divide(minibatch.batch(), replicas.size());
     if (shards.size() == 1) {
@@ -48,7 +50,7 @@ public final class EvaluationGraph {
     }
     for (int i = 0; i < shards.size(); i++) {
       Replica replica = replicas.get(i);
-      replica.text().feed(run, shards.get(i), minibatch, state);
+      replica.text().feed(run, shards.get(i), minibatch, state, used);
       run.fetch(replica.totalLoss()).fetch(replica.carry());
     }
     try (Result result = run.run()) {

@@ -49,13 +49,18 @@ final class Factors {
    * API has a class only for {@code BatchMatMulV3}, which does not.
    */
   static Operand<TFloat32> batchProduct(Ops tf, Operand<TFloating> left, Operand<TFloating> right) {
-    return widen(
-        tf,
-        tf.scope()
-            .opBuilder("BatchMatMulV2", "BatchMatMul")
-            .addInput(left.asOutput())
-            .addInput(right.asOutput())
-            .build()
-            .output(0));
+    return widen(tf, batchProduct(tf, left, right, false));
+  }
+
+  /** Multiplies tensors of any one type, and may transpose the right matrices. */
+  static <T extends TFloating> Operand<T> batchProduct(
+      Ops tf, Operand<T> left, Operand<T> right, boolean transposed) {
+    return tf.scope()
+        .opBuilder("BatchMatMulV2", "BatchMatMul")
+        .addInput(left.asOutput())
+        .addInput(right.asOutput())
+        .setAttr("adj_y", transposed)
+        .build()
+        .output(0);
   }
 }

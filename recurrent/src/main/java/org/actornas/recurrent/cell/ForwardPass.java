@@ -7,7 +7,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.actornas.recurrent.cell.TimeLoop.LoopVariable;
 import org.actornas.recurrent.cell.TimeLoop.Sequences;
-import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
@@ -21,7 +20,7 @@ final class ForwardPass implements Unrolling {
   private final TimeLoop loop;
   private final Ops body;
   private final MatrixAxis rows;
-  private final @Nullable Operand<TFloat32> stateMask; // [H, B]
+  private final PreviousState previousState;
   private final List<Operand<TFloat32>> last = new ArrayList<>(); // h_T and any memory, [H, B]
 
   // tensors of the loop's body:
@@ -42,20 +41,16 @@ final class ForwardPass implements Unrolling {
   /**
    * @param text the minibatch, which provides the number of time steps T and the initial state h_0
    * @param projection the input projection {@code x_t W_x + b}, [T, B, C]
-   * @param stateMask the dropout mask for the previous hidden state, [B, H]. It applies only where
-   *     the state is multiplied by the recurrent matrix
+   * @param previousState applies only where the state is multiplied by the recurrent matrix
    */
   ForwardPass(
-      Recurrence cell,
-      TextInput text,
-      Operand<TFloat32> projection,
-      @Nullable Operand<TFloat32> stateMask) {
+      Recurrence cell, TextInput text, Operand<TFloat32> projection, PreviousState previousState) {
     this.cell = cell;
     this.steps = text.steps();
     this.loop = TimeLoop.forward(cell.scope(), steps);
     this.body = loop.tf();
     this.rows = MatrixAxis.rows(body);
-    this.stateMask = stateMask == null ? null : cell.transpose(stateMask);
+    this.previousState = previousState;
     this.values = cell.wiring().values(loop);
 
     List<LoopVariable<TFloat32>> carried =
@@ -68,7 +63,8 @@ final class ForwardPass implements Unrolling {
     this.highway = carried.get(carried.size() - 1).value();
     // The pre-activation of node 0 is z = W_x^T x_t + b + W_h^T h_{t-1}.
     Operand<TFloat32> input = loop.current(cell.transposeSteps(projection));
-    compute(0, highway, body.math.add(input, product(0, dropped(loop, previous.value()))));
+    compute(
+        0, highway, body.math.add(input, product(0, previousState.apply(loop, previous.value()))));
     for (int group = 1; group < cell.matrices().size(); group++) {
       Operand<TFloat32> parent = values.parent(group);
       compute(group, parent, product(group, parent));
@@ -107,9 +103,8 @@ final class ForwardPass implements Unrolling {
     }
   }
 
-  /** Applies dropout to h_{t-1}, or to its gradient, in the body of a loop. */
-  Operand<TFloat32> dropped(TimeLoop in, Operand<TFloat32> state) {
-    return in.masked(state, stateMask);
+  PreviousState previousState() {
+    return previousState;
   }
 
   @Override
@@ -139,7 +134,7 @@ final class ForwardPass implements Unrolling {
 
   /**
    * Records each group's input to its matrix product, [T, H, B]. For the first group, this is
-   * h_{t-1} after dropout.
+   * h_{t-1} after dropout and the gate.
    */
   Sequences<TFloating> parents() {
     return loop.collect(parents);

@@ -3,7 +3,6 @@ package org.actornas.recurrent.cell;
 import java.util.List;
 import org.actornas.recurrent.cell.TimeLoop.LoopVariable;
 import org.actornas.recurrent.form.Activation;
-import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
@@ -24,11 +23,11 @@ final class LstmPass implements Unrolling {
   private final Recurrence cell;
   private final Operand<TInt32> steps;
   private final TimeLoop loop;
-  private final @Nullable Operand<TFloat32> stateMask; // [H, B]
+  private final PreviousState previousState;
   private final List<Operand<TFloat32>> last; // h_T and c_T
 
   // tensors of the loop's body, [H, B] each:
-  private final Operand<TFloating> dropped; // h_{t-1} after dropout
+  private final Operand<TFloating> dropped; // h_{t-1} after dropout and the gate
   private final Operand<TFloat32> before; // c_{t-1}
   private final Operand<TFloat32> input;
   private final Operand<TFloat32> forget;
@@ -39,21 +38,18 @@ final class LstmPass implements Unrolling {
 
   /** The parameters are those of a {@link ForwardPass}. */
   LstmPass(
-      Recurrence cell,
-      TextInput text,
-      Operand<TFloat32> projection,
-      @Nullable Operand<TFloat32> stateMask) {
+      Recurrence cell, TextInput text, Operand<TFloat32> projection, PreviousState previousState) {
     this.cell = cell;
     this.steps = text.steps();
     this.loop = TimeLoop.forward(cell.scope(), steps);
-    this.stateMask = stateMask == null ? null : cell.transpose(stateMask);
+    this.previousState = previousState;
     List<Operand<TFloat32>> first =
         MatrixAxis.rows(cell.scope().tf()).split(cell.transpose(text.carry()), 2);
     LoopVariable<TFloat32> h = loop.variable(first.get(0));
     LoopVariable<TFloat32> c = loop.variable(first.get(1));
 
     Ops tf = loop.tf();
-    this.dropped = loop.factor(loop.masked(h.value(), this.stateMask));
+    this.dropped = loop.factor(previousState.apply(loop, h.value()));
     this.before = c.value();
     Operand<TFloat32> z =
         tf.math.add(
@@ -110,13 +106,17 @@ final class LstmPass implements Unrolling {
                             tf, Activation.SIGMOID, f, tf.math.mul(dc, tape.replay(before))),
                         Activations.gradient(tf, Activation.TANH, u, tf.math.mul(dc, i)),
                         Activations.gradient(tf, Activation.SIGMOID, o, tf.math.mul(dh, s)))));
-    var unusedH = dhNext.update(back.masked(cell.matrices().get(0).backward(back, dz), stateMask));
+    Operand<TFloat32> dRead = cell.matrices().get(0).backward(back, dz);
+    var unusedH = dhNext.update(previousState.apply(back, dRead));
     var unusedC = dcNext.update(tf.math.mul(dc, f));
 
     Operand<TFloating> dProjection = cell.tokenRows(all(back, dz), 4 * cell.hidden());
-    Operand<TFloating> parents = cell.tokenColumns(all(loop, dropped), cell.hidden());
+    Operand<TFloating> read = all(loop, dropped);
+    Operand<TFloating> parents = cell.tokenColumns(read, cell.hidden());
     return new BackwardPass.Gradients(
-        List.of(Factors.product(outer, parents, dProjection)), dProjection);
+        List.of(Factors.product(outer, parents, dProjection)),
+        dProjection,
+        previousState.gradients(outer, read, back, dRead));
   }
 
   private <T extends TType> Operand<T> all(TimeLoop in, Operand<T> matrix) {

@@ -1,6 +1,8 @@
 package org.actornas.recurrent.cell;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.linalg.MatMul;
@@ -26,6 +28,7 @@ public final class Prediction {
   private final Operand<TFloat32> outputs; // o, [T*B, H]
   private final Operand<TFloating> outputFactor; // o, for the products with P
   private final SoftmaxLoss softmax;
+  private final Optional<Copying> copying;
 
   /**
    * The weights before and after the recurrence, as factors.
@@ -56,10 +59,16 @@ public final class Prediction {
     this.words =
         scope.factor(inputDropout(tf.gather(weights.embedding(), text.tokens(), tf.constant(0))));
     this.projection = projection();
+    PreviousState previous =
+        new PreviousState(
+            dropout.state() == null ? null : recurrence.transpose(dropout.state()),
+            shape.parts().gate()
+                ? Optional.of(new InputGate(recurrence, weights, text, words))
+                : Optional.empty());
     this.forward =
         shape.isLstm()
-            ? new LstmPass(recurrence, text, projection, dropout.state())
-            : new ForwardPass(recurrence, text, projection, dropout.state());
+            ? new LstmPass(recurrence, text, projection, previous)
+            : new ForwardPass(recurrence, text, projection, previous);
     this.states = forward.states();
     this.outputs =
         TextInput.rows(tf, DropoutInput.apply(tf, states, dropout.output()), shape.hidden());
@@ -70,6 +79,10 @@ public final class Prediction {
             .map(matrix -> Factors.product(tf, outputFactor, matrix))
             .orElse(outputs);
     this.softmax = new SoftmaxLoss(scope, layers.softmax(), read, text.targets());
+    this.copying =
+        shape.parts().copies()
+            ? Optional.of(new Copying(tf, shape, weights, text, outputs))
+            : Optional.empty();
   }
 
   /**
@@ -98,8 +111,40 @@ public final class Prediction {
   }
 
   /** Returns the softmax layer, which predicts the next tokens from the cell's outputs. */
-  public SoftmaxLoss softmax() {
+  SoftmaxLoss softmax() {
     return softmax;
+  }
+
+  /** Returns the log probability of each possible next token, [B, T, V]. */
+  public Operand<TFloat32> logProbabilities() {
+    Operand<TFloat32> own =
+        tf.linalg.transpose(
+            text.byStep(tf, tf.nn.logSoftmax(softmax.logits()), shape.vocabulary()),
+            tf.array(1, 0, 2));
+    return copying.map(part -> part.logProbabilities(own, shape.vocabulary())).orElse(own);
+  }
+
+  /** Returns the total loss of all targets, as a scalar. */
+  Operand<TFloat32> totalLoss() {
+    return copying
+        .map(part -> part.ofTargets(softmax.logLikelihoods(softmax.probabilities())).total())
+        .orElseGet(softmax::total);
+  }
+
+  /** The mean loss, with the gradients of the softmax layer and of copying. */
+  private record Loss(SoftmaxLoss.WithGradients softmax, Optional<Copying.Gradients> copying) {}
+
+  private Loss loss(float fraction) {
+    if (copying.isEmpty()) {
+      return new Loss(softmax.meanWithGradients(fraction), Optional.empty());
+    }
+    Operand<TFloat32> p = softmax.probabilities();
+    Operand<TFloat32> share = softmax.share(fraction);
+    Copying.Targets mixed = copying.get().ofTargets(softmax.logLikelihoods(p));
+    Copying.Gradients gradients = mixed.gradients(share);
+    return new Loss(
+        softmax.withGradients(tf.math.mul(mixed.total(), share), p, gradients.ownShare()),
+        Optional.of(gradients));
   }
 
   /**
@@ -108,30 +153,42 @@ public final class Prediction {
    * @param fraction the fraction of the minibatch's streams that the shard has
    */
   ShardGradients gradients(Penalties penalties, float fraction) {
-    SoftmaxLoss.WithGradients loss = softmax.meanWithGradients(fraction);
+    Loss whole = loss(fraction);
+    SoftmaxLoss.WithGradients loss = whole.softmax();
+    Map<String, Operand<TFloat32>> dFurther = new TreeMap<>();
     // The backward pass waits for the product in the decoder's gradient. Otherwise TensorFlow may
     // run that long product last, while the other threads are idle.
     Operand<TFloat32> dOutputs =
         tf.withControlDependencies(loss.dLayer().predicted()).identity(loss.dOutputs());
-    Optional<Operand<TFloat32>> dProjection = Optional.empty();
+
     if (layers.projection().isPresent()) {
       Operand<TFloating> dRead = scope.factor(dOutputs);
-      dProjection = Optional.of(Factors.product(tf, outputFactor, dRead, MatMul.transposeA(true)));
+      dFurther.put(
+          CellWeights.PROJECTION,
+          Factors.product(tf, outputFactor, dRead, MatMul.transposeA(true)));
       dOutputs = Factors.product(tf, dRead, layers.projection().get(), MatMul.transposeB(true));
+    }
+    if (whole.copying().isPresent()) {
+      dOutputs = tf.math.add(dOutputs, whole.copying().get().outputs());
+      dFurther.putAll(whole.copying().get().weights());
     }
     Operand<TFloat32> dStates = statesGradient(dOutputs, penalties.times(fraction));
     BackwardPass.Gradients cell = forward.gradients(dStates);
     Operand<TFloating> dz = cell.projection(); // [T*B, C]
     Operand<TFloat32> dWords = // dx = dz W_x^T
-        inputDropout(Factors.product(tf, dz, layers.input(), MatMul.transposeB(true)));
+        Factors.product(tf, dz, layers.input(), MatMul.transposeB(true));
+    if (cell.gate().isPresent()) {
+      dWords = tf.math.add(dWords, cell.gate().get().words());
+      dFurther.putAll(cell.gate().get().weights());
+    }
     return new ShardGradients(
         loss.mean(),
         loss.dLayer(),
-        new SparseRows(text.tokens(), dWords),
+        new SparseRows(text.tokens(), inputDropout(dWords)),
         Factors.product(tf, words, dz, MatMul.transposeA(true)), // dW_x = x^T dz
         tf.reduceSum(Factors.widen(tf, dz), tf.constant(0)),
         cell.matrices(),
-        dProjection);
+        dFurther);
   }
 
   /**

@@ -1,7 +1,8 @@
 package org.actornas.recurrent.cell;
 
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
@@ -20,7 +21,7 @@ import org.tensorflow.types.TFloat32;
  * @param input the gradient of W_x, [E, C]
  * @param inputBias the gradient of the input projection's bias, [C]
  * @param matrices the gradients of the matrices of nodes 0 to N-1, [H, C] each
- * @param projection the gradient of P, [H, E]
+ * @param further the gradients of the {@link CellWeights#further} weights
  */
 record ShardGradients(
     Operand<TFloat32> loss,
@@ -29,9 +30,11 @@ record ShardGradients(
     Operand<TFloat32> input,
     Operand<TFloat32> inputBias,
     List<Operand<TFloat32>> matrices,
-    Optional<Operand<TFloat32>> projection) {
+    Map<String, Operand<TFloat32>> further) {
 
   ShardGradients plus(Ops tf, ShardGradients other) {
+    Map<String, Operand<TFloat32>> sums = new TreeMap<>(further);
+    other.further.forEach((name, gradient) -> sums.merge(name, gradient, tf.math::add));
     return new ShardGradients(
         tf.math.add(loss, other.loss),
         softmax.plus(tf, other.softmax),
@@ -42,7 +45,7 @@ record ShardGradients(
             .<Operand<TFloat32>>mapToObj(
                 node -> tf.math.add(matrices.get(node), other.matrices.get(node)))
             .toList(),
-        projection.map(own -> tf.math.add(own, other.projection.orElseThrow())));
+        sums);
   }
 
   /**
@@ -55,7 +58,8 @@ record ShardGradients(
     SoftmaxLoss.LayerGradient.Dense dLayer = softmax.dense(tf);
     Operand<TFloat32> dEmbedding =
         words.addTo(tf, tied ? dLayer.decoder() : tf.zerosLike(embedding));
+
     return new CellWeights(
-        dEmbedding, dLayer.bias(), dLayer.decoder(), input, inputBias, matrices, projection);
+        dEmbedding, dLayer.bias(), dLayer.decoder(), input, inputBias, matrices, further);
   }
 }

@@ -110,16 +110,25 @@ public final class SoftmaxLoss {
 
   /** Returns the total loss of all targets, as a scalar. */
   Operand<TFloat32> total() {
-    return total(tf.nn.softmax(fusedLogits(outputsAndOne)));
+    return total(probabilities());
+  }
+
+  /** Returns p, [T*B, V]. */
+  Operand<TFloat32> probabilities() {
+    return tf.nn.softmax(fusedLogits(outputsAndOne));
+  }
+
+  private Operand<TFloat32> total(Operand<TFloat32> p) {
+    return tf.math.neg(tf.reduceSum(logLikelihoods(p), tf.constant(0)));
   }
 
   /**
-   * Sums the losses. If a probability is too small, the graph computes all losses again with the
-   * log-softmax, which is several times slower than the softmax.
+   * Returns the log probability of each target, [T*B]. If a probability is too small, the graph
+   * computes all again with the log-softmax, which is several times slower than the softmax.
    *
    * @param p the probabilities, [T*B, V]
    */
-  private Operand<TFloat32> total(Operand<TFloat32> p) {
+  Operand<TFloat32> logLikelihoods(Operand<TFloat32> p) {
     Operand<TInt32> rows = tf.range(tf.constant(0), tf.size(targets), tf.constant(1));
     Operand<TInt32> places = tf.stack(List.of(rows, targets), Stack.axis(1L)); // [T*B, 2]
     Operand<TFloat32> ofTargets = tf.gatherNd(p, places);
@@ -130,7 +139,7 @@ public final class SoftmaxLoss {
         tf.gatherNd(
             tf.nn.logSoftmax(fusedLogits(tf.switchCond(outputsAndOne, safe).outputFalse())),
             places);
-    return tf.math.neg(tf.reduceSum(tf.merge(List.of(fast, slow)).output(), tf.constant(0)));
+    return tf.merge(List.of(fast, slow)).output();
   }
 
   /**
@@ -151,9 +160,23 @@ public final class SoftmaxLoss {
    * @param weight a factor for the mean, and therefore for all gradients
    */
   WithGradients meanWithGradients(float weight) {
-    Operand<TFloat32> p = tf.nn.softmax(fusedLogits(outputsAndOne));
-    Operand<TFloat32> share =
-        tf.math.div(tf.constant(weight), tf.dtypes.cast(tf.size(targets), TFloat32.class));
+    Operand<TFloat32> p = probabilities();
+    Operand<TFloat32> share = share(weight);
+    return withGradients(tf.math.mul(total(p), share), p, share);
+  }
+
+  /** Returns the factor that turns a sum over the targets into their mean times a weight. */
+  Operand<TFloat32> share(float weight) {
+    return tf.math.div(tf.constant(weight), tf.dtypes.cast(tf.size(targets), TFloat32.class));
+  }
+
+  /**
+   * Adds this layer's gradients to a loss.
+   *
+   * @param share the factor on the gradient of each target's logits: a scalar, or [T*B, 1]
+   */
+  WithGradients withGradients(
+      Operand<TFloat32> mean, Operand<TFloat32> p, Operand<TFloat32> share) {
     // Both terms of each difference use the same rounded factor, so that its error cancels.
     Operand<TFloating> pFactor = scope.factor(p);
     Operand<TFloat32> dOutputs =
@@ -166,7 +189,7 @@ public final class SoftmaxLoss {
     Operand<TFloat32> product =
         Factors.product(tf, scaled, pFactor, MatMul.transposeA(true)); // [H+1, V]
     return new WithGradients(
-        tf.math.mul(total(p), share),
+        mean,
         tf.math.mul(dOutputs, share),
         new LayerGradient(product, new SparseRows(targets, Factors.widen(tf, scaled))));
   }

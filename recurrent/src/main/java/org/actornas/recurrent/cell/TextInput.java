@@ -2,6 +2,7 @@ package org.actornas.recurrent.cell;
 
 import java.util.List;
 import org.actornas.recurrent.corpus.Minibatch;
+import org.actornas.recurrent.form.Parts;
 import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
@@ -14,27 +15,29 @@ import org.tensorflow.types.family.TType;
 /**
  * A minibatch and its initial hidden state, as tensors.
  *
- * @param hidden the hidden size H
  * @param steps the number of time steps T, a scalar
  * @param tokens the ids of the input tokens, [T*B]
  * @param targets the ids of the tokens to predict, [T*B]
  * @param carry the initial hidden state h_0, [B, H]
  */
 public record TextInput(
-    int hidden,
+    WeightsShape shape,
     Operand<TInt32> steps,
     Operand<TInt32> tokens,
     Operand<TInt32> targets,
-    Operand<TFloat32> carry) {
+    Operand<TFloat32> carry,
+    PartInputs parts) {
 
-  /** Creates placeholders for a model with the given hidden size. */
-  static TextInput create(Ops tf, int hidden) {
+  /** Creates placeholders for a model. */
+  static TextInput create(Ops tf, WeightsShape shape) {
     return new TextInput(
-        hidden,
+        shape,
         tf.placeholder(TInt32.class, Placeholder.shape(Shape.scalar())),
         tf.placeholder(TInt32.class, Placeholder.shape(Shape.of(Shape.UNKNOWN_SIZE))),
         tf.placeholder(TInt32.class, Placeholder.shape(Shape.of(Shape.UNKNOWN_SIZE))),
-        tf.placeholder(TFloat32.class, Placeholder.shape(Shape.of(Shape.UNKNOWN_SIZE, hidden))));
+        tf.placeholder(
+            TFloat32.class, Placeholder.shape(Shape.of(Shape.UNKNOWN_SIZE, shape.state()))),
+        PartInputs.create(tf, shape.parts()));
   }
 
   /**
@@ -57,13 +60,15 @@ public record TextInput(
    * Feeds one shard of a minibatch.
    *
    * @param state the hidden state before the whole minibatch, [B, H] row-major
+   * @param used the parts of the graph that are turned on
    */
-  void feed(Feeds feeds, Shard shard, Minibatch minibatch, float[] state) {
+  void feed(Feeds feeds, Shard shard, Minibatch minibatch, float[] state, Parts used) {
+    parts.feed(feeds, shard, minibatch, used, shape.vocabulary());
     feeds
         .scalar(steps, minibatch.steps())
         .vector(tokens, shard.tokens(minibatch.inputs()))
         .vector(targets, shard.tokens(minibatch.targets()))
-        .array(carry, Shape.of(shard.streams(), hidden), shard.rows(state));
+        .array(carry, Shape.of(shard.streams(), shape.state()), shard.rows(state));
   }
 
   /** Reshapes [T*B, columns] to [T, B, columns]. */

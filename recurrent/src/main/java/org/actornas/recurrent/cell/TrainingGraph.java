@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.recurrent.corpus.Minibatch;
+import org.actornas.recurrent.form.Parts;
 import org.actornas.tensorflow.Feeds;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
@@ -80,7 +81,7 @@ public final class TrainingGraph {
   }
 
   private Replica replica(Ops tf, LanguageModel model, Shard shard) {
-    TextInput text = TextInput.create(tf, shape.state());
+    TextInput text = TextInput.create(tf, shape);
     DropoutInput dropout =
         graphMasks == null
             ? DropoutInput.create(tf, regularization.dropouts(), shape)
@@ -100,17 +101,18 @@ public final class TrainingGraph {
    * @param run the session run to use. If the graph has an {@link ArchitectureInput}, the caller
    *     must already have fed the cell
    * @param state the hidden state before the minibatch, [B, H] row-major
+   * @param used the parts of the graph that are turned on
    * @param counter a number that seeds the dropout masks. It must be different for each step of a
    *     run
    */
   public TrainingStep train(
-      Feeds run, Minibatch minibatch, float[] state, float rate, long counter) {
+      Feeds run, Minibatch minibatch, float[] state, Parts used, float rate, long counter) {
     TextInput.check(minibatch, state, shape.state());
     if (minibatch.batch() != batch) {
       throw new IllegalArgumentException(
           "the minibatch has %d streams. Training takes %d.".formatted(minibatch.batch(), batch));
     }
-    replicas.forEach(replica -> replica.text().feed(run, replica.shard(), minibatch, state));
+    replicas.forEach(replica -> replica.text().feed(run, replica.shard(), minibatch, state, used));
     feedMasks(run, minibatch, counter);
     run.scalar(learningRate, rate)
         .fetch(loss)

@@ -44,6 +44,6 @@ record WeightDropout(List<Operand<TFloat32>> masks) {
         weights.input(),
         weights.inputBias(),
         kept,
-        weights.projection());
+        weights.further());
   }
 }

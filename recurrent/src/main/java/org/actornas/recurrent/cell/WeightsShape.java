@@ -10,7 +10,9 @@ import java.util.Set;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
+import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 
 /**
@@ -35,7 +37,8 @@ public record WeightsShape(
     boolean isLstm,
     Extras extras) {
   /** What a model has beyond the equations of the paper. */
-  public record Extras(Normalization normalization, boolean projected, boolean memory) {}
+  public record Extras(
+      Normalization normalization, boolean projected, boolean memory, Parts parts) {}
 
   /** The longest array that every JVM allows. */
   private static final int MAX_VALUES = Integer.MAX_VALUE - 8;
@@ -61,7 +64,7 @@ public record WeightsShape(
         nodes,
         nodeForm,
         false,
-        new Extras(Normalization.NONE, false, false));
+        new Extras(Normalization.NONE, false, false, Parts.NONE));
   }
 
   public Normalization normalization() {
@@ -85,7 +88,40 @@ public record WeightsShape(
   }
 
   public WeightsShape with(Normalization other) {
-    return copy(embedding, hidden, new Extras(other, projected(), memory()));
+    return copy(embedding, hidden, new Extras(other, projected(), memory(), parts()));
+  }
+
+  /** The parts of the model. Shared weights have those of any of their architectures. */
+  public Parts parts() {
+    return extras.parts();
+  }
+
+  public WeightsShape with(Parts other) {
+    return copy(embedding, hidden, new Extras(normalization(), projected(), memory(), other));
+  }
+
+  /** Returns the shape with an LSTM in place of the cell. */
+  public WeightsShape asLstm() {
+    return new WeightsShape(
+        vocabulary,
+        embedding,
+        hidden,
+        1,
+        NodeForm.PLAIN,
+        true,
+        new Extras(Normalization.NONE, projected(), false, parts()));
+  }
+
+  /** The names and dimensions of the weights of the parts, in a fixed order. */
+  public Map<String, int[]> partWeights() {
+    Map<String, int[]> weights = new LinkedHashMap<>();
+    if (parts().gate()) {
+      weights.putAll(InputGate.weights(this));
+    }
+    if (parts().copies()) {
+      weights.putAll(Copying.weights(this));
+    }
+    return weights;
   }
 
   /** Plain nodes have no highway, and so no memory. */
@@ -93,12 +129,12 @@ public record WeightsShape(
     return copy(
         embedding,
         hidden,
-        new Extras(normalization(), projected(), wanted && nodeForm == NodeForm.HIGHWAY));
+        new Extras(normalization(), projected(), wanted && nodeForm == NodeForm.HIGHWAY, parts()));
   }
 
   /** Returns the projected shape with other sizes. */
   public WeightsShape projecting(int otherEmbedding, int otherHidden) {
-    return copy(otherEmbedding, otherHidden, new Extras(normalization(), true, memory()));
+    return copy(otherEmbedding, otherHidden, new Extras(normalization(), true, memory(), parts()));
   }
 
   private WeightsShape copy(int otherEmbedding, int otherHidden, Extras other) {
@@ -109,6 +145,11 @@ public record WeightsShape(
   /** The number of values that a stream carries from one time step to the next. */
   public int state() {
     return isLstm || memory() ? 2 * hidden : hidden;
+  }
+
+  /** The size of the state that the architectures of shared weights pass to each other. */
+  public int sharedState() {
+    return parts().lstm() ? 2 * hidden : state();
   }
 
   /** Names the first block that would have more values than an array can hold, if there is one. */
@@ -144,8 +185,8 @@ public record WeightsShape(
   }
 
   /**
-   * Every block and its size, in a fixed order: first the blocks that all cells use, then the
-   * edges.
+   * Every block and its size, in a fixed order: first the blocks that all cells use and those of
+   * the parts, then the edges.
    */
   public Map<BlockName, BlockSize> blocks() {
     Map<BlockName, BlockSize> blocks = new LinkedHashMap<>();
@@ -157,6 +198,17 @@ public record WeightsShape(
     blocks.put(CellBlocks.INPUT, new BlockSize(embedding, cellColumns()));
     blocks.put(CellBlocks.INPUT_BIAS, new BlockSize(1, cellColumns()));
     blocks.put(CellBlocks.RECURRENT, new BlockSize(hidden, cellColumns()));
+    if (parts().lstm()) {
+      blocks.put(CellBlocks.ofLstm(CellBlocks.INPUT), new BlockSize(embedding, 4 * hidden));
+      blocks.put(CellBlocks.ofLstm(CellBlocks.INPUT_BIAS), new BlockSize(1, 4 * hidden));
+      blocks.put(CellBlocks.ofLstm(CellBlocks.RECURRENT), new BlockSize(hidden, 4 * hidden));
+    }
+    partWeights()
+        .forEach(
+            (name, size) ->
+                blocks.put(
+                    CellBlocks.ofPart(name),
+                    new BlockSize(size.length == 1 ? 1 : size[0], size[size.length - 1])));
     edges().forEach(edge -> blocks.put(edge, new BlockSize(hidden, cellColumns())));
     return blocks;
   }
@@ -174,15 +226,23 @@ public record WeightsShape(
     return edges;
   }
 
+  /**
+   * Returns the cell of N nodes that the shared graph computes for a model. With parts, a model may
+   * have fewer nodes, and the further ones do not count.
+   */
+  public RecurrentCell computed(RecurrentCell cell) {
+    if (parts().equals(Parts.NONE) ? cell.nodes() != nodes : cell.nodes() > nodes) {
+      throw new IllegalArgumentException(
+          "a cell of " + cell.nodes() + " nodes does not fit weights for " + nodes);
+    }
+    return cell.resized(nodes);
+  }
+
   /** The blocks that these architectures read, in the order of {@link #blocks}. */
   public List<BlockName> touchedBy(Iterable<Architecture> architectures) {
     Set<BlockName> unused = new HashSet<>(edges());
     for (Architecture architecture : architectures) {
-      RecurrentCell cell = RecurrentCell.of(architecture.decisions());
-      if (cell.nodes() != nodes) {
-        throw new IllegalArgumentException(
-            "a cell of " + cell.nodes() + " nodes does not fit weights for " + nodes);
-      }
+      RecurrentCell cell = computed(RecurrentCell.ofSearch(architecture, CellOutput.LEAVES));
       for (int node = 1; node < nodes; node++) {
         unused.remove(CellBlocks.edge(cell.parent(node), node));
       }

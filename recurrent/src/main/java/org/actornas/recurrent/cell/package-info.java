@@ -13,6 +13,7 @@
  *   <li>k is the number of nodes in a group, which is a set of nodes with the same input.
  *   <li>x_t is the cell's input at time step t, and h_t is its hidden state.
  *   <li>W_x is the input matrix, and W_h is the recurrent matrix.
+ *   <li>For copying, M is the number of matches of an input, and R is that of the recent tokens.
  *   <li>dx is the gradient of the loss with respect to x.
  *   <li>Square brackets give the shape of a tensor, as in [B, H].
  * </ul>

@@ -8,9 +8,26 @@ package org.actornas.recurrent.corpus;
  * @param batch the number of streams, B
  * @param inputs the ids of the input tokens, [T*B]
  * @param targets the token that follows each input, [T*B]
+ * @param history the text before the minibatch, from which a model may copy
  */
 @SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies
-public record Minibatch(int steps, int batch, int[] inputs, int[] targets) {
+public record Minibatch(int steps, int batch, int[] inputs, int[] targets, History history) {
+  /** The tokens before the first input of each stream. */
+  @FunctionalInterface
+  public interface History {
+    /**
+     * Returns a token, or -1 if the text does not reach that far back.
+     *
+     * @param distance 1 for the token just before the first input
+     */
+    int token(int stream, int distance);
+  }
+
+  /** A minibatch at the beginning of a text. */
+  public Minibatch(int steps, int batch, int[] inputs, int[] targets) {
+    this(steps, batch, inputs, targets, (stream, distance) -> -1);
+  }
+
   public Minibatch {
     if (inputs.length != steps * batch || targets.length != steps * batch) {
       throw new IllegalArgumentException(

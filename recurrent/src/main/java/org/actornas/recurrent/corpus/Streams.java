@@ -2,17 +2,22 @@ package org.actornas.recurrent.corpus;
 
 import java.util.AbstractList;
 import java.util.List;
+import java.util.function.IntBinaryOperator;
 import java.util.stream.IntStream;
 
 /**
  * A text that is divided into B contiguous streams of equal length, which are read in parallel. The
  * caller tracks the position. Position k of a stream has token k as input and token k + 1 as
  * target.
+ *
+ * <p>The history of a minibatch is all the text before it, including the earlier streams. So a
+ * model that copies has its whole window, wherever a lease or an evaluation begins.
  */
 public final class Streams {
   private final int[] tokens;
   private final int batch;
   private final int tokensPerStream; // L
+  private final IntBinaryOperator history; // its length, by stream and position
 
   /**
    * @param tokens the token ids; the caller must not modify the array afterwards
@@ -21,6 +26,10 @@ public final class Streams {
    *     an input and a target
    */
   public Streams(int[] tokens, int batch) {
+    this(tokens, batch, (stream, position) -> stream * (tokens.length / batch) + position);
+  }
+
+  private Streams(int[] tokens, int batch, IntBinaryOperator history) {
     if (batch < 1 || tokens.length / batch < 2) {
       throw new IllegalArgumentException(
           "%d tokens are too few for %d streams. Each needs two or more."
@@ -29,6 +38,23 @@ public final class Streams {
     this.tokens = tokens;
     this.batch = batch;
     this.tokensPerStream = tokens.length / batch;
+    this.history = history;
+  }
+
+  /** Returns these streams as separate texts, whose history begins with their own first token. */
+  public Streams apart() {
+    return new Streams(tokens, batch, (stream, position) -> position);
+  }
+
+  /**
+   * Like {@link #apart}, but the streams also take turns in losing their history, once in a period.
+   */
+  public Streams forgetting(int period) {
+    return new Streams(
+        tokens,
+        batch,
+        (stream, position) ->
+            (int) Math.min(position, (position + (long) stream * period / batch) % period));
   }
 
   /** The number of streams, B. */
@@ -75,14 +101,22 @@ public final class Streams {
     int taken = Math.min(steps, length() - position);
     int[] inputs = new int[taken * batch];
     int[] targets = new int[taken * batch];
+    int[] reach = new int[batch];
     for (int stream = 0; stream < batch; stream++) {
       int from = stream * tokensPerStream + position;
+      reach[stream] = history.applyAsInt(stream, position);
       for (int step = 0; step < taken; step++) {
         inputs[step * batch + stream] = tokens[from + step];
         targets[step * batch + stream] = tokens[from + step + 1];
       }
     }
-    return new Minibatch(taken, batch, inputs, targets);
+    return new Minibatch(
+        taken,
+        batch,
+        inputs,
+        targets,
+        (stream, distance) ->
+            distance > reach[stream] ? -1 : tokens[stream * tokensPerStream + position - distance]);
   }
 
   /** The number of minibatches in one pass. */

@@ -1,9 +1,9 @@
 package org.actornas.recurrent.drawing;
 
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import org.actornas.recurrent.form.Activation;
+import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 
 /**
@@ -25,53 +25,52 @@ public final class CellSvg {
   private static final int LEGEND_ITEM = 92;
   private static final int LEGEND_WIDTH = LEGEND_ITEM * Activation.COUNT + 110;
   private static final int LEGEND_HEIGHT = 44;
-  private static final String INK = "#222222";
-  private static final String EDGE = "#555555";
-
   private final RecurrentCell cell;
   private final CellLayout layout;
-  private final String id;
   private final double width;
   private final double row;
-  private final StringBuilder svg = new StringBuilder();
+  private final Svg svg;
 
-  private CellSvg(RecurrentCell cell) {
+  CellSvg(RecurrentCell cell, Svg svg) {
     this.cell = cell;
     this.layout = CellLayout.of(cell);
-    // hash a string, because enum hash codes differ between processes
-    this.id = "cell-" + Integer.toHexString((cell.output().label() + cell).hashCode());
+    this.svg = svg;
     this.row = ROW + Math.min(60, layout.longestSpan() * COLUMN / 10);
     this.width = 2 * MARGIN + Math.max(LEGEND_WIDTH, layout.columnCount() * COLUMN);
   }
 
+  /** Draws a cell, and the whole model beside it if there are parts. */
   public static String draw(RecurrentCell cell) {
-    return new CellSvg(cell).document();
+    // hash a string, because enum hash codes differ between processes
+    Svg svg = new Svg("cell-" + Integer.toHexString((cell.output().label() + cell).hashCode()));
+    CellSvg alone = new CellSvg(cell, svg);
+    if (cell.parts().equals(Parts.NONE)) {
+      svg.begin(
+          alone.width(),
+          alone.height(),
+          "Recurrent cell of " + cell.nodes() + " nodes",
+          alone.description());
+      alone.content();
+    } else {
+      new ModelSvg(cell, svg).drawBeside(alone);
+    }
+    return svg.end();
   }
 
-  private String document() {
-    double height = outputY() + TERMINAL_RADIUS + LEGEND_HEIGHT + MARGIN;
-    add(
-        """
-        <svg xmlns="http://www.w3.org/2000/svg" version="1.1" width="%s" height="%s" \
-        viewBox="0 0 %s %s" role="img" aria-labelledby="%s-title %s-description" \
-        font-family="Helvetica,Arial,'Liberation Sans',sans-serif" font-size="13" fill="%s">
-        """,
-        width, height, width, height, id, id, INK);
-    add("<title id=\"%s-title\">Recurrent cell of %d nodes</title>\n", id, cell.nodes());
-    add("<desc id=\"%s-description\">%s</desc>\n", id, description());
-    add(
-        """
-        <defs><marker id="%s-arrow" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="7" \
-        markerHeight="7" orient="auto"><path d="M0,0.5 L8,4 L0,7.5 z" fill="%s"/></marker></defs>
-        <rect width="%s" height="%s" fill="#ffffff"/>
-        """,
-        id, EDGE, width, height);
+  double width() {
+    return width;
+  }
+
+  double height() {
+    return outputY() + TERMINAL_RADIUS + LEGEND_HEIGHT + MARGIN;
+  }
+
+  void content() {
     inputs();
     edges();
     output();
     nodes();
     legend(outputY() + TERMINAL_RADIUS + LEGEND_HEIGHT / 2.0 + 4);
-    return svg.append("</svg>\n").toString();
   }
 
   private void inputs() {
@@ -100,16 +99,16 @@ public final class CellSvg {
     double meanWidth = Math.max(right - left + NODE_WIDTH, 7 * mean.length());
     double top = meanY() - MEAN_HEIGHT / 2.0;
     for (int leaf : leaves) {
-      add(
+      svg.add(
           "<path d=\"M%s,%s V%s\" fill=\"none\" stroke=\"%s\" stroke-width=\"1.6\""
               + " stroke-dasharray=\"5,4\"/>\n",
-          x(leaf), y(leaf) + NODE_HEIGHT / 2.0, top, EDGE);
+          x(leaf), y(leaf) + NODE_HEIGHT / 2.0, top, Svg.EDGE);
     }
-    add(
+    svg.add(
         "<rect x=\"%s\" y=\"%s\" width=\"%s\" height=\"%d\" rx=\"13\" fill=\"#ffffff\""
             + " stroke=\"%s\" stroke-width=\"1.6\"/>\n",
-        centre - meanWidth / 2, top, meanWidth, MEAN_HEIGHT, INK);
-    text(centre, meanY(), mean);
+        centre - meanWidth / 2, top, meanWidth, MEAN_HEIGHT, Svg.INK);
+    svg.text(centre, meanY(), mean);
     arrow(centre, top + MEAN_HEIGHT, centre, outputY() - TERMINAL_RADIUS);
     terminal(centre, outputY(), "h", "t");
   }
@@ -125,17 +124,8 @@ public final class CellSvg {
 
   private void nodes() {
     for (int node = 0; node < cell.nodes(); node++) {
-      Palette colours = Palette.of(cell.activation(node));
-      add(
-          "<rect x=\"%s\" y=\"%s\" width=\"%d\" height=\"%d\" rx=\"8\" fill=\"%s\" stroke=\"%s\""
-              + " stroke-width=\"1.6\"/>\n",
-          x(node) - NODE_WIDTH / 2.0,
-          y(node) - NODE_HEIGHT / 2.0,
-          NODE_WIDTH,
-          NODE_HEIGHT,
-          colours.fill(),
-          colours.stroke());
-      text(
+      svg.box(x(node), y(node), NODE_WIDTH, NODE_HEIGHT, Palette.of(cell.activation(node)));
+      svg.text(
           x(node),
           y(node),
           "<tspan font-weight=\"bold\">%s</tspan>\u00a0 %s"
@@ -147,50 +137,43 @@ public final class CellSvg {
     double x = (width - LEGEND_WIDTH) / 2;
     for (Activation activation : Activation.values()) {
       Palette colours = Palette.of(activation);
-      add(
+      svg.add(
           "<rect x=\"%s\" y=\"%s\" width=\"18\" height=\"14\" rx=\"4\" fill=\"%s\" stroke=\"%s\""
               + " stroke-width=\"1.4\"/>\n",
           x, y - 7, colours.fill(), colours.stroke());
       legendText(x + 25, y, activation.label());
       x += LEGEND_ITEM;
     }
-    add(
+    svg.add(
         "<path d=\"M%s,%s h26\" stroke=\"%s\" stroke-width=\"1.6\" stroke-dasharray=\"5,4\"/>\n",
-        x, y, EDGE);
+        x, y, Svg.EDGE);
     legendText(x + 33, y, "averaged");
   }
 
   private void legendText(double x, double y, String label) {
-    add("<text x=\"%s\" y=\"%s\" font-size=\"12\">%s</text>\n", x, y + 4.2, label);
+    svg.add("<text x=\"%s\" y=\"%s\" font-size=\"12\">%s</text>\n", x, y + 4.2, label);
   }
 
   private void arrow(double fromX, double fromY, double toX, double toY) {
     double middle = (fromY + toY - STUB) / 2;
-    add(
-        "<path d=\"M%s,%s C%s,%s %s,%s %s,%s V%s\" fill=\"none\" stroke=\"%s\""
-            + " stroke-width=\"1.6\" marker-end=\"url(#%s-arrow)\"/>\n",
-        fromX, fromY, fromX, middle, toX, middle, toX, toY - STUB, toY, EDGE, id);
+    svg.arrow(
+        "M%s,%s C%s,%s %s,%s %s,%s V%s",
+        fromX, fromY, fromX, middle, toX, middle, toX, toY - STUB, toY);
   }
 
   private void terminal(double x, double y, String symbol, String subscript) {
-    add(
+    svg.add(
         "<circle cx=\"%s\" cy=\"%s\" r=\"%d\" fill=\"#ffffff\" stroke=\"%s\""
             + " stroke-width=\"1.6\"/>\n",
-        x, y, TERMINAL_RADIUS, INK);
-    text(
+        x, y, TERMINAL_RADIUS, Svg.INK);
+    svg.text(
         x,
         y,
         "<tspan font-style=\"italic\" font-size=\"15\">%s</tspan><tspan font-size=\"10\" dy=\"4\">%s</tspan>"
             .formatted(symbol, subscript));
   }
 
-  private void text(double centreX, double centreY, String content) {
-    add(
-        "<text x=\"%s\" y=\"%s\" text-anchor=\"middle\">%s</text>\n",
-        centreX, centreY + 4.5, content);
-  }
-
-  private String description() {
+  String description() {
     StringBuilder words = new StringBuilder();
     for (int node = 0; node < cell.nodes(); node++) {
       words.append(
@@ -232,19 +215,5 @@ public final class CellSvg {
 
   private double outputY() {
     return meanY() + MEAN_HEIGHT / 2.0 + 26 + TERMINAL_RADIUS;
-  }
-
-  /** Appends formatted text. Doubles get at most one decimal. */
-  private void add(String format, Object... values) {
-    Object[] shown =
-        Arrays.stream(values)
-            .map(value -> value instanceof Double number ? number(number) : value)
-            .toArray();
-    svg.append(String.format(Locale.ROOT, format, shown));
-  }
-
-  private static String number(double value) {
-    String text = String.format(Locale.ROOT, "%.1f", value);
-    return text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;
   }
 }

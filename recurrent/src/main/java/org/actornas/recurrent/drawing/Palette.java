@@ -3,14 +3,17 @@ package org.actornas.recurrent.drawing;
 import org.actornas.recurrent.form.Activation;
 
 /**
- * The colours of activations. They are light tints of the Okabe-Ito palette, which is safe for
- * colour-blind readers. They also differ in lightness, for black-and-white print.
+ * The colours of activations and parts. They are light tints of the Okabe-Ito palette, which is
+ * safe for colour-blind readers. They also differ in lightness, for black-and-white print.
  */
 enum Palette {
   BLUE("#97c8ee", "#0072b2"),
   ORANGE("#fbdcb4", "#b85a00"),
   GREY("#f4f4f4", "#5a5a5a"),
-  GREEN("#6cbb9f", "#00795a");
+  GREEN("#6cbb9f", "#00795a"),
+  PURPLE("#ebc9dc", "#9c4a78"),
+  YELLOW("#f9f4b3", "#857c00"),
+  WHITE("#ffffff", "#222222");
 
   private final String fill;
   private final String stroke;

@@ -1,7 +1,9 @@
 package org.actornas.recurrent.engine;
 
 import org.actornas.recurrent.form.CellOutput;
+import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.ModelSettings;
+import org.actornas.recurrent.training.PartsCost;
 
 /**
  * The settings of a worker's engine.
@@ -12,7 +14,6 @@ import org.actornas.recurrent.model.ModelSettings;
  * @param scoringStreams the number of parallel streams used to score the whole validation split
  * @param evaluatesChoices whether an evaluation also computes a gradient for each possible choice.
  *     Some strategies need these gradients
- * @param rewardScale the reward of a cell in a controller step is this divided by its perplexity
  * @param sharesDepth whether the minibatches take turns with the depths of a cell
  */
 public record EngineSettings(
@@ -21,8 +22,20 @@ public record EngineSettings(
     int evaluationStreams,
     int scoringStreams,
     boolean evaluatesChoices,
-    float rewardScale,
+    Reward reward,
     boolean sharesDepth) {
+
+  /**
+   * The reward in a controller step is the scale divided by the perplexity, and less for a slow
+   * model.
+   */
+  public record Reward(float scale, PartsCost cost) {
+    /** A perplexity of NaN counts as infinite. */
+    double of(RecurrentCell cell, double perplexity) {
+      return Double.isNaN(perplexity) ? 0 : scale / (perplexity * cost.handicap(cell));
+    }
+  }
+
   /** The nodes that count in a minibatch. Most finalists have two, so every other minibatch has. */
   int depthAt(long minibatch) {
     int nodes = model.shape().nodes();

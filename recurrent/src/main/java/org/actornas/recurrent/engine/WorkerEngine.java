@@ -73,7 +73,7 @@ public final class WorkerEngine implements Engine {
     this.settings = settings;
     this.session = session;
     this.steps = settings.model().steps();
-    this.hidden = settings.model().shape().state();
+    this.hidden = settings.model().shape().sharedState();
     this.training = corpus.streams(Split.TRAIN, settings.model().batch());
     this.validation = corpus.streams(Split.VALID, settings.evaluationStreams());
     this.scoring = corpus.streams(Split.VALID, settings.scoringStreams());
@@ -120,7 +120,7 @@ public final class WorkerEngine implements Engine {
       model.limitDepth(settings.depthAt(step));
       TrainingStep done =
           model.train(
-              new RecurrentCell(architecture, settings.output()),
+              RecurrentCell.ofSearch(architecture, settings.output()),
               training.at(position, steps),
               carry,
               work.learningRate(),
@@ -150,26 +150,26 @@ public final class WorkerEngine implements Engine {
       if (reports.size() == work.architectures().size() - 1) {
         listener.nearlyDone();
       }
-      RecurrentCell cell = new RecurrentCell(architecture, settings.output());
+      RecurrentCell cell = RecurrentCell.ofSearch(architecture, settings.output());
       if (settings.evaluatesChoices()) {
         ChoiceGraph.Scored scored = model.evaluateChoices(cell, minibatch);
-        reports.add(charged(cell, rewarded(Math.exp(scored.loss()))));
+        reports.add(charged(cell, rewarded(cell, Math.exp(scored.loss()))));
         gradients.addAll(
             time.map(cost -> cost.chargedGradients(cell, scored.gradients()))
                 .orElse(scored.gradients()));
       } else {
         double perplexity = model.evaluate(cell, minibatch, zeroState(validation)).perplexity();
-        reports.add(charged(cell, rewarded(perplexity)));
+        reports.add(charged(cell, rewarded(cell, perplexity)));
       }
       progress.addAndGet(minibatch.targets().length);
     }
     return new Outcome.Evaluated(reports, minibatch.targets().length, weightsVersion, gradients);
   }
 
-  /** The report on a cell of a controller step. A perplexity of NaN counts as infinite. */
-  private Report rewarded(double perplexity) {
-    return Objective.PERPLEXITY.report(
-        perplexity, Double.isNaN(perplexity) ? 0 : settings.rewardScale() / perplexity);
+  /** The report on a cell of a controller step. */
+  private Report rewarded(RecurrentCell cell, double perplexity) {
+
+    return Objective.PERPLEXITY.report(perplexity, settings.reward().of(cell, perplexity));
   }
 
   /** The report on a final candidate, from which no policy learns. */
@@ -193,7 +193,7 @@ public final class WorkerEngine implements Engine {
   public Outcome.Evaluated score(Work.Score work, long weightsVersion, Listener listener) {
     List<RecurrentCell> cells =
         work.architectures().stream()
-            .map(cell -> new RecurrentCell(cell, settings.output()))
+            .map(cell -> RecurrentCell.ofSearch(cell, settings.output()))
             .toList();
     List<float[]> carries = new ArrayList<>(Collections.nCopies(cells.size(), zeroState(scoring)));
     List<Minibatch> text = scoring.pass(steps);
@@ -241,7 +241,7 @@ public final class WorkerEngine implements Engine {
     if (!work.isRetraining()) {
       return done; // a finalist keeps the time per token that it had as a candidate
     }
-    RecurrentCell cell = new RecurrentCell(work.architectures().get(0), settings.output());
+    RecurrentCell cell = RecurrentCell.ofSearch(work.architectures().get(0), settings.output());
     return new Outcome.Evaluated(List.of(charged(cell, done.reports().get(0))), done.tokens(), 0);
   }
 

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.InvalidArchitectureException;
 import org.actornas.protocol.architecture.UnrepresentableArchitectureException;
 
@@ -26,7 +27,7 @@ public enum ArchitectureForm {
   /**
    * A cell's decisions in sampling order, as ENAS's authors write them (melodyguan/enas, {@code
    * --child_fixed_arc}). This form can represent every cell, but it does not include the {@link
-   * NodeForm} or the {@link CellOutput}.
+   * NodeForm} or the {@link CellOutput}. Any {@link Parts} follow the integers.
    */
   INTS("ints", ""),
 
@@ -101,6 +102,10 @@ public enum ArchitectureForm {
     if (whose.isEmpty()) {
       return Optional.empty();
     }
+    if (!cell.parts().equals(Parts.NONE)) {
+      return Optional.of(
+          "%s form has only the nodes of a cell, and this model is '%s'".formatted(whose, cell));
+    }
     if (this != DAG_JSON && cell.activation(0) != Activation.TANH) {
       return Optional.of(
           "%s first node is always tanh, and this cell's is %s"
@@ -160,7 +165,7 @@ public enum ArchitectureForm {
         ArchitectureJson file = ArchitectureJson.parse(text);
         yield new ArchitectureText(file.architecture(), Optional.of(file.nodeForm()));
       }
-      case INTS -> new ArchitectureText(RecurrentCell.parse(integers(text)), Optional.empty());
+      case INTS -> new ArchitectureText(ofIntegers(integers(text)), Optional.empty());
       case FIXED_ARC -> {
         String integers = integers(text);
         if (integers.isBlank()) {
@@ -171,6 +176,12 @@ public enum ArchitectureForm {
       case DAG_JSON -> highway(DagJson.parse(text));
       case GENOTYPE -> highway(GenotypeText.parse(text));
     };
+  }
+
+  private static RecurrentCell ofIntegers(String integers) {
+    Architecture decisions = Architecture.parse(integers);
+    return PartsSpace.typed(decisions)
+        .orElseGet(() -> new RecurrentCell(decisions, CellOutput.LEAVES));
   }
 
   private static ArchitectureText highway(RecurrentCell cell) {
@@ -213,7 +224,7 @@ public enum ArchitectureForm {
     }
     String line = start.lines().findFirst().orElse("");
     throw new InvalidArchitectureException(
-        "'%s' has none of the forms %s: expected integers, '{' or 'Genotype('"
+        "'%s' has none of the forms %s: expected integers, 'lstm', '{' or 'Genotype('"
             .formatted(line.length() > 30 ? line.substring(0, 30) + "..." : line, labels()));
   }
 

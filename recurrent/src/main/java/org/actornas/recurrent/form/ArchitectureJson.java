@@ -37,9 +37,17 @@ import org.actornas.protocol.architecture.InvalidArchitectureException;
  * "all"}. {@code parents} contains the parents of nodes 1 to N-1. {@code decisions} contains the
  * same activations and parents again, in sampling order. A file is rejected if {@code decisions}
  * contradicts the other values.
+ *
+ * <p>Each of the {@link Parts} adds a key: {@code "lstm" : true}, {@code "gate" : true} and {@code
+ * "copying" : 1600}. An LSTM has no nodes and no decisions.
  */
 public record ArchitectureJson(RecurrentCell architecture, NodeForm nodeForm) {
   private static final int VERSION = 1;
+
+  /** An LSTM has no nodes, so it has one description whatever their form is. */
+  public ArchitectureJson {
+    nodeForm = architecture.parts().lstm() ? NodeForm.HIGHWAY : nodeForm;
+  }
 
   /**
    * Rejects repeated keys, missing values, null, fractions instead of integers, and text after the
@@ -77,18 +85,29 @@ public record ArchitectureJson(RecurrentCell architecture, NodeForm nodeForm) {
       List<Integer> decisions) {}
 
   private ObjectNode tree() {
-    int nodes = architecture.nodes();
-    return MAPPER.valueToTree(
-        new Keys(
-            VERSION,
-            nodes,
-            nodeForm.label(),
-            architecture.output() == CellOutput.LEAVES ? "" : architecture.output().label(),
-            IntStream.range(0, nodes)
-                .mapToObj(node -> architecture.activation(node).label())
-                .toList(),
-            IntStream.range(1, nodes).mapToObj(architecture::parent).toList(),
-            IntStream.of(architecture.architecture().decisions()).boxed().toList()));
+    Parts parts = architecture.parts();
+    int nodes = parts.lstm() ? 0 : architecture.nodes();
+    ObjectNode tree =
+        MAPPER.valueToTree(
+            new Keys(
+                VERSION,
+                nodes,
+                nodeForm.label(),
+                architecture.output() == CellOutput.LEAVES ? "" : architecture.output().label(),
+                IntStream.range(0, nodes)
+                    .mapToObj(node -> architecture.activation(node).label())
+                    .toList(),
+                IntStream.range(1, nodes).mapToObj(architecture::parent).toList(),
+                IntStream.range(0, 2 * nodes - 1)
+                    .mapToObj(architecture.architecture()::decision)
+                    .toList()));
+    if (parts.lstm()) {
+      tree.put(Parts.LSTM, true);
+    }
+    if (parts.gate()) {
+      tree.put(Parts.GATE, true);
+    }
+    return parts.copies() ? tree.put(Parts.COPYING, parts.window()) : tree;
   }
 
   /**
@@ -108,13 +127,21 @@ public record ArchitectureJson(RecurrentCell architecture, NodeForm nodeForm) {
         StreamSupport.stream(file.path("decisions").spliterator(), false)
             .mapToInt(decision -> decision.asInt(-1))
             .toArray();
+    Parts parts =
+        new Parts(
+            file.path(Parts.LSTM).asBoolean(),
+            file.path(Parts.GATE).asBoolean(),
+            file.path(Parts.COPYING).asInt());
     ArchitectureJson read =
         new ArchitectureJson(
-            new RecurrentCell(
-                Architecture.of(decisions),
-                file.path("output").asText("leaves").equals("leaves")
-                    ? CellOutput.LEAVES
-                    : CellOutput.ALL),
+            parts.lstm()
+                ? RecurrentCell.lstm(parts)
+                : new RecurrentCell(
+                    Architecture.of(decisions),
+                    file.path("output").asText("leaves").equals("leaves")
+                        ? CellOutput.LEAVES
+                        : CellOutput.ALL,
+                    parts),
             file.path("node").asText().equals(NodeForm.PLAIN.label())
                 ? NodeForm.PLAIN
                 : NodeForm.HIGHWAY);

@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
 public record ArchitectureText(RecurrentCell architecture, Optional<NodeForm> nodeForm) {
   private static final Pattern COMMENT = Pattern.compile("\\s*(#|//)");
 
+  /** The plus before a part. That before a digit is a sign. */
+  private static final Pattern PLUS = Pattern.compile("\\+(?=\\s*\\p{L})");
+
   /** A byte order mark, and the mark with which DOS programs end a file. */
   private static final String INVISIBLE = "[\\uFEFF\\x1A]";
 
@@ -22,7 +25,8 @@ public record ArchitectureText(RecurrentCell architecture, Optional<NodeForm> no
   /**
    * Reads a text in any {@link ArchitectureForm}. The name of the form and a colon may precede the
    * cell, as in {@code fixed-arc: 0 2 1 0} or {@code fixed_arc: 0 2 1 0}. Lines before the cell
-   * that begin with {@code #} or {@code //} are comments.
+   * that begin with {@code #} or {@code //} are comments. {@link Parts} may follow the cell, or the
+   * word {@code lstm}.
    *
    * @throws InvalidArchitectureException if the text is not a cell in any of the forms
    */
@@ -35,6 +39,22 @@ public record ArchitectureText(RecurrentCell architecture, Optional<NodeForm> no
             .dropWhile(line -> line.isBlank() || COMMENT.matcher(line).lookingAt())
             .collect(joining("\n"))
             .stripLeading();
+    // a genotype may have comments with any text
+    String[] pieces = cell.contains("#") ? new String[] {cell} : PLUS.split(cell, -1);
+    ArchitectureText alone =
+        pieces[0].strip().equalsIgnoreCase(Parts.LSTM)
+            ? new ArchitectureText(RecurrentCell.lstm(Parts.NONE), Optional.empty())
+            : inAnyForm(pieces[0]);
+    Parts parts = alone.architecture.parts();
+    for (int i = 1; i < pieces.length; i++) {
+      parts = parts.plus(pieces[i]);
+    }
+    return new ArchitectureText(
+        new RecurrentCell(alone.architecture.architecture(), alone.architecture.output(), parts),
+        alone.nodeForm);
+  }
+
+  private static ArchitectureText inAnyForm(String cell) {
     for (ArchitectureForm form : ArchitectureForm.values()) {
       String name = form.label() + ":";
       String start = cell.substring(0, Math.min(cell.length(), name.length())).replace('_', '-');

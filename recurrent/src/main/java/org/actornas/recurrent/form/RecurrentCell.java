@@ -1,7 +1,9 @@
 package org.actornas.recurrent.form;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.InvalidArchitectureException;
@@ -15,9 +17,11 @@ import org.actornas.protocol.architecture.SearchSpace;
  * <p>The 2N-1 decisions have the same order as in ENAS: {@code act_0, prev_1, act_1, ...,
  * prev_{N-1}, act_{N-1}}. Node 0 reads the input and the previous state.
  *
+ * @param architecture the decisions of the cell alone; those of one node if an LSTM replaces it
  * @param output the nodes whose mean is the cell's output
+ * @param parts what the language model has around the cell
  */
-public record RecurrentCell(Architecture architecture, CellOutput output) {
+public record RecurrentCell(Architecture architecture, CellOutput output, Parts parts) {
   /** The maximum number of nodes. */
   public static final int MAX_NODES = 64;
 
@@ -47,6 +51,23 @@ public record RecurrentCell(Architecture architecture, CellOutput output) {
                     choices - 1));
       }
     }
+  }
+
+  /** A cell without parts. */
+  public RecurrentCell(Architecture architecture, CellOutput output) {
+    this(architecture, output, Parts.NONE);
+  }
+
+  /** An LSTM with some parts. */
+  public static RecurrentCell lstm(Parts parts) {
+    return new RecurrentCell(Architecture.of(0), CellOutput.LEAVES, parts.withLstm());
+  }
+
+  /** Reads an architecture of a search, whose space may have parts. */
+  public static RecurrentCell ofSearch(Architecture architecture, CellOutput output) {
+    return PartsSpace.has(architecture)
+        ? PartsSpace.cell(architecture, output)
+        : new RecurrentCell(architecture, output);
   }
 
   /** Makes a cell from its 2N-1 decisions. Its output is the mean of its leaves. */
@@ -131,9 +152,24 @@ public record RecurrentCell(Architecture architecture, CellOutput output) {
         : leaves();
   }
 
-  /** The decisions, separated by spaces. */
+  /** Returns the cell of this many nodes, without parts. Further nodes have the decisions 0. */
+  public RecurrentCell resized(int nodes) {
+    return new RecurrentCell(
+        Architecture.of(Arrays.copyOf(architecture.decisions(), 2 * nodes - 1)), output);
+  }
+
+  /** Describes the model for people, as in "an LSTM that copies from its last 400 tokens". */
+  public String description() {
+    return (parts.lstm() ? "an LSTM" : "a cell of " + nodes() + (nodes() == 1 ? " node" : " nodes"))
+        + (parts.gate() ? " with a gated state" : "")
+        + (parts.copies()
+            ? String.format(Locale.ROOT, " that copies from its last %,d tokens", parts.window())
+            : "");
+  }
+
+  /** The decisions, separated by spaces, or {@code lstm}. Any parts follow. */
   @Override
   public String toString() {
-    return architecture.text();
+    return (parts.lstm() ? Parts.LSTM : architecture.text()) + parts.suffix();
   }
 }

@@ -12,6 +12,7 @@ import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.Gpus;
 import org.actornas.tensorflow.SessionSettings;
 import org.tensorflow.Graph;
+import org.tensorflow.Operation;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.Signature;
@@ -47,6 +48,9 @@ public final class ExportedModel implements AutoCloseable {
 
   /** Output: the hidden state after the last token, float32 [B, H]. */
   public static final String NEXT_STATE = "next_state";
+
+  /** In a model that copies, the operation with the last K tokens of the next state, [B, K]. */
+  public static final String REMEMBERED = "remembered_tokens";
 
   private final Lexicon lexicon;
   private final SignatureDef signature;
@@ -122,6 +126,22 @@ public final class ExportedModel implements AutoCloseable {
     Outputs outputs = new Outputs(new float[0], zeroState(1));
     for (int id : lexicon.idsAfterLineEnd(prompt)) {
       outputs = predict(new int[] {id}, outputs.state());
+    }
+    return outputs;
+  }
+
+  /**
+   * Reads a token that the model has drawn itself. A model that copies then forgets an earlier one,
+   * because each repetition of its own text would make the next one more likely.
+   *
+   * @param drawn the number of drawn tokens, including this one
+   * @param kept the number of drawn tokens that the model keeps
+   */
+  Outputs afterOwn(int id, Outputs before, long drawn, int kept) {
+    Outputs outputs = predict(new int[] {id}, before.state());
+    Operation remembered = graph.operation(REMEMBERED);
+    if (remembered != null && kept < Math.min(drawn, remembered.output(0).shape().get(1))) {
+      outputs.state()[stateSize - 1 - kept] = 0;
     }
     return outputs;
   }

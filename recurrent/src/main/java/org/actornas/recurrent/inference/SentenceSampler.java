@@ -59,7 +59,7 @@ public final class SentenceSampler {
         return new Sentence(text(tokens), added, ends);
       }
       tokens.add(vocabulary.word(id));
-      outputs = model.predict(new int[] {id}, outputs.state());
+      outputs = model.afterOwn(id, outputs, added + 1L, sampling.remembered());
     }
   }
 

@@ -16,6 +16,7 @@ public final class TextSampler {
   private final TextDecoder decoder;
   private final String prompt;
   private ExportedModel.Outputs outputs;
+  private long drawn;
 
   public TextSampler(
       ExportedModel model, List<String> prompt, Sampling sampling, RandomGenerator random) {
@@ -41,7 +42,7 @@ public final class TextSampler {
     int id =
         sampling.draw(
             outputs.logProbabilities(), model.lexicon().vocabulary(), any -> false, random);
-    outputs = model.predict(new int[] {id}, outputs.state());
+    outputs = model.afterOwn(id, outputs, ++drawn, sampling.remembered());
     return printable(decoder.text(id));
   }
 

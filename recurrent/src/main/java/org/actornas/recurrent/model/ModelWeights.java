@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.recurrent.cell.ArchitectureInput;
 import org.actornas.recurrent.cell.CellBlocks;
@@ -77,7 +78,12 @@ final class ModelWeights {
 
   /** Returns the variables that a cell uses. */
   CellVariables of(Ops tf, ArchitectureInput architecture) {
-    return new FedCell(tf, architecture);
+    return new FedCell(tf, architecture.edges(), UnaryOperator.identity());
+  }
+
+  /** Returns the variables that the LSTM uses. */
+  CellVariables ofLstm(Ops tf) {
+    return new FedCell(tf, List.of(), CellBlocks::ofLstm);
   }
 
   /** The matrices of all edges, [edges, H, C]. */
@@ -89,8 +95,11 @@ final class ModelWeights {
     private final List<Operand<TInt32>> ids; // the edges into nodes 1 to N-1, scalars
     private final List<Operand<TFloat32>> matrices = new ArrayList<>(); // of these edges, [H, C]
 
-    FedCell(Ops tf, ArchitectureInput architecture) {
-      this.ids = architecture.edges();
+    private final UnaryOperator<BlockName> own; // finds the blocks of node 0
+
+    FedCell(Ops tf, List<Operand<TInt32>> ids, UnaryOperator<BlockName> own) {
+      this.ids = ids;
+      this.own = own;
       ids.forEach(id -> matrices.add(tf.resourceGather(edges, id, TFloat32.class)));
     }
 
@@ -101,16 +110,17 @@ final class ModelWeights {
     @Override
     public CellWeights weights() {
       List<Operand<TFloat32>> byNode = new ArrayList<>();
-      byNode.add(value(CellBlocks.RECURRENT));
+      byNode.add(value(own.apply(CellBlocks.RECURRENT)));
       byNode.addAll(matrices);
       return new CellWeights(
           value(CellBlocks.EMBEDDING),
           value(CellBlocks.SOFTMAX_BIAS),
           value(shape.tied() ? CellBlocks.EMBEDDING : CellBlocks.DECODER),
-          value(CellBlocks.INPUT),
-          value(CellBlocks.INPUT_BIAS),
+          value(own.apply(CellBlocks.INPUT)),
+          value(own.apply(CellBlocks.INPUT_BIAS)),
           byNode,
-          Optional.empty());
+          shape.partWeights().keySet().stream()
+              .collect(Collectors.toMap(name -> name, name -> value(CellBlocks.ofPart(name)))));
     }
 
     @Override
@@ -120,9 +130,12 @@ final class ModelWeights {
       }
       optimizer.add(variable(CellBlocks.EMBEDDING), gradients.embedding());
       optimizer.add(variable(CellBlocks.SOFTMAX_BIAS), gradients.softmaxBias());
-      optimizer.add(variable(CellBlocks.INPUT), gradients.input());
-      optimizer.add(variable(CellBlocks.INPUT_BIAS), gradients.inputBias());
-      optimizer.add(variable(CellBlocks.RECURRENT), gradients.matrices().get(0));
+      optimizer.add(variable(own.apply(CellBlocks.INPUT)), gradients.input());
+      optimizer.add(variable(own.apply(CellBlocks.INPUT_BIAS)), gradients.inputBias());
+      optimizer.add(variable(own.apply(CellBlocks.RECURRENT)), gradients.matrices().get(0));
+      gradients
+          .further()
+          .forEach((name, gradient) -> optimizer.add(variable(CellBlocks.ofPart(name)), gradient));
       for (int i = 0; i < ids.size(); i++) {
         optimizer.add(edges, ids.get(i), matrices.get(i), gradients.matrices().get(i + 1));
       }

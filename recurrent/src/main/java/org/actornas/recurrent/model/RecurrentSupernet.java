@@ -49,6 +49,6 @@ public record RecurrentSupernet(ModelSettings model, InitialWeights initial, int
 
   @Override
   public long cursorBytes() {
-    return (long) Float.BYTES * model.batch() * model.shape().state();
+    return (long) Float.BYTES * model.batch() * model.shape().sharedState();
   }
 }

@@ -1,15 +1,20 @@
 package org.actornas.recurrent.model;
 
+import java.util.function.Function;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.recurrent.cell.ArchitectureInput;
+import org.actornas.recurrent.cell.CellVariables;
 import org.actornas.recurrent.cell.ChoiceGraph;
 import org.actornas.recurrent.cell.EvaluationGraph;
+import org.actornas.recurrent.cell.FixedArchitecture;
 import org.actornas.recurrent.cell.GraphScope;
 import org.actornas.recurrent.cell.MinibatchScore;
+import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.cell.TrainingGraph;
 import org.actornas.recurrent.cell.TrainingStep;
 import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.cell.Wiring;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.tensorflow.Feeds;
@@ -17,6 +22,7 @@ import org.actornas.tensorflow.SessionSettings;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Graph;
 import org.tensorflow.Session;
+import org.tensorflow.op.Ops;
 import org.tensorflow.proto.StepStats;
 
 /**
@@ -33,8 +39,8 @@ public final class SharedModel implements AutoCloseable {
   private final Session session;
   private final ModelWeights weights;
   private final ArchitectureInput architecture;
-  private final TrainingGraph training;
-  private final EvaluationGraph evaluation;
+  private final Graphs ofCells;
+  private final Graphs ofLstm;
   private final GraphScope scope;
 
   /** Built when it is first used, because most strategies do not need it. */
@@ -42,6 +48,11 @@ public final class SharedModel implements AutoCloseable {
 
   private @Nullable DeviceDeltas deltas;
   private int depth = RecurrentCell.MAX_NODES;
+
+  /**
+   * @param state the number of values that a stream carries in these graphs
+   */
+  private record Graphs(TrainingGraph training, EvaluationGraph evaluation, int state) {}
 
   /**
    * Builds the graph and opens a session on it.
@@ -56,24 +67,16 @@ public final class SharedModel implements AutoCloseable {
       scope = GraphScope.of(graph, sessionSettings);
       weights = new ModelWeights(scope.named("weights").tf(), shape, "");
       architecture = new ArchitectureInput(scope.named("architecture").tf(), shape.nodes());
-      GraphScope trainingScope = scope.named("training");
-      training =
-          new TrainingGraph(
-              trainingScope,
-              shape,
-              settings.batch(),
-              settings.regularization(),
-              weights.of(trainingScope.tf(), architecture),
-              architecture,
-              random);
-      GraphScope evaluationScope = scope.named("evaluation");
-      evaluation =
-          new EvaluationGraph(
-              evaluationScope,
-              shape,
-              settings.regularization().maxHiddenNorm(),
-              weights.of(evaluationScope.tf(), architecture).weights(),
-              architecture);
+      ofCells = graphs(scope, shape, architecture, tf -> weights.of(tf, architecture), random);
+      ofLstm =
+          shape.parts().lstm()
+              ? graphs(
+                  scope.named("lstm"),
+                  shape.asLstm(),
+                  new FixedArchitecture(RecurrentCell.of(0)),
+                  weights::ofLstm,
+                  random)
+              : ofCells;
       session = sessionSettings.open(graph);
     } catch (RuntimeException | Error e) {
       graph.close();
@@ -85,6 +88,33 @@ public final class SharedModel implements AutoCloseable {
       close();
       throw e;
     }
+  }
+
+  private Graphs graphs(
+      GraphScope within,
+      WeightsShape shape,
+      Wiring wiring,
+      Function<Ops, CellVariables> variables,
+      CounterRandom random) {
+    GraphScope training = within.named("training");
+    GraphScope evaluation = within.named("evaluation");
+    Regularization regularization = settings.regularization();
+    return new Graphs(
+        new TrainingGraph(
+            training,
+            shape,
+            settings.batch(),
+            regularization,
+            variables.apply(training.tf()),
+            wiring,
+            random),
+        new EvaluationGraph(
+            evaluation,
+            shape,
+            regularization.maxHiddenNorm(),
+            variables.apply(evaluation.tf()).weights(),
+            wiring),
+        shape.state());
   }
 
   /**
@@ -106,7 +136,22 @@ public final class SharedModel implements AutoCloseable {
               .formatted(minibatch.batch(), minibatch.steps(), settings.batch(), settings.steps()));
     }
     try (Feeds run = fed(cell)) {
-      return training.train(run, minibatch, carry, learningRate, counter);
+      Graphs graphs = cell.parts().lstm() ? ofLstm : ofCells;
+      TrainingStep step =
+          graphs
+              .training()
+              .train(
+                  run,
+                  minibatch,
+                  resized(carry, carried(), graphs.state()),
+                  cell.parts(),
+                  learningRate,
+                  counter);
+      return new TrainingStep(
+          step.loss(),
+          step.gradientNorm(),
+          step.applied(),
+          resized(step.carry(), graphs.state(), carried()));
     }
   }
 
@@ -116,7 +161,7 @@ public final class SharedModel implements AutoCloseable {
    */
   public StepStats traceTraining(RecurrentCell cell, Minibatch minibatch, float[] carry) {
     try (Feeds run = fed(cell).traced()) {
-      var unused = training.train(run, minibatch, carry, 0, 0);
+      var unused = ofCells.training().train(run, minibatch, carry, cell.parts(), 0, 0);
       return run.trace();
     }
   }
@@ -130,8 +175,30 @@ public final class SharedModel implements AutoCloseable {
    */
   public MinibatchScore evaluate(RecurrentCell cell, Minibatch minibatch, float[] carry) {
     try (Feeds run = fed(cell)) {
-      return evaluation.evaluate(run, minibatch, carry);
+      Graphs graphs = cell.parts().lstm() ? ofLstm : ofCells;
+      MinibatchScore score =
+          graphs
+              .evaluation()
+              .evaluate(run, minibatch, resized(carry, carried(), graphs.state()), cell.parts());
+      return new MinibatchScore(
+          score.totalLoss(), score.tokens(), resized(score.carry(), graphs.state(), carried()));
     }
+  }
+
+  private int carried() {
+    return settings.shape().sharedState();
+  }
+
+  /** Drops or adds the memory of each stream, which the LSTM has and a cell may lack. */
+  private static float[] resized(float[] state, int width, int wanted) {
+    if (width == wanted) {
+      return state;
+    }
+    float[] other = new float[state.length / width * wanted];
+    for (int stream = 0; stream < state.length / width; stream++) {
+      System.arraycopy(state, stream * width, other, stream * wanted, Math.min(width, wanted));
+    }
+    return other;
   }
 
   /**
@@ -164,12 +231,8 @@ public final class SharedModel implements AutoCloseable {
 
   /** Prepares a session run with the cell as input. */
   private Feeds fed(RecurrentCell cell) {
-    if (cell.nodes() != settings.shape().nodes()) {
-      throw new IllegalArgumentException(
-          "a cell of %d nodes does not fit weights for %d"
-              .formatted(cell.nodes(), settings.shape().nodes()));
-    }
-    return architecture.feed(new Feeds(session), cell, depth);
+    RecurrentCell computed = settings.shape().computed(cell);
+    return architecture.feed(new Feeds(session), computed, Math.min(depth, cell.nodes()));
   }
 
   /**

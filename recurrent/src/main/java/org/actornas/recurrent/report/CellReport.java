@@ -1,5 +1,6 @@
 package org.actornas.recurrent.report;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -7,13 +8,14 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.actornas.analysis.evidence.DecisionKind;
 import org.actornas.analysis.evidence.PairMeasure;
 import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.recurrent.drawing.CellSvg;
-import org.actornas.recurrent.form.CellOutput;
+import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.report.EditDistance.Labels;
 import org.actornas.runs.CorpusFacts;
@@ -33,16 +35,14 @@ public class CellReport implements ReportAdditions {
               List.of("paper, PTB: unsupervised", "?", "–", "?", "–", "−0.028", "–", "−0.001")),
           " The paper's cells marked ? hold −0.315, −0.160, −0.072 in an order that is not known. A dash marks a column that the paper does not have.");
 
-  private final int nodes;
-  private final CellOutput output;
+  private final Cells cells;
   private final Optional<CorpusFacts> corpus;
 
   /**
    * @param corpus the text on which the cells were trained; empty if a user's program judged them
    */
-  public CellReport(int nodes, CellOutput output, Optional<CorpusFacts> corpus) {
-    this.nodes = nodes;
-    this.output = output;
+  public CellReport(Cells cells, Optional<CorpusFacts> corpus) {
+    this.cells = cells;
     this.corpus = corpus;
   }
 
@@ -65,47 +65,75 @@ public class CellReport implements ReportAdditions {
             "corpora",
             corpus.map(CorpusFacts::hash).orElse(""),
             "numbers of nodes",
-            Integer.toString(nodes)));
+            cells.nodes() + (cells.hasParts() ? " with parts" : "")));
   }
 
   @Override
   public Optional<String> figure(Architecture architecture) {
+    RecurrentCell cell = cells.cell(architecture);
+    String ofCell =
+        """
+        The cell reads x<sub>t</sub> and h<sub>t−1</sub> at the top. Each node applies \
+        its activation to the node above it. The output and next state h<sub>t</sub> is the mean at \
+        the bottom. A leaf is a node that no other node reads. As text, in sampling order (the activation of the first \
+        node, then for each further node the node that it reads and its activation):""";
+    String caption =
+        (cells.hasParts() ? "The model is " + cell.description() + ". " : "")
+            + (cell.parts().lstm() ? "As text:" : ofCell);
     return Optional.of(
         """
         <figure class="cell">
         <div class="drawing">%s</div>
-        <figcaption>The cell reads x<sub>t</sub> and h<sub>t−1</sub> at the top. Each node applies \
-        its activation to the node above it. The output and next state h<sub>t</sub> is the mean at \
-        the bottom. A leaf is a node that no other node reads. As text, in sampling order (the activation of the first \
-        node, then for each further node the node that it reads and its activation): \
-        <code class="text">%s</code></figcaption>
+        <figcaption>%s <code class="text">%s</code></figcaption>
         </figure>
         """
-            .formatted(CellSvg.draw(cell(architecture)), architecture.text()));
+            .formatted(CellSvg.draw(cell), caption, cell));
   }
 
   /** Edit distances take about 25 seconds on two cores for a run with 100 cells of 12 nodes. */
   @Override
   public List<PairMeasure> pairMeasures(SearchSpace space) {
-    return List.of(
-        common("common activations", CommonParts::activations),
-        common("common activations (published code)", CommonParts::activationsOnEdges),
-        common("common connections", CommonParts::connections),
-        common("common connections (published code)", CommonParts::edges),
-        editDistance("edit distance", Labels.COUNTED),
-        editDistance("edit distance (no labels)", Labels.IGNORED));
+    List<PairMeasure> measures =
+        new ArrayList<>(
+            List.of(
+                common("common activations", CommonParts::activations),
+                common("common activations (published code)", CommonParts::activationsOnEdges),
+                common("common connections", CommonParts::connections),
+                common("common connections (published code)", CommonParts::edges),
+                editDistance("edit distance", Labels.COUNTED),
+                editDistance("edit distance (no labels)", Labels.IGNORED)));
+    if (cells.hasParts()) {
+      measures.add(PairMeasure.of("common parts", (a, b) -> cells.leading() - otherParts(a, b)));
+    }
+    return measures;
+  }
+
+  /** The number of decisions before the cell's in which two architectures differ. */
+  private int otherParts(Architecture a, Architecture b) {
+    return (int)
+        IntStream.range(0, cells.leading()).filter(i -> a.decision(i) != b.decision(i)).count();
   }
 
   private PairMeasure common(String title, ToIntFunction<CommonParts> count) {
-    return PairMeasure.of(title, (a, b) -> count.applyAsInt(CommonParts.of(cell(a), cell(b))));
+    return PairMeasure.of(title, (a, b) -> count.applyAsInt(common(cells.cell(a), cells.cell(b))));
   }
 
+  /** Compares the nodes that both cells have. An LSTM has none. */
+  private static CommonParts common(RecurrentCell a, RecurrentCell b) {
+    int nodes = Math.min(a.nodes(), b.nodes());
+    return a.parts().lstm() || b.parts().lstm()
+        ? new CommonParts(0, 0, 0, 0)
+        : CommonParts.of(a.resized(nodes), b.resized(nodes));
+  }
+
+  /** Another part is one more edit. An LSTM counts as a cell of one node. */
   private PairMeasure editDistance(String title, Labels labels) {
+    int nodes = cells.nodes();
     return new PairMeasure(
         title,
         () -> {
           EditDistance distance = new EditDistance(labels);
-          return (a, b) -> distance.between(cell(a), cell(b));
+          return (a, b) -> distance.between(cells.cell(a), cells.cell(b)) + otherParts(a, b);
         },
         nodes > EditDistance.MAX_NODES
             ? Optional.of(
@@ -120,20 +148,34 @@ public class CellReport implements ReportAdditions {
    */
   @Override
   public List<DecisionKind> decisionKinds(SearchSpace space) {
-    IntFunction<String> node = step -> Integer.toString(RecurrentCell.nodeOf(step));
-    return List.of(
-        DecisionKind.of(
-            "activations", "node", IntStream.range(0, nodes).map(j -> 2 * j).toArray(), node),
-        DecisionKind.of(
-            "parents", "node", IntStream.range(2, nodes).map(j -> 2 * j - 1).toArray(), node));
+    int first = cells.leading();
+    IntFunction<String> node = step -> Integer.toString(RecurrentCell.nodeOf(step - first));
+    return Stream.of(
+            DecisionKind.of("parts", "decision", IntStream.range(0, first).toArray(), space::name),
+            DecisionKind.of(
+                "activations",
+                "node",
+                IntStream.range(0, cells.nodes()).map(j -> first + 2 * j).toArray(),
+                node),
+            DecisionKind.of(
+                "parents",
+                "node",
+                IntStream.range(2, cells.nodes()).map(j -> first + 2 * j - 1).toArray(),
+                node))
+        .skip(cells.hasParts() ? 0 : 1)
+        .toList();
   }
 
   @Override
   public Published published(String table) {
-    return table.equals("table1") ? TABLE_1 : Published.NONE;
-  }
-
-  private RecurrentCell cell(Architecture architecture) {
-    return new RecurrentCell(architecture, output);
+    if (!table.equals("table1")) {
+      return Published.NONE;
+    }
+    List<String> ofParts = cells.hasParts() ? List.of("–") : List.of();
+    return new Published(
+        TABLE_1.rows().stream()
+            .map(row -> Stream.concat(row.stream(), ofParts.stream()).toList())
+            .toList(),
+        TABLE_1.remark());
   }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.recurrent.corpus.Quality;
-import org.actornas.recurrent.form.CellOutput;
+import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.scratch.BitsPerByte;
 import org.actornas.runs.CorpusFacts;
 
@@ -28,7 +28,7 @@ public final class LanguageModelReport extends CellReport {
   /** The result of the finals in a sentence, and their models if those differ in their settings. */
   public record Comparison(String sentence, Optional<FinalsTable> models) {}
 
-  private final int nodes;
+  private final Cells cells;
   private final CorpusFacts corpus;
   private final boolean estimated;
   private final Optional<Comparison> comparison;
@@ -40,14 +40,13 @@ public final class LanguageModelReport extends CellReport {
    * @param comparison how the winner of the finals compares with the LSTM
    */
   public LanguageModelReport(
-      int nodes,
-      CellOutput output,
+      Cells cells,
       CorpusFacts corpus,
       boolean estimated,
       Optional<TrainedBest> trained,
       Optional<Comparison> comparison) {
-    super(nodes, output, Optional.of(corpus));
-    this.nodes = nodes;
+    super(cells, Optional.of(corpus));
+    this.cells = cells;
     this.corpus = corpus;
     this.estimated = estimated;
     this.trained = trained;
@@ -86,8 +85,16 @@ public final class LanguageModelReport extends CellReport {
             + " frequencies: a model that ignores the context. A search whose cells stay above this line has learned nothing about sentences.");
     texts.put(
         Passage.CHOICES,
-        " Activations have 4 choices. The parent of node j, the node that it reads, has j choices.");
-    texts.put(Passage.UNIFORM, "A uniform controller of " + nodes + " nodes");
+        " Activations have 4 choices. The parent of node j, the node that it reads, has j choices."
+            + (cells.hasParts()
+                ? " The parts are the window of copying, the gate, and the LSTM or the number of nodes."
+                : ""));
+    texts.put(
+        Passage.UNIFORM,
+        "A uniform controller of "
+            + cells.nodes()
+            + " nodes"
+            + (cells.hasParts() ? " with parts" : ""));
     return texts;
   }
 

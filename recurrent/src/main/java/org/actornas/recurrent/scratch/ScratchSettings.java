@@ -148,9 +148,11 @@ public record ScratchSettings(
 
   public CellShape shape(RecurrentCell cell, NodeForm nodeForm, int vocabulary) {
     int embedding = sizes.embeddingFor(vocabulary);
-    WeightsShape given =
+    WeightsShape ofCell =
         new WeightsShape(vocabulary, embedding, Math.max(1, sizes.hidden()), cell.nodes(), nodeForm)
-            .withMemory(sizes.memory());
+            .withMemory(sizes.memory())
+            .with(cell.parts());
+    WeightsShape given = cell.parts().lstm() ? ofCell.asLstm() : ofCell;
     if (sizes.hidden() == 0) {
       return new CellShape(cell, given).filling(embedding, sizes.parameters());
     }

@@ -45,6 +45,9 @@ public final class ScratchTrainer implements AutoCloseable {
 
   private static final double NANOS = 1e9;
 
+  /** A model that copies must learn to begin with an empty window, as it does on any new text. */
+  private static final int FORGETTING = 1 << 14;
+
   private final ScratchSettings settings;
   private final LongToDoubleFunction cooling;
   private final Corpus corpus;
@@ -110,7 +113,7 @@ public final class ScratchTrainer implements AutoCloseable {
     this.corpus = corpus;
     this.nanoTime = nanoTime;
     settings.requireText(corpus);
-    this.training = corpus.streams(Split.TRAIN, settings.sizes().batch());
+    this.training = corpus.streams(Split.TRAIN, settings.sizes().batch()).forgetting(FORGETTING);
     this.validation = corpus.streams(Split.VALID, settings.testStreams());
 
     CounterRandom random = new CounterRandom(settings.seed());

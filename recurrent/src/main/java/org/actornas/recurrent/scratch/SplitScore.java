@@ -7,8 +7,8 @@ import org.actornas.recurrent.scratch.model.CellModel;
 
 /**
  * The score of a whole split, read in S parallel streams. The hidden state is zero at the beginning
- * of the streams and is never reset. Every token is scored once, except the first token of each
- * stream.
+ * of the streams and is never reset. No stream copies from another one, so an exported model
+ * reaches the same score. Every token is scored once, except the first token of each stream.
  *
  * @param totalLoss the sum of the losses of all targets, in nats
  * @param tokensScored the number of targets
@@ -34,7 +34,7 @@ public record SplitScore(double totalLoss, long tokensScored, int tokensLeftOut)
     float[] carry = new float[streams.batch() * model.shape().sizes().state()];
     double totalLoss = 0;
     long tokens = 0;
-    for (Minibatch minibatch : streams.pass(STEPS)) {
+    for (Minibatch minibatch : streams.apart().pass(STEPS)) {
       MinibatchScore evaluation = model.evaluate(weights, minibatch, carry);
       totalLoss += evaluation.totalLoss();
       tokens += evaluation.tokens();

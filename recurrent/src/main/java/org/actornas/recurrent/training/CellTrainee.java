@@ -23,6 +23,7 @@ import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.Choice;
 import org.actornas.recurrent.scratch.Preview;
@@ -90,9 +91,13 @@ public final class CellTrainee implements Trainee {
       Function<String, Identity> identity) {
     /** Returns the LSTM for a cell. If there is a bound, the LSTM fills it. */
     CellShape lstmBeside(CellShape cell) {
-      return lstm == LstmSize.SAME_PARAMETERS && settings.sizes().parameters() > 0
+      return fillsBound()
           ? cell.asLstm(1).filling(cell.sizes().embedding(), settings.sizes().parameters())
           : lstm.beside(cell);
+    }
+
+    boolean fillsBound() {
+      return lstm == LstmSize.SAME_PARAMETERS && settings.sizes().parameters() > 0;
     }
   }
 
@@ -128,6 +133,9 @@ public final class CellTrainee implements Trainee {
   private final TrainingListener progress;
   private final ScratchTrainer trainer;
 
+  /** Whether an LSTM is trained in place of the architecture, which only gives its size. */
+  private final boolean standsIn;
+
   private CellTrainee(Bench bench, Work.TrainFromScratch work, Engine.Listener listener) {
     this.bench = bench;
     this.work = work;
@@ -145,10 +153,11 @@ public final class CellTrainee implements Trainee {
     this.identity =
         TrainingPlan.identity(bench.recipe.identity().apply(bench.corpus.hash()), cell, nodeForm);
     CellShape shape = settings.shape(cell, nodeForm, bench.corpus);
+    this.standsIn = work.yardstick() && !cell.equals(RecurrentCell.lstm(Parts.NONE));
     this.trainer =
         new ScratchTrainer(
             settings,
-            work.yardstick() ? bench.recipe.lstmBeside(shape) : shape,
+            standsIn ? bench.recipe.lstmBeside(shape) : shape,
             work.isRetraining() && settings.descent().adamW().isEmpty() ? step -> 1 : work::cooling,
             bench.corpus,
             bench.seat.session(),
@@ -297,11 +306,11 @@ public final class CellTrainee implements Trainee {
     numbers.put(PARAMETERS, trained.shape().parameters());
 
     numbers.put(LEARNING_RATE, settings.descent().learningRate());
-    if (!trained.shape().sizes().isLstm()) {
+    if (!standsIn) {
       addTimes(trained.shape(), numbers);
     }
     BestCellFolder.write(
-        (work.yardstick() ? RunFile.YARDSTICK : RunFile.BEST).in(state), trained, bench.corpus);
+        (standsIn ? RunFile.YARDSTICK : RunFile.BEST).in(state), trained, bench.corpus);
     return Report.of(0, Report.NamedNumber.all(numbers));
   }
 

@@ -12,12 +12,13 @@ import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.Choice;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.runs.plan.Lineup;
 import org.actornas.runs.plan.Variant;
 import org.actornas.runs.plan.Variants;
 
 /**
  * The depths, sizes and settings that the finals try. Each variant departs from the usual model in
- * one way, so that few finalists say much.
+ * one way, so that few finalists say much. With parts, the controller has decided the depth.
  */
 public record CellVariants(CellTrainee.Recipe recipe, Cells cells, int vocabulary) {
   /**
@@ -54,28 +55,36 @@ public record CellVariants(CellTrainee.Recipe recipe, Cells cells, int vocabular
    * @param tested the tokens that a trained model reads in its last tests, at twice the speed of
    *     training
    */
-  public Variants all(double sharedWork, double tested) {
+  public Variants all(double sharedWork, double tested, PartsCost cost) {
     ScratchSettings settings = recipe.settings();
     List<Variant> all = new ArrayList<>();
-    for (Departure one : recipe.choices().isEmpty() ? List.<Departure>of() : DEPARTURES) {
+    List<Departure> least = cells.hasParts() ? List.of(USUAL) : List.of();
+    for (Departure one : recipe.choices().isEmpty() ? least : DEPARTURES) {
       Map<String, Double> values = values(one);
       int nodes = decides(Choice.NODES) ? Math.min(one.nodes, cells.nodes()) : cells.nodes();
       while (nodes > fewestNodes() && !fits(settings.with(values), nodes)) {
         nodes--;
       }
       if (fits(settings.with(values), nodes)) {
-        all.add(new Variant(all.size(), 2 * nodes - 1, Report.NamedNumber.all(values)));
+        all.add(
+            new Variant(
+                all.size(),
+                cells.hasParts() ? cells.space().size() : 2 * nodes - 1,
+                Report.NamedNumber.all(values)));
       }
     }
     return new Variants(
         all,
         shape(settings, fewestNodes()).parameters() * settings.sizes().tokens() / sharedWork,
-        tested / 2 / settings.sizes().tokens());
+        tested / 2 / settings.sizes().tokens(),
+        cells.hasParts()
+            ? new PartsLineup(cells, cost, recipe.fillsBound() && settings.sizes().hidden() == 0)
+            : Lineup.RANKED);
   }
 
   /** The fewest nodes that a finalist may have. */
   public int fewestNodes() {
-    return decides(Choice.NODES) ? 1 : cells.nodes();
+    return cells.hasParts() || decides(Choice.NODES) ? 1 : cells.nodes();
   }
 
   private Map<String, Double> values(Departure one) {

@@ -39,6 +39,8 @@ public record TrainingPlan(
   static Identity identity(Identity conditions, RecurrentCell cell, NodeForm nodeForm) {
     return conditions.with(
         TrainingCheckpoints.CELL,
-        "%s (%s, %s)".formatted(cell, nodeForm.label(), cell.output().label()));
+        cell.parts().lstm()
+            ? cell.toString()
+            : "%s (%s, %s)".formatted(cell, nodeForm.label(), cell.output().label()));
   }
 }

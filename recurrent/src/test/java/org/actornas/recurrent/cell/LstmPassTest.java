@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.Arrays;
+import java.util.function.Predicate;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.scratch.model.CellModel;
@@ -72,19 +73,29 @@ class LstmPassTest {
   }
 
   static void requireFiniteDifferences(CellShape shape, float step, double tolerance) {
-    WeightSet weights = shape.initialWeights(Drawn.RANDOM, 0.9f);
+    requireFiniteDifferences(
+        shape, shape.initialWeights(Drawn.RANDOM, 0.9f), TEXT, any -> true, step, tolerance);
+  }
+
+  static void requireFiniteDifferences(
+      CellShape shape,
+      WeightSet weights,
+      Minibatch text,
+      Predicate<String> compared,
+      float step,
+      double tolerance) {
     try (CellModel model = model(shape, weights)) {
-      model.train(TEXT, state(model), 1, 0);
+      model.train(text, state(model), 1, 0);
       WeightSet after = model.read(CellModel.Weights.CURRENT);
       weights
           .arrays()
           .forEach(
               (name, array) -> {
                 float[] values = array.values();
-                for (int i = 0; i < values.length; i++) {
+                for (int i = 0; compared.test(name) && i < values.length; i++) {
                   double slope =
-                      (loss(model, weights, values, i, step)
-                              - loss(model, weights, values, i, -step))
+                      (loss(model, text, weights, values, i, step)
+                              - loss(model, text, weights, values, i, -step))
                           / (2 * step);
                   assertThat((double) values[i] - after.get(name).values()[i])
                       .as(name + i)
@@ -99,11 +110,11 @@ class LstmPassTest {
   }
 
   private static double loss(
-      CellModel model, WeightSet weights, float[] values, int index, float change) {
+      CellModel model, Minibatch text, WeightSet weights, float[] values, int index, float change) {
     float before = values[index];
     values[index] += change;
     model.write(CellModel.Weights.CURRENT, weights);
     values[index] = before;
-    return model.train(TEXT, state(model), 0, 0).loss();
+    return model.train(text, state(model), 0, 0).loss();
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.SharedModel;
@@ -54,8 +55,13 @@ class MixedPrecisionTest {
         tied.asLstm(Drawn.HIDDEN));
   }
 
+  static List<CellShape> withParts() {
+    WeightsShape sizes = SHAPE.with(new Parts(false, true, 32));
+    return List.of(new CellShape(CELL, sizes), new CellShape(RecurrentCell.of(0), sizes.asLstm()));
+  }
+
   @ParameterizedTest
-  @MethodSource("shapes")
+  @MethodSource({"shapes", "withParts"})
   void a_step_from_scratch_repeats_and_is_close_to_float32(CellShape shape) {
     WeightSet before =
         shape.initialWeights(Drawn.RANDOM, (float) Math.pow(shape.sizes().hidden(), -0.5));
@@ -183,7 +189,7 @@ class MixedPrecisionTest {
       CellWeights weights = shape.tensors(name -> scope.tf().placeholder(TFloat32.class));
       var unused =
           new LanguageModel(scope, shape.sizes(), 25, weights, new FixedArchitecture(shape.cell()))
-              .predict(TextInput.create(scope.tf(), shape.sizes().state()))
+              .predict(TextInput.create(scope.tf(), shape.sizes()))
               .gradients(Penalties.NONE, 1);
       return graph.toGraphDef().getNodeList();
     }

@@ -90,4 +90,20 @@ class StreamsTest {
   private static List<Integer> range(int from, int to) {
     return IntStream.range(from, to).boxed().toList();
   }
+
+  @Test
+  void the_history_of_a_minibatch_reaches_as_far_back_as_its_streams_allow() {
+    Streams streams = new Streams(IntStream.range(0, 40).toArray(), 2);
+
+    assertThat(history(streams.at(7, 1))).hasSize(27).startsWith(26, 25).endsWith(0);
+    assertThat(history(streams.apart().at(7, 1))).containsExactly(26, 25, 24, 23, 22, 21, 20);
+    assertThat(history(streams.forgetting(10).at(7, 1))).containsExactly(26, 25);
+  }
+
+  private static int[] history(Minibatch minibatch) {
+    return IntStream.rangeClosed(1, 40)
+        .map(distance -> minibatch.history().token(1, distance))
+        .filter(token -> token >= 0)
+        .toArray();
+  }
 }

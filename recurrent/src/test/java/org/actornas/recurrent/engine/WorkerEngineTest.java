@@ -52,6 +52,7 @@ import org.actornas.recurrent.speed.TimeCost;
 import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.speed.TokenTimes;
 import org.actornas.recurrent.training.CellTrainee;
+import org.actornas.recurrent.training.PartsCost;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
@@ -442,7 +443,14 @@ class WorkerEngineTest {
 
   private static EngineSettings settings(CellOutput output, int scoringStreams) {
 
-    return new EngineSettings(MODEL, output, 4, scoringStreams, false, 80, false);
+    return new EngineSettings(
+        MODEL,
+        output,
+        4,
+        scoringStreams,
+        false,
+        new EngineSettings.Reward(80, PartsCost.FREE),
+        false);
   }
 
   private CellTrainee.Bench bench(Corpus corpus) {

@@ -169,7 +169,7 @@ class ArchitectureFormTest {
     assertThatThrownBy(() -> ArchitectureForm.detect(text))
         .isInstanceOf(InvalidArchitectureException.class)
         .hasMessage(
-            "'%s' has none of the forms json, ints, fixed-arc, dag-json, genotype: expected integers, '{' or 'Genotype('"
+            "'%s' has none of the forms json, ints, fixed-arc, dag-json, genotype: expected integers, 'lstm', '{' or 'Genotype('"
                 .formatted(named));
   }
 

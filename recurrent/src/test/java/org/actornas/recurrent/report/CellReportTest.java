@@ -33,6 +33,8 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.recurrent.form.CellOutput;
+import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.runs.CorpusFacts;
 import org.junit.jupiter.api.Test;
@@ -46,7 +48,12 @@ class CellReportTest {
   private static ReportAdditions model(
       int nodes, UnknownWords unknown, Optional<TrainedBest> best) {
     CorpusFacts corpus = new CorpusFacts("made up", "0a", 1000, 100, 100, 10_000, 700, unknown);
-    return new LanguageModelReport(nodes, CellOutput.LEAVES, corpus, false, best, Optional.empty());
+    return new LanguageModelReport(
+        new Cells(nodes, NodeForm.HIGHWAY, CellOutput.LEAVES),
+        corpus,
+        false,
+        best,
+        Optional.empty());
   }
 
   private static RunEvidence run(String strategy, int nodes, double lowest) {

@@ -7,7 +7,10 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.actornas.recurrent.corpus.Reading;
+import org.actornas.runs.plan.StrategyName;
 
 /**
  * The defaults of a search that spends a budget of parameters. Whatever the user sets is left out
@@ -18,6 +21,7 @@ import java.util.stream.Stream;
  */
 record BoundedDefaults(Config given, SettingsReader reader) {
   static final String FILE = "bounded-defaults.conf";
+  static final String PARTS_FILE = "parts-defaults.conf";
 
   private static final String HIDDEN = "model.hidden-size from-scratch.hidden-size";
   private static final String SIZES = HIDDEN + " from-scratch.embedding-size";
@@ -26,12 +30,17 @@ record BoundedDefaults(Config given, SettingsReader reader) {
 
   private static final String NODES = "nas.search-space.nodes";
 
-  /** Returns the defaults; none if the model has fixed sizes. */
+  /** Returns the defaults. A model with fixed sizes only gets its parts. */
   Config values() {
+    boolean hasParts = hasParts();
+    Config parts = ConfigFactory.parseResources(getClass().getClassLoader(), PARTS_FILE);
     if (!applies()) {
-      return ConfigFactory.empty();
+      return hasParts
+          ? parts.withOnlyPath("nas." + SearchKeys.PARTS.path())
+          : ConfigFactory.empty();
     }
-    Config values = ConfigFactory.parseResources(getClass().getClassLoader(), FILE);
+    Config bounded = ConfigFactory.parseResources(getClass().getClassLoader(), FILE);
+    Config values = hasParts ? parts.withFallback(bounded) : bounded;
     List<String> choices = new ArrayList<>(values.getStringList("nas.finals.choose"));
     if (sets("search-space.nodes") || countsTime()) {
       choices.remove("nodes");
@@ -53,7 +62,8 @@ record BoundedDefaults(Config given, SettingsReader reader) {
       values = values.withoutPath("nas.from-scratch.optimizer");
     }
     for (ConfigObject entry : StartWith.KEY.read(reader).orElse(List.of())) {
-      int needed = StartWith.nodes(entry).orElse(ConfigSources.REFERENCE.getInt(NODES));
+      int needed =
+          StartWith.nodes(entry).orElse(hasParts ? 1 : ConfigSources.REFERENCE.getInt(NODES));
       values =
           values.withValue(
               NODES, ConfigValueFactory.fromAnyRef(Math.max(needed, values.getInt(NODES)), FILE));
@@ -81,6 +91,16 @@ record BoundedDefaults(Config given, SettingsReader reader) {
     return merged.getAnyRef(hidden).equals(0)
         ? merged.withValue(hidden, merged.getValue("nas.model.hidden-size"))
         : merged;
+  }
+
+  /** Raw text gets the parts, unless the search cannot decide them. */
+  private boolean hasParts() {
+    if (sets(SearchKeys.PARTS.path())) {
+      return SearchKeys.PARTS.read(reader).orElse(false);
+    }
+    return SearchKeys.TOKENS.read(reader).equals(Optional.of(Reading.Tokens.SUBWORDS))
+        && SearchKeys.STRATEGY.read(reader).filter(StrategyName::learnsFromGradients).isEmpty()
+        && !countsTime();
   }
 
   private boolean applies() {

@@ -559,6 +559,26 @@ public final class ConfigSources {
     return all.hasPath(TOKENS) && all.getAnyRef(TOKENS).equals(Reading.Tokens.SUBWORDS.label());
   }
 
+  /**
+   * A warm start needs the search space of the earlier run, and other defaults follow from that.
+   */
+  private Config partsOfWarmStart(Config given) {
+    try {
+      String run =
+          given
+              .withFallback(REFERENCE)
+              .resolve(resolving.appendResolver(new HiddenDefaults()))
+              .getString("nas.run.warm-start");
+      Config earlier =
+          run.isEmpty()
+              ? ConfigFactory.empty()
+              : new ConfigSources().continuing(RunFile.CONFIG.in(Path.of(run))).stored;
+      return earlier.withOnlyPath("nas." + SearchKeys.PARTS.path());
+    } catch (ConfigException | InvalidPathException e) {
+      return ConfigFactory.empty(); // resolve() reports the mistake
+    }
+  }
+
   private Config merged() {
     Config given =
         options
@@ -571,8 +591,10 @@ public final class ConfigSources {
     }
     if (isDemo) {
       given =
-          given.withFallback(
-              ProgramDefaults.ofDemo(given, resolving.appendResolver(new HiddenDefaults())));
+          given
+              .withFallback(
+                  ProgramDefaults.ofDemo(given, resolving.appendResolver(new HiddenDefaults())))
+              .withFallback(partsOfWarmStart(given));
     }
     return given.withFallback(
         ProgramDefaults.below(

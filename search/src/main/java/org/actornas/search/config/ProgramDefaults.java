@@ -26,6 +26,10 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
   private static final String STRATEGY = "nas.run.strategy";
   private static final String EPOCHS = "nas.search.epochs";
   private static final String SAMPLES = "nas.search.final-samples";
+  private static final String TIME_WEIGHT = "nas.search.time-weight";
+
+  /** One percent more minibatches lower the perplexity by about this many percent. */
+  private static final double WORTH_OF_TIME = 0.1;
 
   /** Returns the defaults for the kind that the user's unresolved sources name. */
   static Config below(Config given, ConfigResolveOptions resolving) {
@@ -74,7 +78,13 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
     if (kind.isEmpty()) {
       return merged;
     } else if (kind.get().reads(Keys.SHARED_WEIGHTS)) {
-      return withSharedWeights(merged, budget);
+      boolean chargesTime =
+          budget.has(Budget.Part.TIME)
+              && SearchKeys.PARTS.read(reader).orElse(false)
+              && !isGiven(TIME_WEIGHT)
+              && !sets(stored, TIME_WEIGHT);
+      return withSharedWeights(
+          chargesTime ? with(merged, TIME_WEIGHT, WORTH_OF_TIME) : merged, budget);
     }
     boolean isTuning = kind.get().reads(Keys.COMMAND) || kind.get().reads(Keys.JAVA);
     Config config =

@@ -70,13 +70,16 @@ final class SearchKeys {
   /** The maximum number of rotated log files. Each rotation renames all of them. */
   private static final int MAX_LOG_FILES = 20;
 
+  static final Key<StrategyName> STRATEGY = choice("run.strategy", StrategyName.class);
+  static final Key<Reading.Tokens> TOKENS = choice("corpus.tokens", Reading.Tokens.class);
+
   private static final Setting<SearchConfig.Run> RUN =
       record(
           SearchConfig.Run.class,
           folder("run.directory", "a folder"),
           text("run.id", SearchConfig.Run.ID, id -> id.isEmpty() || SearchConfig.Run.isId(id)),
           anyWhole("run.seed"),
-          choice("run.strategy", StrategyName.class),
+          STRATEGY,
           file("run.warm-start"));
 
   private static final Setting<ConfiguredCorpus> CORPUS =
@@ -89,7 +92,7 @@ final class SearchKeys {
                   "corpus.vocabulary.max-size",
                   "0 for all words, or at least 3: <eos>, <unk> and a word",
                   words -> words == 0 || words >= Vocabulary.LEAST),
-              choice("corpus.tokens", Reading.Tokens.class),
+              TOKENS,
               Key.text("corpus.text-field", "the name of a JSON field", any -> true)),
           whole(
               "corpus.max-scored-tokens",
@@ -97,6 +100,14 @@ final class SearchKeys {
               tokens -> tokens == 0 || tokens >= 1000));
 
   private static final Key<Integer> NODES = whole("search-space.nodes", 1, RecurrentCell.MAX_NODES);
+  static final Key<Boolean> PARTS = flag("search-space.parts");
+  private static final Setting<Cells> CELLS =
+      record(
+          Cells.class,
+          NODES,
+          choice("search-space.node", NodeForm.class),
+          choice("search-space.output", CellOutput.class),
+          PARTS);
   private static final Key<List<Decision>> DECISIONS = decisions("search-space.decisions");
   private static final Key<Integer> HIDDEN = whole("model.hidden-size", 1, MAX_SIZE);
 
@@ -105,11 +116,7 @@ final class SearchKeys {
           LanguageModelSettings.class,
           HIDDEN,
           orWhereZero(whole("model.embedding-size", 0, MAX_SIZE), HIDDEN),
-          record(
-              Cells.class,
-              NODES,
-              choice("search-space.node", NodeForm.class),
-              choice("search-space.output", CellOutput.class)),
+          CELLS,
           whole("model.batch-size", 1, MAX_SIZE),
           whole("model.bptt-steps", 1, MAX_SIZE),
           real("model.initial-range", Range.POSITIVE),
@@ -117,7 +124,8 @@ final class SearchKeys {
               LanguageModelSettings.Extras.class,
               choice("model.normalization", Normalization.class),
               flag("model.memory"),
-              flag("model.share-depth")));
+              flag("model.share-depth"),
+              real("search.time-weight", Range.BELOW_ONE)));
 
   private static final Setting<Regularization> REGULARIZATION =
       record(
@@ -230,13 +238,13 @@ final class SearchKeys {
 
   private static final Setting<SearchSpace> SPACE =
       reader -> {
-        Optional<Integer> nodes = NODES.read(reader);
+        Optional<Cells> cells = CELLS.read(reader);
         return DECISIONS
             .read(reader)
             .flatMap(
                 decisions ->
                     decisions.isEmpty()
-                        ? nodes.map(RecurrentCell::space)
+                        ? cells.map(Cells::space)
                         : Optional.of(new SearchSpace(decisions)));
       };
 

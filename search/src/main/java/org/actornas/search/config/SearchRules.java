@@ -35,6 +35,7 @@ final class SearchRules {
   static void check(SettingsReader keys) {
     Goals.checkPatterns(keys);
     checkSupernet(keys);
+    checkParts(keys);
     keys.compare(
         "corpus.vocabulary.max-size",
         "corpus.tokens",
@@ -215,6 +216,31 @@ final class SearchRules {
         "evaluation.kind",
         (T value, ProblemKind kind) -> kind.reads(group) || fits.test(value),
         mistake);
+  }
+
+  private static void checkParts(SettingsReader keys) {
+    String key = SearchKeys.PARTS.path();
+    unlessRead(
+        keys,
+        Keys.CORPUS,
+        key,
+        (Boolean parts) -> !parts,
+        "does not fit nas.evaluation.kind = %s: only the language model has parts");
+    keys.compare(
+        key,
+        "run.strategy",
+        (Boolean parts, StrategyName strategy) -> !parts || !strategy.learnsFromGradients(),
+        "expected false with nas.run.strategy = %s: it needs a gradient for each choice, and the choice of a part has none");
+    keys.compare(
+        key,
+        "objectives",
+        (Boolean parts, List<?> all) -> !parts || all.size() <= 1,
+        "expected false with a second objective, because only cells have a time per token");
+    keys.compare(
+        key,
+        "constraints",
+        (Boolean parts, List<?> all) -> !parts || all.isEmpty(),
+        "expected false with a constraint, because only cells have a time per token");
   }
 
   private static void checkSupernet(SettingsReader keys) {

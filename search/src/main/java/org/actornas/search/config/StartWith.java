@@ -22,6 +22,7 @@ import org.actornas.protocol.architecture.Requirements;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.recurrent.form.ArchitectureText;
+import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.Choice;
 import org.actornas.runs.results.NamedChoices;
@@ -129,6 +130,7 @@ final class StartWith {
               if (config.searchesCells() && name.equals("cell")) {
                 start.addCell(
                     String.valueOf(value.unwrapped()),
+                    config.model().cells(),
                     config.finalsChoose().contains(Choice.NODES));
               } else if (name.equals(OWN)
                   && value instanceof ConfigObject own
@@ -188,16 +190,20 @@ final class StartWith {
     }
   }
 
-  private void addCell(String text, boolean mayBeShort) {
+  private void addCell(String text, Cells cells, boolean mayBeShort) {
     RecurrentCell cell = ArchitectureText.parse(text).architecture();
-    int nodes = (space.size() + 1) / 2;
-    if (mayBeShort ? cell.nodes() > nodes : cell.nodes() != nodes) {
+    int nodes = cells.nodes();
+    if ((mayBeShort || cells.hasParts()) ? cell.nodes() > nodes : cell.nodes() != nodes) {
       throw new IllegalArgumentException(
           "the cell has %d nodes, but nas.search-space.nodes is %d".formatted(cell.nodes(), nodes));
     }
-    decisions = cell.architecture().size();
+    Architecture architecture = cells.architecture(cell);
+    decisions = architecture.size();
+    boolean[] active = space.active(architecture.decisions());
     for (int step = 0; step < decisions; step++) {
-      places.add(List.of(new Place(step, cell.architecture().decision(step))));
+      if (active[step]) {
+        places.add(List.of(new Place(step, architecture.decision(step))));
+      }
     }
   }
 

@@ -62,7 +62,7 @@ public final class FittedDefaults implements TextFit.Keys {
 
   @Override
   public boolean isDefault(String key) {
-    return Stream.of("reference.conf", "bounded-defaults.conf")
+    return Stream.of("reference.conf", "bounded-defaults.conf", "parts-defaults.conf")
         .anyMatch(config.source(key)::startsWith);
   }
 

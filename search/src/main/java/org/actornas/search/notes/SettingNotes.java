@@ -301,6 +301,7 @@ public final class SettingNotes {
             "added-keys.conf",
             "supernet-defaults.conf",
             "bounded-defaults.conf",
+            "parts-defaults.conf",
             "preset/")
         .noneMatch(source::startsWith);
   }

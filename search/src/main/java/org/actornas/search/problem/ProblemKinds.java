@@ -94,7 +94,8 @@ public final class ProblemKinds {
               config.evaluation().batch(),
               config.evaluation().splitStreams(),
               config.run().strategy().learnsFromGradients(),
-              timeGoal(config)),
+              timeGoal(config),
+              config.model().extras().timeWeight()),
           new CellTrainee.Recipe(
               config.finals(),
               config.yardstick(),

@@ -68,4 +68,33 @@ class BoundedDefaultsTest {
         .isInstanceOf(InvalidConfigException.class)
         .hasMessageContaining(right);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "corpus.tokens=subwords, true, 0",
+    "corpus.tokens=subwords budget.time=1h, true, 0.1",
+    "corpus.tokens=subwords model.hidden-size=90, true, 0",
+    "corpus.tokens=subwords run.strategy=darts, false, 0",
+    "corpus.tokens=subwords search-space.parts=false budget.time=1h, false, 0",
+    "corpus.tokens=words budget.time=1h, false, 0",
+    "search-space.parts=true, true, 0"
+  })
+  void subwords_get_the_parts_and_a_budget_of_time_charges_for_them(
+      String assignments, boolean parts, float weight) throws InvalidConfigException {
+    SearchConfig config = with(assignments);
+
+    assertThat(config.space().names().contains("copying")).isEqualTo(parts);
+    assertThat(config.model().extras().timeWeight()).isEqualTo(weight);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "run.strategy=darts, the choice of a part has none",
+    "evaluation.kind=java, only the language model has parts",
+    "'constraints=[{name=microseconds_per_token,max=40}]', only cells have a time per token"
+  })
+  void a_search_that_cannot_decide_the_parts_says_why(String assignment, String reason) {
+    assertThatThrownBy(() -> with("search-space.parts=true " + assignment))
+        .hasMessageContaining(reason);
+  }
 }

@@ -17,6 +17,7 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Lexicon;
 import org.actornas.recurrent.form.ArchitectureJson;
+import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.inference.ExportedModel;
 import org.actornas.recurrent.inference.Sampling;
 import org.actornas.recurrent.inference.SentenceSampler;
@@ -51,10 +52,12 @@ public final class BestCellFolder {
   public static void write(Path folder, TrainedCell trained, Corpus corpus) throws IOException {
     Files.createDirectories(folder);
     Files.deleteIfExists(folder.resolve(RESULT));
-    if (!trained.shape().sizes().isLstm()) {
+    RecurrentCell cell = trained.shape().cell();
+    if (cell.parts().lstm()
+        || !trained.shape().sizes().isLstm()) { // a yardstick may be no architecture
       Files.writeString(
           folder.resolve(RunFile.BEST_ARCHITECTURE.fileName()),
-          new ArchitectureJson(trained.shape().cell(), trained.shape().sizes().nodeForm()).text());
+          new ArchitectureJson(cell, trained.shape().sizes().nodeForm()).text());
     }
     corpus.lexicon().write(folder);
     try (OutputStream out =

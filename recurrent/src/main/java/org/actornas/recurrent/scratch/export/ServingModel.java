@@ -13,13 +13,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.actornas.recurrent.cell.CellWeights;
+import org.actornas.recurrent.cell.CopySources;
 import org.actornas.recurrent.cell.FixedArchitecture;
 import org.actornas.recurrent.cell.GraphScope;
+import org.actornas.recurrent.cell.InputGate;
 import org.actornas.recurrent.cell.LanguageModel;
+import org.actornas.recurrent.cell.PartInputs;
 import org.actornas.recurrent.cell.Prediction;
 import org.actornas.recurrent.cell.TextInput;
+import org.actornas.recurrent.form.Parts;
+import org.actornas.recurrent.inference.ExportedModel;
 import org.actornas.recurrent.scratch.TrainedCell;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.scratch.model.WeightSet;
@@ -43,7 +49,7 @@ import org.tensorflow.types.TInt32;
  * Writes a trained cell as a TensorFlow SavedModel with the signature {@code serving_default}. In
  * the signature's shapes, B is the batch size and T is the number of time steps. H is the hidden
  * size and V is the vocabulary size. The weights are constants, so the model is one file, {@code
- * saved_model.pb}.
+ * saved_model.pb}. The state of a model that copies ends with its last tokens.
  */
 public final class ServingModel {
   private ServingModel() {}
@@ -94,20 +100,34 @@ public final class ServingModel {
   public static Signature build(
       GraphScope scope, CellShape shape, Supplier<CellWeights> weights, float maxHiddenNorm) {
     Ops tf = scope.tf();
+    Parts parts = shape.sizes().parts();
     int hidden = shape.sizes().state();
+    int size = hidden + CopySources.remembered(parts.window());
     Shape anyBatchAndSteps = Shape.of(Shape.UNKNOWN_SIZE, Shape.UNKNOWN_SIZE);
     Placeholder<TInt32> tokens =
         tf.withName(TOKENS).placeholder(TInt32.class, Placeholder.shape(anyBatchAndSteps));
     Placeholder<TFloat32> state =
         tf.withName(STATE)
-            .placeholder(TFloat32.class, Placeholder.shape(Shape.of(Shape.UNKNOWN_SIZE, hidden)));
+            .placeholder(TFloat32.class, Placeholder.shape(Shape.of(Shape.UNKNOWN_SIZE, size)));
+
     // oneDNN prints a false error if it transposes integers. Floats are exact for 2^24 ids.
-    Operand<TFloat32> transposed =
-        tf.linalg.transpose(tf.dtypes.cast(tokens, TFloat32.class), tf.constant(new int[] {1, 0}));
+    Operand<TFloat32> ids = tf.dtypes.cast(tokens, TFloat32.class);
+    Operand<TFloat32> transposed = tf.linalg.transpose(ids, tf.constant(new int[] {1, 0}));
     Operand<TInt32> timeMajor =
         tf.reshape(tf.dtypes.cast(transposed, TInt32.class), tf.constant(new int[] {-1}));
     Operand<TInt32> steps = tf.gather(tf.shape(tokens), tf.constant(1), tf.constant(0));
-
+    Operand<TFloat32> text = // the remembered tokens and the new ones, as ids plus 1
+        sideBySide(
+            tf,
+            tf.slice(state, tf.array(0, hidden), tf.array(-1, -1)),
+            tf.math.add(ids, tf.constant(1f)));
+    PartInputs inputs =
+        new PartInputs(
+            parts.gate() ? Optional.of(tf.constant(InputGate.STEEPNESS)) : Optional.empty(),
+            parts.copies()
+                ? Optional.of(CopySources.inGraph(tf, text, steps, parts.window()))
+                : Optional.empty());
+    Operand<TFloat32> carry = tf.slice(state, tf.array(0, 0), tf.array(-1, hidden));
     Prediction prediction =
         new LanguageModel(
                 scope,
@@ -115,28 +135,35 @@ public final class ServingModel {
                 maxHiddenNorm,
                 weights.get(),
                 new FixedArchitecture(shape.cell()))
-            .predict(new TextInput(hidden, steps, timeMajor, timeMajor, state));
+            .predict(new TextInput(shape.sizes(), steps, timeMajor, timeMajor, carry, inputs));
+    Operand<TFloat32> nextState = prediction.carry();
+    if (parts.copies()) {
+      Operand<TFloat32> last =
+          tf.slice(text, tf.stack(List.of(tf.constant(0), steps)), tf.array(-1, -1));
+      nextState =
+          sideBySide(
+              tf,
+              nextState,
+              tf.withName(ExportedModel.REMEMBERED).reshape(last, tf.array(-1, size - hidden)));
+    }
 
-    Operand<TInt32> vocabulary = tf.constant(shape.sizes().vocabulary());
-    Operand<TFloat32> byStep = // [T, B, V]
-        tf.reshape(
-            tf.nn.logSoftmax(prediction.softmax().logits()),
-            tf.stack(List.of(steps, tf.constant(-1), vocabulary)));
+    // Reshape to restore the static shapes, which TensorFlow loses in the time loop.
+    Operand<TInt32> ofProbabilities =
+        tf.stack(List.of(tf.constant(-1), steps, tf.constant(shape.sizes().vocabulary())));
     return Signature.builder(Signature.DEFAULT_KEY)
         .methodName("tensorflow/serving/predict")
         .input(TOKENS, tokens)
         .input(STATE, state)
         .output(
             LOG_PROBABILITIES,
-            tf.withName(LOG_PROBABILITIES)
-                .linalg
-                .transpose(byStep, tf.constant(new int[] {1, 0, 2})))
-        .output(
-            NEXT_STATE,
-            // Reshape to restore the static shape, which TensorFlow loses in the time loop.
-            tf.withName(NEXT_STATE)
-                .reshape(prediction.carry(), tf.constant(new int[] {-1, hidden})))
+            tf.withName(LOG_PROBABILITIES).reshape(prediction.logProbabilities(), ofProbabilities))
+        .output(NEXT_STATE, tf.withName(NEXT_STATE).reshape(nextState, tf.array(-1, size)))
         .build();
+  }
+
+  private static Operand<TFloat32> sideBySide(
+      Ops tf, Operand<TFloat32> left, Operand<TFloat32> right) {
+    return tf.concat(List.of(left, right), tf.constant(1));
   }
 
   private static SignatureDef definition(Signature signature) {

@@ -7,6 +7,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.actornas.recurrent.cell.CopySources;
+import org.actornas.recurrent.cell.Copying;
+import org.actornas.recurrent.cell.InputGate;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.form.Activation;
 import org.actornas.recurrent.form.NodeForm;
@@ -16,6 +19,17 @@ import org.actornas.recurrent.scratch.model.CellShape;
 /** Writes {@code model.py}: a PyTorch module with the equations of one cell, node by node. */
 final class TorchSource {
   private static final String TEMPLATE = "model.py.template";
+  private static final String COPYING = "copying.py.template";
+
+  private static final List<String> SPLIT_STATE =
+      List.of(
+          "text = torch.cat([state[:, -REMEMBERED:].long(), tokens + 1], dim=1)",
+          "state = state[:, :-REMEMBERED]");
+
+  private static final List<String> RETURN_MIXTURE =
+      List.of(
+          "mixed = self.copy(logits.log_softmax(dim=-1), torch.stack(states, dim=1), text)",
+          "return mixed, torch.cat([state, text[:, -REMEMBERED:]], dim=1)");
 
   /** Keeps a sum within the 88 columns that Python's formatters allow. */
   private static final int TERMS_PER_LINE = 11;
@@ -34,14 +48,25 @@ final class TorchSource {
   }
 
   String text() throws IOException {
+    boolean copies = sizes.parts().copies();
+    return resource(TEMPLATE)
+        .replace("@CONSTANTS@", String.join("\n", constants()))
+        .replace("@WEIGHTS@", methodBody(weights()))
+        .replace("@CELL@", methodBody(equations()))
+        .replace("@SPLIT@", copies ? "\n" + methodBody(SPLIT_STATE) : "")
+        .replace("@PROJECTION@", sizes.projected() ? " @ self.projection" : "")
+        .replace("@DECODER@", sizes.tied() ? "embedding" : "decoder")
+        .replace(
+            "@RETURN@",
+            copies
+                ? methodBody(RETURN_MIXTURE) + "\n" + resource(COPYING).stripTrailing()
+                : methodBody(List.of("return logits.log_softmax(dim=-1), state")));
+  }
+
+  private static String resource(String name) throws IOException {
     try (InputStream in =
-        Objects.requireNonNull(TorchSource.class.getResourceAsStream(TEMPLATE), TEMPLATE)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-          .replace("@CONSTANTS@", String.join("\n", constants()))
-          .replace("@WEIGHTS@", methodBody(weights()))
-          .replace("@CELL@", methodBody(equations()))
-          .replace("@PROJECTION@", sizes.projected() ? " @ self.projection" : "")
-          .replace("@DECODER@", sizes.tied() ? "embedding" : "decoder");
+        Objects.requireNonNull(TorchSource.class.getResourceAsStream(name), name)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 
@@ -54,7 +79,15 @@ final class TorchSource {
     lines.add("VOCABULARY = " + sizes.vocabulary());
     lines.add("EMBEDDING = " + sizes.embedding());
     lines.add("HIDDEN = " + sizes.hidden());
-    lines.add("STATE = " + sizes.state());
+    int window = sizes.parts().window();
+    lines.add("STATE = " + (sizes.state() + CopySources.remembered(window)));
+    lines.add("REMEMBERED = " + CopySources.remembered(window));
+    if (window > 0) {
+      lines.add("WINDOW = " + window);
+      lines.add("MATCHES = " + Copying.MATCHES);
+      lines.add("RECENT = " + Math.min(window, Copying.RECENT));
+      lines.add("COPY_PRIOR = " + Copying.PRIOR);
+    }
     if (Float.isFinite(maxHiddenNorm) && !sizes.isLstm()) {
       lines.add("MAX_HIDDEN_NORM = " + maxHiddenNorm);
     }
@@ -80,6 +113,14 @@ final class TorchSource {
     if (sizes.projected()) {
       lines.add("self.projection = matrix(HIDDEN, EMBEDDING)");
     }
+    sizes
+        .partWeights()
+        .forEach(
+            (name, size) ->
+                lines.add(
+                    size.length == 1
+                        ? "self.%s = nn.Parameter(torch.zeros(%s))".formatted(name, size[0])
+                        : "self.%s = matrix(%s, %s)".formatted(name, size[0], size[1])));
     lines.add("self.softmax_bias = nn.Parameter(torch.zeros(VOCABULARY))");
     return lines;
   }
@@ -89,7 +130,13 @@ final class TorchSource {
     if (sizes.state() > sizes.hidden()) {
       lines.add("state, memory = torch.chunk(state, 2, dim=-1)");
     }
-    lines.add("z = x @ self.w_input + self.b_input + state @ self.w_recurrent");
+    if (sizes.parts().gate()) {
+      lines.add(
+          "gated = 2 * state * torch.sigmoid(%s * x @ self.w_gate)".formatted(InputGate.STEEPNESS));
+    }
+    lines.add(
+        "z = x @ self.w_input + self.b_input + %s @ self.w_recurrent"
+            .formatted(sizes.parts().gate() ? "gated" : "state"));
     if (sizes.isLstm()) {
       lines.add("write, keep, update, read = torch.chunk(z, 4, dim=-1)");
       lines.add("memory = keep.sigmoid() * memory + write.sigmoid() * update.tanh()");

@@ -1,6 +1,8 @@
 package org.actornas.recurrent.scratch.model;
 
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.recurrent.cell.Copying;
+import org.actornas.recurrent.cell.InputGate;
 
 /**
  * How AdamW trains a model. Adam takes steps of the same length in all weights, so each matrix gets
@@ -21,7 +23,8 @@ public record AdamRecipe(float weightDecay, int warmUp) {
   }
 
   /**
-   * Draws the initial weights. The untrained model predicts the frequencies of the words.
+   * Draws the initial weights. The untrained model predicts the frequencies of the words, and
+   * copies by its prior alone.
    *
    * @param logFrequencies [V]
    */
@@ -33,7 +36,9 @@ public record AdamRecipe(float weightDecay, int warmUp) {
             name ->
                 isOfWords(name)
                     ? EMBEDDING_RANGE
-                    : gain(name) / (float) Math.sqrt(inputs(shape, name)));
+                    : name.equals(Copying.WEIGHTS)
+                        ? 0
+                        : gain(name) / (float) Math.sqrt(inputs(shape, name)));
     System.arraycopy(
         logFrequencies, 0, weights.get(CellShape.SOFTMAX_BIAS).values(), 0, logFrequencies.length);
     return weights;
@@ -55,11 +60,13 @@ public record AdamRecipe(float weightDecay, int warmUp) {
   private static float gain(String name) {
     return isOfWords(name) || name.equals(CellShape.PROJECTION)
         ? 3
-        : name.equals(CellShape.INPUT) ? 2 : 1;
+        : name.equals(CellShape.INPUT) || name.equals(Copying.WEIGHTS) ? 2 : 1;
   }
 
   private static int inputs(CellShape shape, String matrix) {
-    return matrix.equals(CellShape.INPUT) ? shape.sizes().embedding() : shape.sizes().hidden();
+    return matrix.equals(CellShape.INPUT) || matrix.equals(InputGate.WEIGHTS)
+        ? shape.sizes().embedding()
+        : shape.sizes().hidden();
   }
 
   private static boolean isOfWords(String name) {
@@ -67,6 +74,8 @@ public record AdamRecipe(float weightDecay, int warmUp) {
   }
 
   private static boolean isBias(String name) {
-    return name.equals(CellShape.SOFTMAX_BIAS) || name.equals(CellShape.INPUT_BIAS);
+    return name.equals(CellShape.SOFTMAX_BIAS)
+        || name.equals(CellShape.INPUT_BIAS)
+        || name.equals(Copying.BIAS);
   }
 }

@@ -141,7 +141,7 @@ public final class CellModel implements AutoCloseable {
   public TrainingStep train(Minibatch minibatch, float[] carry, float learningRate, long counter) {
     try (Feeds run = new Feeds(session)) {
       adam.ifPresent(moments -> moments.feed(run, counter));
-      return training.train(run, minibatch, carry, learningRate, counter);
+      return training.train(run, minibatch, carry, shape.sizes().parts(), learningRate, counter);
     }
   }
 
@@ -166,7 +166,7 @@ public final class CellModel implements AutoCloseable {
   public MinibatchScore evaluate(Weights which, Minibatch minibatch, float[] carry) {
     try (Feeds run = new Feeds(session)) {
       return (which == Weights.CURRENT ? scoring : scoringOfAverages)
-          .evaluate(run, minibatch, carry);
+          .evaluate(run, minibatch, carry, shape.sizes().parts());
     }
   }
 

@@ -2,9 +2,9 @@ package org.actornas.recurrent.scratch.model;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
@@ -12,6 +12,7 @@ import org.actornas.recurrent.cell.CellWeights;
 import org.actornas.recurrent.cell.Normalization;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
@@ -33,7 +34,7 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
   static final String DECODER = "decoder";
 
   /** The matrix P, [H, E]; exists only in a projected shape. */
-  static final String PROJECTION = "projection";
+  static final String PROJECTION = CellWeights.PROJECTION;
 
   /** The matrix W_x of the input projection, [E, C]. */
   static final String INPUT = "w_input";
@@ -41,7 +42,7 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
   /** The bias b of the input projection, [C]. */
   static final String INPUT_BIAS = "b_input";
 
-  /** Returns the shape of an LSTM with this vocabulary. A tied embedding stays tied. */
+  /** Returns the shape of a plain LSTM with this vocabulary. A tied embedding stays tied. */
   public CellShape asLstm(int hidden) {
     return new CellShape(
         RecurrentCell.of(0),
@@ -52,7 +53,7 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
             1,
             NodeForm.PLAIN,
             true,
-            new WeightsShape.Extras(Normalization.NONE, sizes.projected(), false)));
+            new WeightsShape.Extras(Normalization.NONE, sizes.projected(), false, Parts.NONE)));
   }
 
   /** Returns the name of a node's [H, C] weight matrix. */
@@ -73,9 +74,16 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
     for (int node = 0; node < cell.nodes(); node++) {
       weights.put(matrix(node), new int[] {sizes.hidden(), sizes.cellColumns()});
     }
+    weights.putAll(furtherWeights());
+    return weights;
+  }
+
+  private Map<String, int[]> furtherWeights() {
+    Map<String, int[]> weights = new LinkedHashMap<>();
     if (sizes.projected()) {
       weights.put(PROJECTION, new int[] {sizes.hidden(), sizes.embedding()});
     }
+    weights.putAll(sizes.partWeights());
     return weights;
   }
 
@@ -88,7 +96,7 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
         byName.apply(INPUT),
         byName.apply(INPUT_BIAS),
         IntStream.range(0, cell.nodes()).mapToObj(node -> byName.apply(matrix(node))).toList(),
-        sizes.projected() ? Optional.of(byName.apply(PROJECTION)) : Optional.empty());
+        furtherWeights().keySet().stream().collect(Collectors.toMap(name -> name, byName)));
   }
 
   /**

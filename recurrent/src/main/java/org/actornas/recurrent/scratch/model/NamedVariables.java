@@ -64,7 +64,8 @@ final class NamedVariables implements CellVariables {
         named.put(CellShape.matrix(node), gradients.matrices().get(node));
       }
     }
-    gradients.projection().ifPresent(gradient -> named.put(CellShape.PROJECTION, gradient));
+
+    named.putAll(gradients.further());
     return named;
   }
 

@@ -21,6 +21,7 @@ import org.actornas.recurrent.corpus.CorpusFolder;
 import org.actornas.recurrent.corpus.RawText;
 import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.corpus.Reading.Tokens;
+import org.actornas.recurrent.form.ArchitectureText;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
@@ -105,6 +106,14 @@ class TorchSourceTest {
     export(cell("0", CellOutput.LEAVES), NodeForm.PLAIN, 5, NO_LIMIT, Tokens.WORDS);
 
     exportBounded();
+    for (String model : List.of("lstm + gate + copying 32", "0 0 1 + copying 210", "3 + gate")) {
+      export(
+          ArchitectureText.parse(model).architecture(),
+          NodeForm.HIGHWAY,
+          5,
+          0.8f,
+          Tokens.CHARACTERS);
+    }
     python("-c", SCORE);
 
     for (Path best : exports) {
@@ -129,7 +138,11 @@ class TorchSourceTest {
     CorpusFolder.write(dir, corpus);
     TrainedCell trained =
         BestCellFolderTest.trained(
-            corpus, NodeForm.HIGHWAY, cell("0", CellOutput.ALL), 7, NO_LIMIT);
+            corpus,
+            NodeForm.HIGHWAY,
+            ArchitectureText.parse("0 + copying 400").architecture(),
+            7,
+            NO_LIMIT);
     BestCellFolder.write(dir, trained, corpus);
     Path other = Files.writeString(dir.resolve("other.txt"), "\0" + AnyText.of(2, 20_000));
 

@@ -1,0 +1,129 @@
+package org.actornas.recurrent.cell;
+
+import static org.actornas.recurrent.cell.Copying.MATCHES;
+import static org.actornas.recurrent.cell.Copying.RECENT;
+
+import java.util.Arrays;
+import org.actornas.recurrent.corpus.Minibatch;
+import org.actornas.recurrent.form.Parts;
+
+/**
+ * Finds the tokens that {@link Copying} can take from the text before each input. Its matches are
+ * the tokens that followed the most similar contexts within the window.
+ *
+ * <p>The pattern of an earlier context has a bit for each of the last {@value #CONTEXT} tokens. The
+ * bit is 1 if both contexts have the same token there, and the latest token has the highest bit. A
+ * context counts if one of its last two tokens agrees. Higher patterns come first, then nearer
+ * ones.
+ *
+ * <p>The search depends only on the text. It follows the occurrences of a token, so a long window
+ * costs little. {@link CopySources#inGraph} finds the same matches for an exported model.
+ */
+final class Matches {
+  /** The number of tokens by which contexts are compared. */
+  static final int CONTEXT = 8;
+
+  /** The number of ranges of distances: 1, 2 to 3, 4 to 7, and so on. */
+  static final int OCTAVES = Integer.SIZE - Integer.numberOfLeadingZeros(Parts.LONGEST_WINDOW);
+
+  private static final int SPAN = 1 << OCTAVES;
+
+  /** [B, R-1+T]. Like all sources, they are ids plus 1, and 0 stands for no token. */
+  final int[] recent;
+
+  /** [B, T, M]. */
+  final int[] tokens;
+
+  /**
+   * The pattern of each match times {@link #OCTAVES}, plus the octave of its distance: [B, T, M].
+   */
+  final int[] kinds;
+
+  private final int window;
+  private final int[] text; // of one stream
+  private final int[] earlier; // the previous place of the same token in the text, or -1
+  private final int[] ranks = new int[MATCHES]; // of one input's matches, the highest first
+  private int found;
+
+  /**
+   * @param window 0 to find nothing
+   */
+  Matches(Minibatch minibatch, Shard shard, int window, int vocabulary) {
+    int steps = minibatch.steps();
+    int before = before(window);
+    int length = RECENT - 1 + steps;
+    this.window = window;
+    this.recent = new int[shard.streams() * length];
+    this.tokens = new int[shard.streams() * steps * MATCHES];
+    this.kinds = new int[tokens.length];
+    this.text = new int[before + steps];
+    this.earlier = new int[text.length];
+    int[] latest = new int[vocabulary + 1];
+    for (int row = 0; window > 0 && row < shard.streams(); row++) {
+      read(minibatch, shard.from() + row, latest);
+      System.arraycopy(text, text.length - length, recent, row * length, length);
+      for (int step = 0; step < steps; step++) {
+        match(before + step, (row * steps + step) * MATCHES);
+      }
+    }
+  }
+
+  /** The number of tokens before a minibatch that a model with this window reads. */
+  static int before(int window) {
+    return Math.max(RECENT, window + CONTEXT) - 1;
+  }
+
+  private void read(Minibatch minibatch, int stream, int[] latest) {
+    int before = text.length - minibatch.steps();
+    Arrays.fill(latest, -1);
+    for (int at = 0; at < text.length; at++) {
+      int token =
+          1
+              + (at < before
+                  ? minibatch.history().token(stream, before - at)
+                  : minibatch.inputs()[(at - before) * minibatch.batch() + stream]);
+      text[at] = token;
+      earlier[at] = token == 0 ? -1 : latest[token];
+      latest[token] = at;
+    }
+  }
+
+  /** Writes the matches of the input at a place of the text. */
+  private void match(int now, int first) {
+    int oldest = now - window;
+    found = 0;
+    for (int at = earlier[now]; at >= oldest; at = earlier[at]) {
+      offer(now, at);
+    }
+    // The contexts that differ in their last token have lower patterns.
+    int start = found < MATCHES ? earlier[now - 1] : -1;
+    for (int at = start; at + 1 >= oldest; at = earlier[at]) {
+      if (text[at + 1] != text[now]) {
+        offer(now, at + 1);
+      }
+    }
+    for (int i = 0; i < found; i++) {
+      int distance = SPAN - ranks[i] % SPAN;
+      tokens[first + i] = text[now - distance + 1];
+      kinds[first + i] = ranks[i] / SPAN * OCTAVES + 31 - Integer.numberOfLeadingZeros(distance);
+    }
+  }
+
+  /** Keeps the context that ends at an earlier place, if it is among the best. */
+  private void offer(int now, int at) {
+    int pattern = 0;
+    for (int back = 0; back < CONTEXT; back++) {
+      int token = text[at - back];
+      pattern = 2 * pattern + (token == text[now - back] && token > 0 ? 1 : 0);
+    }
+    int rank = pattern * SPAN + SPAN - (now - at);
+    if (found == MATCHES && rank < ranks[MATCHES - 1]) {
+      return;
+    }
+    int place = found < MATCHES ? found++ : MATCHES - 1;
+    for (; place > 0 && ranks[place - 1] < rank; place--) {
+      ranks[place] = ranks[place - 1];
+    }
+    ranks[place] = rank;
+  }
+}

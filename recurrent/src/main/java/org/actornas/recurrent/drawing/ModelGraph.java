@@ -1,0 +1,63 @@
+package org.actornas.recurrent.drawing;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.actornas.recurrent.form.Parts;
+import org.actornas.recurrent.form.RecurrentCell;
+
+/** The steps from a token to the prediction of the next one, as boxes on a grid and arrows. */
+record ModelGraph(List<Box> boxes, List<Edge> edges) {
+  /**
+   * @param detail a second line of text; may be empty
+   */
+  record Box(String id, int column, int row, String label, String detail, Palette colours) {}
+
+  record Edge(Box from, Box to) {}
+
+  static ModelGraph of(RecurrentCell model) {
+    Parts parts = model.parts();
+    ModelGraph graph = new ModelGraph(new ArrayList<>(), new ArrayList<>());
+    Box token = graph.add(new Box("token", 1, 0, "token", "", Palette.WHITE));
+    Box embedding = graph.add(new Box("embedding", 1, 1, "embedding", "", Palette.WHITE), token);
+    Box cell =
+        graph.add(
+            new Box(
+                "cell",
+                1,
+                2,
+                parts.lstm() ? "LSTM" : "cell",
+                parts.lstm() ? "" : "its nodes are on the right",
+                Palette.WHITE),
+            embedding);
+    Box state =
+        graph.add(
+            new Box("state", 0, 3, "recurrent memory", "the previous state", Palette.YELLOW), cell);
+    Box read =
+        parts.gate()
+            ? graph.add(new Box("gate", 0, 2, "gate", "", Palette.PURPLE), state, embedding)
+            : state;
+    graph.edges.add(new Edge(read, cell));
+    Box softmax = graph.add(new Box("softmax", 1, 3, "softmax", "", Palette.WHITE), cell);
+    Box next = graph.add(new Box("next", 1, 4, "next token", "", Palette.WHITE), softmax);
+    if (parts.copies()) {
+      String length = String.format(Locale.ROOT, "the last %,d tokens", parts.window());
+      Box window =
+          graph.add(new Box("window", 2, 1, "memory of tokens", length, Palette.YELLOW), token);
+      Box copying =
+          graph.add(
+              new Box("copying", 2, 3, "copying", "matches, recent tokens", Palette.PURPLE),
+              window,
+              cell);
+      graph.edges.add(new Edge(copying, next));
+    }
+    return graph;
+  }
+
+  private Box add(Box box, Box... inputs) {
+    boxes.add(box);
+    Stream.of(inputs).forEach(input -> edges.add(new Edge(input, box)));
+    return box;
+  }
+}

@@ -1,0 +1,105 @@
+package org.actornas.recurrent.inference;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+import org.actornas.recurrent.corpus.Split;
+import org.actornas.recurrent.form.ArchitectureText;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.scratch.ScratchTrainer;
+import org.actornas.recurrent.scratch.SmallTraining;
+import org.actornas.recurrent.scratch.TrainingListener;
+import org.actornas.recurrent.scratch.export.BestCellFolder;
+import org.actornas.tensorflow.SessionSettings;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the export of a model that copies. */
+class CopyingModelTest {
+  private static final int V = SmallTraining.WORDS;
+  private static final int[] TEXT = Arrays.copyOf(SmallTraining.CORPUS.tokens(Split.TRAIN), 300);
+
+  @TempDir private static Path best;
+  private static ExportedModel model;
+
+  @BeforeAll
+  static void export() throws IOException {
+    RecurrentCell cell = ArchitectureText.parse("0 0 1 + gate + copying 250").architecture();
+    try (ScratchTrainer trainer =
+        new ScratchTrainer(
+            SmallTraining.bounded(),
+            cell,
+            NodeForm.HIGHWAY,
+            SmallTraining.CORPUS,
+            SessionSettings.singleThreaded(),
+            () -> 0)) {
+      trainer.train(TrainingListener.NONE, null, () -> false);
+      BestCellFolder.write(best, trainer.finish(), SmallTraining.CORPUS);
+    }
+    model = ExportedModel.open(best, SmallTraining.CORPUS.lexicon());
+  }
+
+  @AfterAll
+  static void close() {
+    model.close();
+  }
+
+  private static float[] predict(int[] text) {
+    return model.predict(text, model.zeroState(1)).logProbabilities();
+  }
+
+  @Test
+  void the_probabilities_sum_to_1() {
+    float[] logs = predict(TEXT);
+
+    for (int step = 0; step < TEXT.length; step++) {
+      assertThat(
+              IntStream.range(step * V, (step + 1) * V).mapToDouble(i -> Math.exp(logs[i])).sum())
+          .isCloseTo(1, within(1e-5));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 9, 280})
+  void no_later_token_changes_an_earlier_prediction(int kept) {
+    int[] other = TEXT.clone();
+    Arrays.setAll(other, i -> i < kept ? TEXT[i] : (TEXT[i] + 1) % V);
+
+    assertThat(predict(other))
+        .startsWith(Arrays.copyOf(predict(TEXT), kept * V))
+        .isNotEqualTo(predict(TEXT));
+  }
+
+  @Test
+  void one_token_at_a_time_gives_the_predictions_of_the_whole_text() {
+    float[] whole = predict(TEXT);
+    float[] state = model.zeroState(1);
+
+    for (int step = 0; step < TEXT.length; step++) {
+      ExportedModel.Outputs outputs = model.predict(new int[] {TEXT[step]}, state);
+      state = outputs.state();
+      assertThat(outputs.logProbabilities())
+          .containsExactly(Arrays.copyOfRange(whole, step * V, (step + 1) * V), within(1e-4f));
+    }
+  }
+
+  @Test
+  void a_model_keeps_its_prompt_and_only_the_last_tokens_that_it_has_drawn() {
+    ExportedModel.Outputs outputs = model.predict(new int[] {7, 8}, model.zeroState(1));
+    for (int drawn = 1; drawn <= 4; drawn++) {
+      outputs = model.afterOwn(drawn, outputs, drawn, 2);
+    }
+
+    assertThat(outputs.state()).endsWith(0, 8, 9, 0, 0, 4, 5);
+    assertThat(model.afterOwn(5, outputs, 5000, 3000).state()).endsWith(4, 5, 6);
+  }
+}
