@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,14 +53,16 @@ public final class Benchmarks implements Callable<Integer> {
       paramLabel = "PART",
       description =
           "Parts to measure: step, profile, controller, actors, transfer, checkpoint, idle, workers,"
-              + " joint, scaling, nodes, snapshot, ranking, worth, gains, race, search; links, which needs iproute2"
-              + " and network namespaces; pytorch, which needs PyTorch; subwords, which needs tokenizers; release, which needs"
+              + " joint, scaling, nodes, snapshot, ranking, gains, race, search; links, which needs iproute2"
+              + " and network namespaces; pytorch, copying and worth, which need PyTorch; subwords, which needs tokenizers; release, which needs"
               + " --against; optuna and conditions, which need Optuna; supernet_overhead, supernet_memory,"
               + " supernet_nodes, supernet_optuna and shrink, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
       EnumSet.complementOf(
           EnumSet.of(
               Part.PYTORCH,
+              Part.COPYING,
+              Part.WORTH,
               Part.LINKS,
               Part.SUBWORDS,
               Part.RELEASE,
@@ -89,6 +92,13 @@ public final class Benchmarks implements Callable<Integer> {
       paramLabel = "CSV",
       description = "Tables of learning curves for conditions.")
   private List<Path> curves = new ArrayList<>();
+
+  @Option(
+      names = "--texts",
+      arity = "1..*",
+      paramLabel = "PATH",
+      description = "Files or folders for worth. Default: glosses.")
+  private List<String> texts = Part.WORTH.variants();
 
   @Option(
       names = "--against",
@@ -155,7 +165,8 @@ public final class Benchmarks implements Callable<Integer> {
     }
     Set<Part> supernet = EnumSet.range(Part.SUPERNET_OVERHEAD, Part.SUPERNET_OPTUNA);
     supernet.retainAll(parts);
-    if ((parts.contains(Part.PYTORCH) || !supernet.isEmpty())
+    if ((!Collections.disjoint(parts, EnumSet.of(Part.PYTORCH, Part.COPYING, Part.WORTH))
+            || !supernet.isEmpty())
         && !PyTorch.imports(SupernetJobs.PYTHON, "torch")) {
       err.println("benchmarks: PyTorch was not found. Set NAS_PYTORCH to a Python that has it.");
       return 1;
@@ -237,6 +248,8 @@ public final class Benchmarks implements Callable<Integer> {
   private List<String> variants(Part part) {
     if (part == Part.STEP || part == Part.PYTORCH) {
       return sizes;
+    } else if (part == Part.WORTH) {
+      return texts;
     }
     return part == Part.WORKERS && !teams.isEmpty() ? teams : part.variants();
   }

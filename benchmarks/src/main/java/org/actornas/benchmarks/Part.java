@@ -19,6 +19,7 @@ import org.actornas.benchmarks.ranking.RaceProcess;
 import org.actornas.benchmarks.ranking.RankingProcess;
 import org.actornas.benchmarks.steps.ActorsProcess;
 import org.actornas.benchmarks.steps.ControllerProcess;
+import org.actornas.benchmarks.steps.CopyingProcess;
 import org.actornas.benchmarks.steps.StepProcess;
 import org.actornas.benchmarks.transfers.SnapshotCost;
 import org.actornas.benchmarks.transfers.TransferProcess;
@@ -29,12 +30,14 @@ import org.actornas.benchmarks.workers.LinksProcess;
 import org.actornas.benchmarks.workers.NodesProcess;
 import org.actornas.benchmarks.workers.ScalingProcess;
 import org.actornas.benchmarks.workers.WorkersProcess;
+import org.actornas.recurrent.ConfiguredCorpus;
 
 /** The parts of the benchmarks. Each variant of a part runs in a JVM of its own. */
 enum Part {
   STEP,
   PROFILE,
   PYTORCH,
+  COPYING,
   CONTROLLER,
   ACTORS,
   TRANSFER,
@@ -67,7 +70,16 @@ enum Part {
   List<String> variants() {
     return switch (this) {
       case STEP, PYTORCH -> List.of("64", "200", "650", "1000");
-      case PROFILE, CONTROLLER, ACTORS, TRANSFER, SCALING, LINKS, NODES, SNAPSHOT, SUBWORDS ->
+      case PROFILE,
+          COPYING,
+          CONTROLLER,
+          ACTORS,
+          TRANSFER,
+          SCALING,
+          LINKS,
+          NODES,
+          SNAPSHOT,
+          SUBWORDS ->
           List.of("");
       case CHECKPOINT -> List.of("saving", "recovery");
       case IDLE ->
@@ -91,7 +103,7 @@ enum Part {
               .flatMap(model -> Stream.of("1;" + model, "4;" + model))
               .toList();
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
-      case WORTH -> List.of("2", "3", "4"); // the defaults are tuned on seed 1
+      case WORTH -> List.of(ConfiguredCorpus.GLOSSES);
       case GAINS -> List.of("2");
       case RACE -> List.of("enas-memory 1", "enas-memory 2", "enas 3", "random 4");
       case SEARCH,
@@ -108,7 +120,9 @@ enum Part {
   }
 
   private Map<String, String> environment() {
-    return this == STEP || this == PROFILE || this == PYTORCH ? StepProcess.ENVIRONMENT : Map.of();
+    return this == STEP || this == PROFILE || this == PYTORCH || this == COPYING
+        ? StepProcess.ENVIRONMENT
+        : Map.of();
   }
 
   /**
@@ -142,6 +156,7 @@ enum Part {
       case PROFILE ->
           StepProcess.profile(threads, longRounds, directory.resolve("step-timeline.svg"));
       case PYTORCH -> StepProcess.compare(Integer.parseInt(variant), threads, rounds);
+      case COPYING -> CopyingProcess.measure(rounds);
       case CONTROLLER -> ControllerProcess.measure(threads, rounds);
       case ACTORS -> ActorsProcess.measure(longRounds);
       case TRANSFER -> TransferProcess.measure(rounds);
@@ -160,7 +175,7 @@ enum Part {
       case NODES -> NodesProcess.measure();
       case SNAPSHOT -> SnapshotCost.measure(4);
       case RANKING -> RankingProcess.measure(RankingProcess.Variant.valueOf(variant));
-      case WORTH -> WorthProcess.measure(Integer.parseInt(variant), directory);
+      case WORTH -> WorthProcess.measure(variant, directory);
       case GAINS -> GainsProcess.measure(Integer.parseInt(variant), directory);
       case SUBWORDS -> SubwordsProcess.measure();
       case RACE -> {

@@ -11,14 +11,10 @@ import org.actornas.benchmarks.harness.ProductSettings;
 import org.actornas.benchmarks.harness.Result;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.Choice;
 import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.ScratchTrainer;
-import org.actornas.recurrent.scratch.TrainingListener;
 import org.actornas.runs.SearchFailedException;
-import org.actornas.tensorflow.SessionSettings;
 
 /**
  * Runs a search with fixed sizes, and then changes its winner step by step into a model of the
@@ -76,19 +72,7 @@ public final class GainsProcess {
             .with(Map.of(Choice.DROPOUT.key(), 0.0));
     Architecture wiring =
         Architecture.parse(fixed.required("best_cell").asText()).first(2 * step.nodes - 1);
-    double length = fixed.requiredAt("/finals/minibatches").asDouble();
-    try (ScratchTrainer trainer =
-        new ScratchTrainer(
-            settings,
-            settings.shape(RecurrentCell.of(wiring.decisions()), NodeForm.HIGHWAY, corpus),
-            done -> 1 - done / length,
-            corpus,
-            SessionSettings.singleThreaded(),
-            System::nanoTime)) {
-      trainer.train(
-          TrainingListener.NONE, null, () -> trainer.progress().steps().taken() >= length);
-      trainer.conclude(TrainingListener.NONE);
-      return trainer.finish().scores().test().perplexity();
-    }
+    return WorthProcess.train(
+        settings, RecurrentCell.of(wiring.decisions()), corpus, WorthProcess.minibatches(fixed));
   }
 }

@@ -5,57 +5,157 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.actornas.benchmarks.harness.NasCommand;
 import org.actornas.benchmarks.harness.Result;
+import org.actornas.benchmarks.harness.SupernetJobs;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.log.Labelled;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.corpus.Split;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.Parts;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.ScratchTrainer;
+import org.actornas.recurrent.scratch.TrainingListener;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.tensorflow.SessionSettings;
 
 /**
- * Compares the model of the default search with its LSTM, and with random cells whose finals get
- * the whole time of the search.
+ * Compares the model of the default search with its plain LSTM, with an LSTM that copies, with
+ * random finalists that get the whole time of the search, and with a transformer in PyTorch.
  */
 public final class WorthProcess {
+  /** The defaults are tuned on seed 1. */
+  private static final List<Integer> SEEDS = List.of(2, 3);
 
-  private static final int RANDOM_CELLS = 12;
+  private static final int RANDOM_SAMPLES = 12;
+  private static final RecurrentCell BY_HAND = RecurrentCell.lstm(new Parts(true, false, 6400));
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private WorthProcess() {}
 
-  public static List<Result> measure(int seed, Path directory)
-      throws IOException, InterruptedException {
-    Path runs = Files.createTempDirectory(directory, "worth-" + seed + "-");
-    JsonNode search = run(runs, "search", "--seed=" + seed);
-    JsonNode random = random(runs, seed, search);
-    double found = test(search, "winner");
-    return List.of(
-        Result.of("Test perplexity after the finals", "seed " + seed)
-            .with("search", found)
-            .with("LSTM", test(search, "yardstick"))
-            .with("random cells", test(random, "winner"))
-            .with("search against LSTM, %", 100 * (found / test(search, "yardstick") - 1))
-            .with("search against random, %", 100 * (found / test(random, "winner") - 1))
-            .with("minibatches of the search", search.requiredAt("/finals/minibatches").asDouble())
-            .with(
-                "minibatches of random cells", random.requiredAt("/finals/minibatches").asDouble())
-            .with("seconds of the search", search.required("elapsed_seconds").asDouble())
-            .with("seconds of random cells", random.required("elapsed_seconds").asDouble()));
+  /** A finished search, and its rival with random finalists. */
+  private record Searches(int seed, SearchConfig config, JsonNode search, JsonNode random) {
+    double seconds() {
+      return search.required("elapsed_seconds").asDouble();
+    }
   }
 
-  private static JsonNode random(Path runs, int seed, JsonNode search)
+  /** Measures one text, which is named as for {@code --text}. */
+  public static List<Result> measure(String text, Path directory) throws Exception {
+    Path runs = Files.createTempDirectory(directory, "worth-");
+    List<Searches> all = new ArrayList<>();
+    for (int seed : SEEDS) {
+      JsonNode search = run(runs, "search-" + seed, "--text=" + text, "--seed=" + seed);
+      Path config = RunFile.CONFIG.in(runs.resolve("search-" + seed));
+      all.add(
+          new Searches(
+              seed,
+              new ConfigSources().run(config).resolve().settings(),
+              search,
+              random(runs, seed, config, search)));
+    }
+    Corpus corpus = all.get(0).config().corpus().load();
+    List<Double> byHand = all.parallelStream().map(one -> byHand(one, corpus)).toList();
+    double processorSeconds =
+        all.stream()
+            .mapToDouble(one -> one.seconds() * one.config().workers().count())
+            .max()
+            .orElseThrow();
+    JsonNode peer = transformer(runs, all.get(0).config().scratch(), corpus, processorSeconds);
+    List<Result> results = new ArrayList<>();
+    for (int i = 0; i < all.size(); i++) {
+      Searches one = all.get(i);
+      String subject =
+          "%s, seed %d: %s"
+              .formatted(text, one.seed(), one.search().required("best_cell").asText());
+      results.add(
+          Result.of("Test perplexity", subject)
+              .with("search", test(one.search(), "winner"))
+              .with("plain LSTM", test(one.search(), "yardstick"))
+              .with("LSTM with copying", byHand.get(i))
+              .with("transformer", peer.required("test").get(i).asDouble())
+              .with("random finalists", test(one.random(), "winner"))
+              .with("minibatches of the search", minibatches(one.search()))
+              .with("minibatches of random finalists", minibatches(one.random()))
+              .with("seconds of the search", one.seconds())
+              .with(
+                  "seconds of random finalists",
+                  one.random().required("elapsed_seconds").asDouble()));
+    }
+    Result tuned =
+        Result.of("The tuned transformer", text).with("processor seconds", processorSeconds);
+    peer.required("settings").forEachEntry((name, value) -> tuned.with(name, value.asDouble()));
+    results.add(tuned);
+    return results;
+  }
+
+  /** Has the sizes of the search, and the same finals among samples of which nothing is known. */
+  private static JsonNode random(Path runs, int seed, Path config, JsonNode search)
       throws IOException, InterruptedException {
     return run(
         runs,
-        "random",
-        "--seed=" + seed,
+        "random-" + seed,
+        "--config=" + config,
         "--strategy=random",
         "--epochs=1",
-        "--parameters=240k",
         "--time=" + search.required("elapsed_seconds").asLong() + "s",
         // This shared training only measures the speed.
         "--set=search.shared-minibatches=200",
         "--set=search.learning-rate.initial=1e-9",
         "--set=search.controller-steps=1",
-        "--set=search.final-samples=" + RANDOM_CELLS);
+        "--set=search.final-samples=" + RANDOM_SAMPLES);
+  }
+
+  private static double byHand(Searches one, Corpus corpus) {
+    ScratchSettings settings = one.config().scratch();
+    return train(settings, BY_HAND, corpus, minibatches(one.search()));
+  }
+
+  /** Returns the test perplexity of a model that is trained as a winner is. */
+  static double train(
+      ScratchSettings settings, RecurrentCell model, Corpus corpus, double minibatches) {
+    try (ScratchTrainer trainer =
+        new ScratchTrainer(
+            settings,
+            settings.shape(model, NodeForm.HIGHWAY, corpus),
+            done -> 1 - done / minibatches,
+            corpus,
+            SessionSettings.singleThreaded(),
+            System::nanoTime)) {
+      trainer.train(
+          TrainingListener.NONE, null, () -> trainer.progress().steps().taken() >= minibatches);
+      trainer.conclude(TrainingListener.NONE);
+      return trainer.finish().scores().test().perplexity();
+    }
+  }
+
+  private static JsonNode transformer(
+      Path runs, ScratchSettings settings, Corpus corpus, double seconds)
+      throws IOException, InterruptedException {
+    Map<String, Object> task = new HashMap<>();
+    for (Split split : Split.values()) {
+      task.put(Labelled.labelOf(split), corpus.tokens(split));
+    }
+    task.put("vocabulary", corpus.vocabulary().size());
+    task.put("parameters", settings.sizes().parameters());
+    task.put("embedding", settings.sizes().embeddingFor(corpus.vocabulary().size()));
+    task.put("streams", settings.testStreams());
+    task.put("seconds", seconds);
+    task.put("seeds", SEEDS);
+    Path file = runs.resolve("transformer.json");
+    JSON.writeValue(file.toFile(), task);
+    List<String> lines =
+        NasCommand.run(SupernetJobs.python("transformer.py", file).toArray(String[]::new));
+    Files.write(runs.resolve("transformer.log"), lines);
+    return JSON.readTree(lines.get(lines.size() - 1));
   }
 
   static JsonNode run(Path runs, String name, String... options)
@@ -69,5 +169,9 @@ public final class WorthProcess {
 
   static double test(JsonNode summary, String model) {
     return summary.requiredAt("/finals/" + model + "/test_perplexity").asDouble();
+  }
+
+  static double minibatches(JsonNode summary) {
+    return summary.requiredAt("/finals/minibatches").asDouble();
   }
 }

@@ -44,6 +44,11 @@ public final class PyTorch implements AutoCloseable {
       command.add(argument.toString());
     }
     command.add(precision.name().toLowerCase(Locale.ROOT));
+    return start(command);
+  }
+
+  /** Starts any script that prints its version, and then answers each command with a line. */
+  public static PyTorch start(List<String> command) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
     // These variables stop malloc from returning each freed tensor to the operating system, which

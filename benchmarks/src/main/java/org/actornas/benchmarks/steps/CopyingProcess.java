@@ -1,0 +1,120 @@
+package org.actornas.benchmarks.steps;
+
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.actornas.benchmarks.harness.PyTorch;
+import org.actornas.benchmarks.harness.Result;
+import org.actornas.benchmarks.harness.Rounds;
+import org.actornas.benchmarks.harness.SupernetJobs;
+import org.actornas.protocol.random.CounterRandom;
+import org.actornas.recurrent.cell.Copying;
+import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.corpus.Minibatch;
+import org.actornas.recurrent.corpus.Split;
+import org.actornas.recurrent.corpus.Streams;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.Parts;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.scratch.Choice;
+import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.model.AdamRecipe;
+import org.actornas.recurrent.scratch.model.CellModel;
+import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.tensorflow.SessionSettings;
+
+/**
+ * Times a training step of the demo's LSTM with and without copying, and in PyTorch with copying.
+ */
+public final class CopyingProcess {
+  private static final int WARM_UPS = 30;
+
+  private CopyingProcess() {}
+
+  public static List<Result> measure(int rounds) throws Exception {
+    SearchConfig demo = new ConfigSources().demo().resolve().settings();
+    ScratchSettings settings = demo.scratch().with(Map.of(Choice.DROPOUT.key(), 0.0));
+    Corpus corpus = demo.corpus().load();
+    try (Steps plain = new Steps(settings, 0, corpus);
+        Steps usual = new Steps(settings, 1600, corpus);
+        Steps longest = new Steps(settings, 6400, corpus);
+        PyTorch peer = peer(longest.model.shape().sizes(), settings.sizes())) {
+      Rounds times =
+          Rounds.time(
+              rounds,
+              List.of(
+                  Rounds.Timed.warmed("plain", WARM_UPS, plain::next),
+                  Rounds.Timed.warmed("1600", WARM_UPS, usual::next),
+                  Rounds.Timed.warmed("6400", WARM_UPS, longest::next),
+                  Rounds.Timed.warmed("PyTorch", WARM_UPS, () -> peer.run("train"))));
+      return List.of(
+          Result.of("A training step with copying", "beside PyTorch " + peer.version())
+              .with("plain LSTM, s", times.seconds()[0])
+              .with("window of 1,600, divided by plain", times.ratio(1, 0))
+              .with("window of 6,400, divided by plain", times.ratio(2, 0))
+              .with("PyTorch, divided by the window of 6,400", times.ratio(3, 2)));
+    }
+  }
+
+  private static PyTorch peer(WeightsShape shape, ScratchSettings.Sizes sizes) throws IOException {
+    return PyTorch.start(
+        SupernetJobs.python(
+            "copying.py",
+            shape.vocabulary(),
+            shape.embedding(),
+            shape.hidden(),
+            sizes.batch(),
+            sizes.steps(),
+            Copying.MATCHES,
+            Copying.RECENT));
+  }
+
+  /** Trains one LSTM on consecutive minibatches, far enough into the text for a full window. */
+  private static final class Steps implements AutoCloseable {
+    private static final int START = 10_000;
+
+    private final ScratchSettings settings;
+    private final Streams text;
+    private final CellModel model;
+    private float[] state;
+    private int done;
+
+    Steps(ScratchSettings settings, int window, Corpus corpus) {
+      CellShape shape =
+          settings.shape(
+              RecurrentCell.lstm(new Parts(true, false, window)), NodeForm.HIGHWAY, corpus);
+      CounterRandom random = new CounterRandom(1);
+      int batch = settings.sizes().batch();
+      this.settings = settings;
+      this.text = corpus.streams(Split.TRAIN, batch);
+      this.state = new float[batch * shape.sizes().state()];
+      this.model =
+          new CellModel(
+              shape,
+              batch,
+              settings.regularization(),
+              settings.descent().adamW(),
+              SessionSettings.singleThreaded(),
+              random);
+      model.write(
+          CellModel.Weights.CURRENT,
+          AdamRecipe.initialWeights(shape, random, corpus.logFrequencies()));
+      model.writeMoments(Collections.nCopies(2, shape.initialWeights(random, 0)));
+    }
+
+    void next() {
+      int steps = settings.sizes().steps();
+      Minibatch minibatch = text.at(START + done * steps % (text.length() / 2), steps);
+      state = model.train(minibatch, state, settings.descent().learningRate(), done++).carry();
+    }
+
+    @Override
+    public void close() {
+      model.close();
+    }
+  }
+}
