@@ -3,6 +3,7 @@ package org.actornas.recurrent.cell;
 import static org.actornas.recurrent.cell.Copying.MATCHES;
 import static org.actornas.recurrent.cell.Copying.RECENT;
 
+import java.nio.IntBuffer;
 import java.util.Arrays;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.Parts;
@@ -75,15 +76,18 @@ final class Matches {
 
   private void read(Minibatch minibatch, int stream, int[] latest) {
     int before = text.length - minibatch.steps();
+    IntBuffer history = minibatch.history().of(stream);
+    int known = Math.min(before, history.limit());
+    history.get(history.limit() - known, text, before - known, known);
+    for (int step = 0; step < minibatch.steps(); step++) {
+      text[before + step] = minibatch.inputs()[step * minibatch.batch() + stream];
+    }
+    Arrays.fill(text, 0, before - known, 0);
+    Arrays.fill(earlier, 0, before - known, -1);
     Arrays.fill(latest, -1);
-    for (int at = 0; at < text.length; at++) {
-      int token =
-          1
-              + (at < before
-                  ? minibatch.history().token(stream, before - at)
-                  : minibatch.inputs()[(at - before) * minibatch.batch() + stream]);
-      text[at] = token;
-      earlier[at] = token == 0 ? -1 : latest[token];
+    for (int at = before - known; at < text.length; at++) {
+      int token = ++text[at];
+      earlier[at] = latest[token];
       latest[token] = at;
     }
   }
@@ -114,7 +118,8 @@ final class Matches {
     int pattern = 0;
     for (int back = 0; back < CONTEXT; back++) {
       int token = text[at - back];
-      pattern = 2 * pattern + (token == text[now - back] && token > 0 ? 1 : 0);
+      // 1 if the tokens are equal and not 0. A branch would often be predicted wrongly.
+      pattern = 2 * pattern + ((((token ^ text[now - back]) - 1) & -token) >>> 31);
     }
     int rank = pattern * SPAN + SPAN - (now - at);
     if (found == MATCHES && rank < ranks[MATCHES - 1]) {

@@ -1,5 +1,7 @@
 package org.actornas.recurrent.corpus;
 
+import java.nio.IntBuffer;
+
 /**
  * A minibatch of B text streams with T time steps each. The layout is time-major: element {@code t
  * * B + b} is step t of stream b.
@@ -16,16 +18,14 @@ public record Minibatch(int steps, int batch, int[] inputs, int[] targets, Histo
   @FunctionalInterface
   public interface History {
     /**
-     * Returns a token, or -1 if the text does not reach that far back.
-     *
-     * @param distance 1 for the token just before the first input
+     * Returns the text before a stream, which ends just before its first input. Do not change it.
      */
-    int token(int stream, int distance);
+    IntBuffer of(int stream);
   }
 
   /** A minibatch at the beginning of a text. */
   public Minibatch(int steps, int batch, int[] inputs, int[] targets) {
-    this(steps, batch, inputs, targets, (stream, distance) -> -1);
+    this(steps, batch, inputs, targets, stream -> IntBuffer.allocate(0));
   }
 
   public Minibatch {

@@ -1,5 +1,6 @@
 package org.actornas.recurrent.corpus;
 
+import java.nio.IntBuffer;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.function.IntBinaryOperator;
@@ -101,22 +102,21 @@ public final class Streams {
     int taken = Math.min(steps, length() - position);
     int[] inputs = new int[taken * batch];
     int[] targets = new int[taken * batch];
-    int[] reach = new int[batch];
+
     for (int stream = 0; stream < batch; stream++) {
       int from = stream * tokensPerStream + position;
-      reach[stream] = history.applyAsInt(stream, position);
+
       for (int step = 0; step < taken; step++) {
         inputs[step * batch + stream] = tokens[from + step];
         targets[step * batch + stream] = tokens[from + step + 1];
       }
     }
-    return new Minibatch(
-        taken,
-        batch,
-        inputs,
-        targets,
-        (stream, distance) ->
-            distance > reach[stream] ? -1 : tokens[stream * tokensPerStream + position - distance]);
+    return new Minibatch(taken, batch, inputs, targets, stream -> before(stream, position));
+  }
+
+  private IntBuffer before(int stream, int position) {
+    int length = history.applyAsInt(stream, position);
+    return IntBuffer.wrap(tokens, stream * tokensPerStream + position - length, length).slice();
   }
 
   /** The number of minibatches in one pass. */

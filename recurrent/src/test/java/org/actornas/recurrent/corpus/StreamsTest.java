@@ -3,6 +3,7 @@ package org.actornas.recurrent.corpus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.IntBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -95,15 +96,13 @@ class StreamsTest {
   void the_history_of_a_minibatch_reaches_as_far_back_as_its_streams_allow() {
     Streams streams = new Streams(IntStream.range(0, 40).toArray(), 2);
 
-    assertThat(history(streams.at(7, 1))).hasSize(27).startsWith(26, 25).endsWith(0);
-    assertThat(history(streams.apart().at(7, 1))).containsExactly(26, 25, 24, 23, 22, 21, 20);
-    assertThat(history(streams.forgetting(10).at(7, 1))).containsExactly(26, 25);
+    assertThat(history(streams.at(7, 1))).hasSize(27).startsWith(0).endsWith(25, 26);
+    assertThat(history(streams.apart().at(7, 1))).containsExactly(20, 21, 22, 23, 24, 25, 26);
+    assertThat(history(streams.forgetting(10).at(7, 1))).containsExactly(25, 26);
   }
 
   private static int[] history(Minibatch minibatch) {
-    return IntStream.rangeClosed(1, 40)
-        .map(distance -> minibatch.history().token(1, distance))
-        .filter(token -> token >= 0)
-        .toArray();
+    IntBuffer text = minibatch.history().of(1);
+    return IntStream.range(0, text.limit()).map(text::get).toArray();
   }
 }
