@@ -1,5 +1,7 @@
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
@@ -84,10 +86,34 @@ final class CheckRun {
     int[] decisions = JSON.treeToValue(file.get("decisions"), int[].class);
     int nodes = file.get("nodes").asInt();
     require(
-        decisions.length == 2 * nodes - 1 && nodes <= config.getInt("search-space.nodes"),
+        decisions.length == (file.has("lstm") ? 0 : 2 * nodes - 1)
+            && nodes <= config.getInt("search-space.nodes"),
         file.toString());
     requireCell(decisions);
     return decisions.length + " decisions";
+  }
+
+  /** Returns the keys that architecture.json has for the decisions of a line of the history. */
+  private static ObjectNode modelOf(JsonNode line) {
+    JsonNode decisions = line.get("decisions");
+    int window = List.of(0, 400, 1600, 6400).get(decisions.get(0).asInt());
+    int nodes = decisions.get(2).asInt();
+    ObjectNode model = JSON.createObjectNode().put("nodes", nodes);
+    ArrayNode cell = model.putArray("decisions");
+    for (int step = 3; step < decisions.size(); step++) {
+      boolean isActive = step - 3 < 2 * nodes - 1;
+      require(decisions.get(step).isInt() == isActive, line.toString());
+      if (isActive) {
+        cell.add(decisions.get(step));
+      }
+    }
+    if (nodes == 0) {
+      model.put("lstm", true);
+    }
+    if (decisions.get(1).asInt() == 1) {
+      model.put("gate", true);
+    }
+    return window == 0 ? model : model.put("copying", window);
   }
 
   private static void requireCell(int[] decisions) {
@@ -107,7 +133,7 @@ final class CheckRun {
     String found = lines.size() + " lines, " + candidates + " of them candidates";
     require(lines.size() == evaluations + samples && candidates == samples, found);
     for (JsonNode line : lines) {
-      requireCell(JSON.treeToValue(line.get("decisions"), int[].class));
+      requireCell(JSON.treeToValue(modelOf(line).get("decisions"), int[].class));
       double perplexity = line.get("perplexity").asDouble();
       require(perplexity > 1 && Double.isFinite(perplexity), line.toString());
     }
@@ -155,8 +181,9 @@ final class CheckRun {
     winners.removeIf(line -> !line.get("stage").asText().equals("finals") || line.has("stopped"));
     require(winners.size() == 1, "" + winners);
     JsonNode best = winners.get(0);
-    JsonNode file = JSON.readTree(run.resolve("best/architecture.json").toFile());
-    require(best.get("decisions").equals(file.get("decisions")), "" + best);
+    ObjectNode file = (ObjectNode) JSON.readTree(run.resolve("best/architecture.json").toFile());
+    file.retain("nodes", "decisions", "lstm", "gate", "copying");
+    require(modelOf(best).equals(file), best + ", but " + file);
     require(best.get("perplexity").equals(summary(output).get("best_valid_perplexity")), "" + best);
     return "candidate " + best.get("step");
   }
@@ -170,6 +197,7 @@ final class CheckRun {
     require(cell == result.get("test_perplexity").asDouble(), found + ", but " + result);
     require(
         Math.max(cell, lstm) < 0.75 * summary.get("unigram_valid_perplexity").asDouble(), found);
+    require(cell < 0.75 * lstm, found + ", although copying gains more on this text");
     require(
         result.get("parameters").asInt() <= config.getInt("from-scratch.parameters"), "" + result);
     require(!Files.readString(run.resolve("best/samples.txt")).isBlank(), "no samples");
