@@ -47,7 +47,11 @@ record PartsLineup(Cells cells, PartsCost cost, boolean hasPlainLstm) implements
           .findFirst()
           .ifPresent(finalists::add);
     } else {
-      finalists.add(best.with(cells.architecture(RecurrentCell.lstm(leader.parts()))));
+      // They cannot tell whether its gate pays either.
+      for (boolean gate : List.of(true, false)) {
+        Parts parts = new Parts(true, gate, leader.parts().window());
+        finalists.add(best.with(cells.architecture(RecurrentCell.lstm(parts))));
+      }
     }
     for (Function<RecurrentCell, Object> decision : DECISIONS) {
       sorted.stream()

@@ -47,6 +47,7 @@ class PartsLineupTest {
         .containsExactly(
             "0 + gate + copying 400",
             "lstm + gate + copying 400",
+            "lstm + copying 400",
             "0 + copying 400",
             "0 0 1 + gate + copying 400",
             "1 + gate + copying 400");
@@ -61,7 +62,7 @@ class PartsLineupTest {
 
   @Test
   void the_yardstick_is_not_trained_twice() {
-    assertThat(finalists(PartsCost.FREE, "0: 100")).containsExactly("0");
+    assertThat(finalists(PartsCost.FREE, "0: 100")).containsExactly("0", "lstm + gate");
     assertThat(finalists(PartsCost.FREE, "lstm: 100", "1: 140")).containsExactly("1");
     assertThat(finalists(PartsCost.FREE, "lstm: 100")).containsExactly("lstm");
   }
