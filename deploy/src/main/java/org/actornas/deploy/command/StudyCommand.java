@@ -89,13 +89,7 @@ final class StudyCommand implements Callable<Integer> {
         && resolved.settings().run().strategy() == StrategyName.PREDICTOR) {
       usual.add(1, StrategyName.PREDICTOR);
     }
-    List<StudyRun> plan = searches.plan(usual, resolved.settings().run().seed());
-    if (resolved.settings().model().cells().hasParts()
-        && plan.stream().anyMatch(run -> run.strategy().learnsFromGradients())) {
-      throw new CommandException(
-          ExitCode.CONFIGURATION,
-          "darts cannot decide the parts, and all searches of a study need one search space. Add --set search-space.parts=false");
-    }
+    List<StudyRun> plan = searches.plan(usual, resolved.settings());
     Workload workload = resolved.settings().problem().load();
     Optional<Corpus> corpus =
         workload instanceof CorpusWorkload cells ? Optional.of(cells.text()) : Optional.empty();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.actornas.deploy.study.StudyRun;
 import org.actornas.runs.plan.StrategyName;
+import org.actornas.search.config.SearchConfig;
 import picocli.CommandLine.Option;
 
 /** The options that select the strategies and seeds to compare. */
@@ -32,16 +33,23 @@ final class StudyOptions {
    * Lists the searches.
    *
    * @param usualStrategies the default strategies
-   * @param usualSeed the default seed
+   * @param settings the settings that all searches share, with the default seed
    */
-  List<StudyRun> plan(List<StrategyName> usualStrategies, long usualSeed) throws CommandException {
+  List<StudyRun> plan(List<StrategyName> usualStrategies, SearchConfig settings)
+      throws CommandException {
     List<StrategyName> names = new ArrayList<>();
     for (String text : strategies) {
       names.add(strategy(text.strip()));
     }
+    if (settings.model().cells().hasParts()
+        && names.stream().anyMatch(StrategyName::learnsFromGradients)) {
+      throw new CommandException(
+          ExitCode.CONFIGURATION,
+          "darts cannot decide the parts, and all searches of a study need one search space. Add --set search-space.parts=false");
+    }
     return StudyRun.plan(
         names.isEmpty() ? usualStrategies : names.stream().distinct().toList(),
-        seeds.isEmpty() ? List.of(usualSeed) : seeds.stream().distinct().toList());
+        seeds.isEmpty() ? List.of(settings.run().seed()) : seeds.stream().distinct().toList());
   }
 
   private static StrategyName strategy(String text) throws CommandException {

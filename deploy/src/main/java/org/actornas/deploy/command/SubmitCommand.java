@@ -95,7 +95,7 @@ final class SubmitCommand implements Callable<Integer> {
     SearchConfig.Run usual = settings.run();
     List<String> submitted = new ArrayList<>();
     int rejected = 0;
-    for (StudyRun run : searches.plan(List.of(usual.strategy()), usual.seed())) {
+    for (StudyRun run : searches.plan(List.of(usual.strategy()), settings)) {
       String id = usual.id().isEmpty() ? run.id() : usual.id() + "-" + run.id();
       try {
         ConfigSources sources = config.sources().option("--run-id", "run.id", id);

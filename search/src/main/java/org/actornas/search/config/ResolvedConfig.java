@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.MatrixUnits;
@@ -109,6 +110,12 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
    */
   public String source(String key) {
     return ConfigProblem.place(merged.getValue(key).origin());
+  }
+
+  /** Whether a key has the default of a language model, which no preset or stored run has set. */
+  public boolean isDefault(String key) {
+    return Stream.of("reference.conf", BoundedDefaults.FILE, BoundedDefaults.PARTS_FILE)
+        .anyMatch(source(key)::startsWith);
   }
 
   /**

@@ -1,7 +1,6 @@
 package org.actornas.search.lifecycle;
 
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.TextFit;
 import org.actornas.recurrent.corpus.Reading;
@@ -62,8 +61,7 @@ public final class FittedDefaults implements TextFit.Keys {
 
   @Override
   public boolean isDefault(String key) {
-    return Stream.of("reference.conf", "bounded-defaults.conf", "parts-defaults.conf")
-        .anyMatch(config.source(key)::startsWith);
+    return config.isDefault(key);
   }
 
   @Override

@@ -241,6 +241,15 @@ public final class SettingNotes {
         !strategy.usesMemory(),
         "memory-buffer reconstruction.loss",
         withStrategy + ", but only with enas-memory");
+    if (strategy.learnsFromGradients()
+        && config.corpus().reading().isRaw()
+        && resolved.isDefault("nas.search-space.parts")) {
+      notes.add(
+          new SettingNote(
+              "search-space.parts",
+              withStrategy
+                  + ", the model gets no parts such as copying, because their choice has no gradient. Another strategy usually finds a much better model for raw text"));
+    }
   }
 
   private void addDevices() {
@@ -296,14 +305,9 @@ public final class SettingNotes {
     if (key.equals("nas.from-scratch.hidden-size") && inheritsHiddenSize()) {
       return false;
     }
-    return Stream.of(
-            "reference.conf",
-            "added-keys.conf",
-            "supernet-defaults.conf",
-            "bounded-defaults.conf",
-            "parts-defaults.conf",
-            "preset/")
-        .noneMatch(source::startsWith);
+    return !resolved.isDefault(key)
+        && Stream.of("added-keys.conf", "supernet-defaults.conf", "preset/")
+            .noneMatch(source::startsWith);
   }
 
   /** Whether a key of the shared model also sets the size of the cells that train from scratch. */

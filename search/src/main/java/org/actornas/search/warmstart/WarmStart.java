@@ -140,7 +140,12 @@ public final class WarmStart {
     SearchConfig before = settings(earlier);
     boolean isSame = EarlierResults.isSame(before.space(), config.space());
     if (!isSame && !takesResults) {
-      throw new IOException("that search had another search space");
+      boolean hadParts = before.model().cells().hasParts();
+      throw new IOException(
+          "that search had another search space"
+              + (hadParts == config.model().cells().hasParts()
+                  ? ""
+                  : ". Set search-space.parts = " + hadParts));
     }
     if (hasPopulation || !isSame) {
       History history = history(RunFile.HISTORY.in(earlier), Optional.of(before.space()), config);

@@ -28,6 +28,15 @@ class SettingNotesTest {
     return sources.resolve();
   }
 
+  @Test
+  void a_strategy_that_drops_the_parts_of_raw_text_says_so() throws InvalidConfigException {
+    ConfigSources sources =
+        new ConfigSources().assignment("corpus.tokens=subwords").assignment("run.strategy=darts");
+
+    assertThat(settings(sources.resolve())).containsExactly("search-space.parts");
+    assertThat(settings(sources.assignment("search-space.parts=false").resolve())).isEmpty();
+  }
+
   private static List<String> settings(ResolvedConfig config) {
     return Stream.of(SettingNotes.ofEvaluation(config), SettingNotes.ofStrategy(config))
         .flatMap(List::stream)
