@@ -109,9 +109,13 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
     List<ValueTable.Row> rows = new ArrayList<>();
     Optional<LstmComparison> finals = summary.result().finals().map(LstmComparison::new);
     if (finals.isPresent()) {
+      String winner = fromScratch(finals.get().cell(CellTrainee.VALID_BITS));
       rows.add(
-          new ValueTable.Row(
-              "best cell", perplexity(), fromScratch(finals.get().cell(CellTrainee.VALID_BITS))));
+          finals
+              .get()
+              .runnerUp()
+              .map(value -> new ValueTable.Row("best finalist", value, fromScratch(Double.NaN)))
+              .orElse(new ValueTable.Row("best cell", perplexity(), winner)));
       rows.add(
           new ValueTable.Row(
               "LSTM",

@@ -65,6 +65,11 @@ record LstmComparison(FinalsResult finals) {
     return found().isPresent() && finals.winner().equals(finals.yardstick());
   }
 
+  /** The validation perplexity of the best finalist, if it has lost to the plain LSTM. */
+  Optional<Double> runnerUp() {
+    return found().filter(any -> isPlain()).map(one -> one.number(Objective.PERPLEXITY.name()));
+  }
+
   private String noun() {
     return found().isPresent() ? "model" : "cell";
   }

@@ -94,6 +94,15 @@ class PartsRunTest {
   }
 
   @Test
+  void a_study_with_parts_rejects_a_strategy_that_cannot_decide_them() {
+    SmallSearch.Ended ended =
+        SmallSearch.plain("study", "--text=glosses", "--out=" + home, "--strategies=enas,darts");
+
+    assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());
+    assertThat(ended.err()).contains("search-space.parts=false");
+  }
+
+  @Test
   void the_plain_lstm_is_the_model_of_a_run_whose_finalist_is_worse() throws IOException {
     String text = "It was late, and the King slept.\n".repeat(900);
     Path run = home.resolve("run");
@@ -108,6 +117,7 @@ class PartsRunTest {
             "--set=from-scratch.max-hidden-norm=0.01");
 
     assertThat(summary).contains("Chosen for this text: the plain LSTM.", "best cell lstm ");
+    assertThat(summary).containsPattern("best finalist [^a-z]+ from scratch LSTM");
     assertThat(best("architecture.json").get("lstm").asBoolean()).isTrue();
     nas("report", run, "--permutations=9");
     assertThat(run.resolve("report.html")).content().contains("as a rival of the best sample");
