@@ -3,7 +3,8 @@
 It has the devices that help a small model most: a memory of earlier keys as in Transformer-XL, a
 learned penalty for distance, keys that see the token before them, and Muon for the inner matrices.
 The rate, the depth and the context are tuned in turn, with a fifth of the time for each trial.
-The tuning is free. Each seed then gets the whole processor time, on one core.
+It has no dropout, so the text must be long. The tuning is free.
+Each seed then gets the whole processor time, on one core.
 """
 
 import json
@@ -31,7 +32,7 @@ Memory = tuple[Tensor, Tensor] | None
 class Settings:
     rate: float = 0.005
     depth: int = 2
-    context: int = 160
+    context: int = 120
 
 
 def normalized(x: Tensor) -> Tensor:
@@ -153,8 +154,9 @@ def main(file: Path) -> None:
     best = Settings()
     known: dict[Settings, float] = {}
     rounds: list[list[dict[str, Any]]] = [
-        [{}, {"rate": 0.0025}, {"rate": 0.01}, {"depth": 3}],
-        [{"context": 80}, {"context": 400}],
+        [{}, {"rate": 0.0025}, {"rate": 0.01}, {"rate": 0.02}],
+        [{"depth": 1}, {"depth": 3}],
+        [{"context": 40}, {"context": 400}],
     ]
     with multiprocessing.get_context("spawn").Pool(2) as pool:
         for changes in rounds:

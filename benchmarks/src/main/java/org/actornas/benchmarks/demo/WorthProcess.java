@@ -9,12 +9,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.benchmarks.harness.NasCommand;
 import org.actornas.benchmarks.harness.Result;
 import org.actornas.benchmarks.harness.SupernetJobs;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.log.Labelled;
+import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.NodeForm;
@@ -32,8 +34,11 @@ import org.actornas.tensorflow.SessionSettings;
  * random finalists that get the whole time of the search, and with a transformer in PyTorch.
  */
 public final class WorthProcess {
-  /** The defaults are tuned on seed 1. */
-  private static final List<Integer> SEEDS = List.of(2, 3);
+  /** The defaults are tuned on other seeds. */
+  private static final List<Integer> SEEDS = List.of(4, 5);
+
+  /** The budget for a text other than the demo's. */
+  private static final String TIME = "--time=2m";
 
   private static final int RANDOM_SAMPLES = 12;
   private static final RecurrentCell BY_HAND = RecurrentCell.lstm(new Parts(true, false, 6400));
@@ -53,7 +58,11 @@ public final class WorthProcess {
     Path runs = Files.createTempDirectory(directory, "worth-");
     List<Searches> all = new ArrayList<>();
     for (int seed : SEEDS) {
-      JsonNode search = run(runs, "search-" + seed, "--text=" + text, "--seed=" + seed);
+      List<String> options = new ArrayList<>(List.of("--text=" + text, "--seed=" + seed));
+      if (!text.equals(ConfiguredCorpus.GLOSSES)) {
+        options.add(TIME);
+      }
+      JsonNode search = run(runs, "search-" + seed, options.toArray(String[]::new));
       Path config = RunFile.CONFIG.in(runs.resolve("search-" + seed));
       all.add(
           new Searches(
@@ -97,7 +106,10 @@ public final class WorthProcess {
     return results;
   }
 
-  /** Has the sizes of the search, and the same finals among samples of which nothing is known. */
+  /**
+   * Has the sizes of the search, and the same finals among random samples. Untrained weights rank
+   * them, which already shows the best window, because copying works without training.
+   */
   private static JsonNode random(Path runs, int seed, Path config, JsonNode search)
       throws IOException, InterruptedException {
     return run(
@@ -124,7 +136,7 @@ public final class WorthProcess {
       ScratchSettings settings, RecurrentCell model, Corpus corpus, double minibatches) {
     try (ScratchTrainer trainer =
         new ScratchTrainer(
-            settings,
+            settings.within(new ScratchSettings.Limits(Integer.MAX_VALUE, 0, Optional.empty())),
             settings.shape(model, NodeForm.HIGHWAY, corpus),
             done -> 1 - done / minibatches,
             corpus,
