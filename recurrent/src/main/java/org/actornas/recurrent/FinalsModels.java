@@ -98,11 +98,8 @@ final class FinalsModels {
   /** Whether the search has decided the parts of its models. */
   static boolean hasParts(FinalsResult finals) {
     return finals.models().stream()
-        .anyMatch(
-            one ->
-                !one.yardstick()
-                    && cell(one).architecture().size()
-                        < Architecture.parse(one.architecture()).size());
+        .filter(one -> !one.yardstick())
+        .anyMatch(one -> RecurrentCell.decidesParts(Architecture.parse(one.architecture())));
   }
 
   /** Returns the model of a finalist, which is no yardstick. */

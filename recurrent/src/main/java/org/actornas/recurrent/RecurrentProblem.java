@@ -60,10 +60,8 @@ public record RecurrentProblem(
    * @param batch the number of parallel streams in the minibatch from which a reward is computed
    * @param splitStreams the number of parallel streams used to score a whole split
    * @param gradients whether the strategy needs a gradient for each choice
-   * @param timeWeight see {@link PartsCost#weight}
    */
-  public record Validation(
-      int batch, int splitStreams, boolean gradients, TimeGoal time, float timeWeight) {}
+  public record Validation(int batch, int splitStreams, boolean gradients, TimeGoal time) {}
 
   @Override
   public SearchSpace space() {
@@ -184,7 +182,7 @@ public record RecurrentProblem(
         recipe
             .settings()
             .shape(RecurrentCell.lstm(Parts.NONE), model.cells().nodeForm(), vocabulary);
-    return new PartsCost(lstm.parameters(), validation.timeWeight());
+    return new PartsCost(lstm.parameters(), model.extras().timeWeight());
   }
 
   private Optional<TimeCost> timeCost(Corpus text, Workload.Seat seat) {

@@ -74,7 +74,7 @@ final class GenerateCommand implements Callable<Integer> {
       names = "--remember",
       paramLabel = "N",
       description =
-          "How many of its own last tokens a model with copying can copy, besides the prompt (${DEFAULT-VALUE}).")
+          "How many of its own last tokens a model with copying can copy, besides the newest one and the prompt (${DEFAULT-VALUE}).")
   private int remembered = Sampling.USUAL_REMEMBERED;
 
   @Option(

@@ -27,8 +27,7 @@ import org.tensorflow.types.TInt32;
  *
  * <p>Here e is the embedding of a source's token, d is its distance, and f are the F {@linkplain
  * #features features} of a match. The cell's output o gives {@code [s, a, q] = o W + b + prior}.
- * The embedding gets no gradient as e, because that would take as long as all other work of this
- * part.
+ * The embedding gets no gradient as e, which saves scattering one for each source.
  *
  * <p>The streams come first in the tensors of this class: [B, T, n].
  */

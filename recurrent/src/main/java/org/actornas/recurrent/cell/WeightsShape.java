@@ -100,6 +100,10 @@ public record WeightsShape(
     return copy(embedding, hidden, new Extras(normalization(), projected(), memory(), other));
   }
 
+  public WeightsShape resized(int embedding, int hidden) {
+    return copy(embedding, hidden, extras);
+  }
+
   /** Returns the shape with an LSTM in place of the cell. */
   public WeightsShape asLstm() {
     return new WeightsShape(

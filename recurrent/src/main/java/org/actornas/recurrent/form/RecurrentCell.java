@@ -63,6 +63,11 @@ public record RecurrentCell(Architecture architecture, CellOutput output, Parts 
     return new RecurrentCell(Architecture.of(0), CellOutput.LEAVES, parts.withLstm());
   }
 
+  /** Whether an architecture is from a search space with parts. */
+  public static boolean decidesParts(Architecture architecture) {
+    return PartsSpace.has(architecture);
+  }
+
   /** Reads an architecture of a search, whose space may have parts. */
   public static RecurrentCell ofSearch(Architecture architecture, CellOutput output) {
     return PartsSpace.has(architecture)

@@ -58,6 +58,9 @@ public final class ExportedModel implements AutoCloseable {
   private final Graph graph;
   private final Session session;
 
+  /** The number of tokens at the end of the state; 0 unless the model copies. */
+  private long window;
+
   /**
    * The outputs of one call.
    *
@@ -88,6 +91,8 @@ public final class ExportedModel implements AutoCloseable {
           new ExportedModel(lexicon, saved.getSignatureDefOrThrow(Signature.DEFAULT_KEY));
       try {
         model.graph.importGraphDef(saved.getGraphDef());
+        Operation remembered = model.graph.operation(REMEMBERED);
+        model.window = remembered == null ? 0 : remembered.output(0).shape().get(1);
         model.requireVocabulary(folder.resolve(Lexicon.VOCABULARY_FILE));
         return model;
       } catch (IOException | RuntimeException e) {
@@ -135,12 +140,11 @@ public final class ExportedModel implements AutoCloseable {
    * because each repetition of its own text would make the next one more likely.
    *
    * @param drawn the number of drawn tokens, including this one
-   * @param kept the number of drawn tokens that the model keeps
+   * @param kept the number of drawn tokens that the model keeps for the next call
    */
   Outputs afterOwn(int id, Outputs before, long drawn, int kept) {
     Outputs outputs = predict(new int[] {id}, before.state());
-    Operation remembered = graph.operation(REMEMBERED);
-    if (remembered != null && kept < Math.min(drawn, remembered.output(0).shape().get(1))) {
+    if (kept < Math.min(drawn, window)) {
       outputs.state()[stateSize - 1 - kept] = 0;
     }
     return outputs;

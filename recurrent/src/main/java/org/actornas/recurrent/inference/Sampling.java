@@ -12,7 +12,7 @@ import org.actornas.recurrent.corpus.Vocabulary;
  * @param topP only the most probable tokens with this probability in all may be drawn (Holtzman et
  *     al., 2020); 1 for all tokens
  * @param allowsUnknown whether {@code <unk>} may be drawn
- * @param remembered how many of its own last tokens a model can copy, besides its prompt
+ * @param remembered how many of its own tokens a model can copy, besides the newest and its prompt
  */
 public record Sampling(double temperature, double topP, boolean allowsUnknown, int remembered) {
   /** With more, a model soon repeats a phrase without end. */

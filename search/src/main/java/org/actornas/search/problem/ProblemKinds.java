@@ -94,8 +94,7 @@ public final class ProblemKinds {
               config.evaluation().batch(),
               config.evaluation().splitStreams(),
               config.run().strategy().learnsFromGradients(),
-              timeGoal(config),
-              config.model().extras().timeWeight()),
+              timeGoal(config)),
           new CellTrainee.Recipe(
               config.finals(),
               config.yardstick(),

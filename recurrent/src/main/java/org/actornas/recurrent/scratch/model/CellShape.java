@@ -9,9 +9,7 @@ import java.util.stream.IntStream;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
 import org.actornas.recurrent.cell.CellWeights;
-import org.actornas.recurrent.cell.Normalization;
 import org.actornas.recurrent.cell.WeightsShape;
-import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.tensorflow.Operand;
@@ -44,16 +42,9 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
 
   /** Returns the shape of a plain LSTM with this vocabulary. A tied embedding stays tied. */
   public CellShape asLstm(int hidden) {
+    int embedding = sizes.tied() && !sizes.projected() ? hidden : sizes.embedding();
     return new CellShape(
-        RecurrentCell.of(0),
-        new WeightsShape(
-            sizes.vocabulary(),
-            sizes.tied() && !sizes.projected() ? hidden : sizes.embedding(),
-            hidden,
-            1,
-            NodeForm.PLAIN,
-            true,
-            new WeightsShape.Extras(Normalization.NONE, sizes.projected(), false, Parts.NONE)));
+        RecurrentCell.of(0), sizes.with(Parts.NONE).asLstm().resized(embedding, hidden));
   }
 
   /** Returns the name of a node's [H, C] weight matrix. */
