@@ -149,11 +149,13 @@ public final class Copying {
    * @param reach the distance of the first token from the first target
    */
   static Operand<TFloat32> distances(Ops tf, Operand<TInt32> steps, int reach) {
-    Operand<TFloat32> count = tf.dtypes.cast(steps, TFloat32.class);
-    Operand<TFloat32> one = tf.constant(1f);
+    // A range of floats would wait for its bounds to come back from the GPU.
+    Operand<TInt32> one = tf.constant(1);
+    Operand<TInt32> targets = tf.range(one, tf.math.add(steps, one), one);
+    Operand<TInt32> tokens = tf.range(tf.constant(1 - reach), steps, one);
     return tf.math.sub(
-        tf.expandDims(tf.range(one, tf.math.add(count, one), one), tf.constant(1)),
-        tf.range(tf.constant(1f - reach), count, one));
+        tf.expandDims(tf.dtypes.cast(targets, TFloat32.class), one),
+        tf.dtypes.cast(tokens, TFloat32.class));
   }
 
   static Operand<TBool> within(Ops tf, Operand<TFloat32> distances, int window) {
