@@ -103,7 +103,7 @@ public class CellReport implements ReportAdditions {
                 editDistance("edit distance", Labels.COUNTED),
                 editDistance("edit distance (no labels)", Labels.IGNORED)));
     if (cells.hasParts()) {
-      measures.add(PairMeasure.of("common parts", (a, b) -> cells.leading() - otherParts(a, b)));
+      measures.add(PairMeasure.of("common parts around the cell", (a, b) -> cells.leading() - otherParts(a, b)));
     }
     return measures;
   }
@@ -171,11 +171,14 @@ public class CellReport implements ReportAdditions {
     if (!table.equals("table1")) {
       return Published.NONE;
     }
-    List<String> ofParts = cells.hasParts() ? List.of("–") : List.of();
-    return new Published(
-        TABLE_1.rows().stream()
-            .map(row -> Stream.concat(row.stream(), ofParts.stream()).toList())
-            .toList(),
-        TABLE_1.remark());
+    List<List<String>> rows = new ArrayList<>();
+    for (List<String> row : TABLE_1.rows()) {
+      List<String> wider = new ArrayList<>(row);
+      if (cells.hasParts()) {
+        wider.add(row.size() - 1, "–"); // the performance stays last
+      }
+      rows.add(wider);
+    }
+    return new Published(rows, TABLE_1.remark());
   }
 }
