@@ -97,7 +97,7 @@ public final class Benchmarks implements Callable<Integer> {
       names = "--texts",
       arity = "1..*",
       paramLabel = "PATH",
-      description = "Files or folders for worth, which get --time 2m. Default: the demo.")
+      description = "Files or folders for worth, which get --time 90s. Default: the demo.")
   private List<String> texts = Part.WORTH.variants();
 
   @Option(

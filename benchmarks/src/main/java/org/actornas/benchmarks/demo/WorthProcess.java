@@ -38,7 +38,7 @@ public final class WorthProcess {
   private static final List<Integer> SEEDS = List.of(4, 5);
 
   /** The budget for a text other than the demo's. */
-  private static final String TIME = "--time=2m";
+  private static final String TIME = "--time=90s";
 
   private static final int RANDOM_SAMPLES = 12;
   private static final RecurrentCell BY_HAND = RecurrentCell.lstm(new Parts(true, false, 6400));
