@@ -85,6 +85,8 @@ final class FinalsModels {
             .filter(column -> finals.models().stream().anyMatch(column::isIn))
             // the names of models with parts need the room
             .filter(column -> !hasParts || models.stream().map(column::text).distinct().count() > 1)
+            // their time comes last, where a narrow terminal leaves it out
+            .filter(column -> !hasParts || !column.equals(TIME))
             .toList();
   }
 
@@ -117,7 +119,8 @@ final class FinalsModels {
   private FinalsTable table() {
     List<String> head = new ArrayList<>(List.of("model"));
     columns.forEach(column -> head.add(column.head()));
-    head.addAll(hasParts ? List.of("batches", FINAL.head()) : List.of("batches", "cell"));
+    head.addAll(
+        hasParts ? List.of("batches", FINAL.head(), TIME.head()) : List.of("batches", "cell"));
     return new FinalsTable(
         models.stream().filter(this::isChosen).map(this::sentence).collect(Collectors.joining(" ")),
         CAPTION.formatted(
@@ -151,7 +154,10 @@ final class FinalsModels {
     List<String> row = new ArrayList<>(List.of(name(model) + (isChosen(model) ? "*" : "")));
     columns.forEach(column -> row.add(column.text(model)));
     row.add(model.minibatches() == 0 ? "failed" : count((double) model.minibatches()));
-    row.add(!hasParts ? model.architecture() : isChosen(model) ? FINAL.text(model) : NONE);
+    row.addAll(
+        hasParts
+            ? List.of(isChosen(model) ? FINAL.text(model) : NONE, TIME.text(model))
+            : List.of(model.architecture()));
     return row;
   }
 

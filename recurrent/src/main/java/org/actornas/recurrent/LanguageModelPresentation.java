@@ -152,6 +152,9 @@ final class LanguageModelPresentation extends CellPresentation {
   public List<Note> notes(RunSnapshot run, List<Note> general) {
     List<Note> notes = new ArrayList<>();
     run.finals()
+        .flatMap(finals -> new LstmComparison(finals).choice())
+        .ifPresent(choice -> notes.add(new Note("info", choice)));
+    run.finals()
         .map(
             finals ->
                 new LstmComparison(finals)

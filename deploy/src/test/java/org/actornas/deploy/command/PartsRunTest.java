@@ -87,8 +87,11 @@ class PartsRunTest {
                 "--temperature=0",
                 "--remember=9"))
         .contains("0123456789abc ");
+    assertThat(nas("show", run)).contains("Chosen for this text", "batches final ppl");
     nas("report", run, "--permutations=9");
-    assertThat(run.resolve("figures/table1.csv")).content().contains("around the cell,performance", "-0.064,,,+0.004");
+    assertThat(run.resolve("figures/table1.csv"))
+        .content()
+        .contains("around the cell,performance", "-0.064,,,+0.004");
     assertThat(nas("train", run, "--epochs=3")).contains("+ copying");
     assertThat(run.resolve("best-of-finals-1")).doesNotExist();
   }

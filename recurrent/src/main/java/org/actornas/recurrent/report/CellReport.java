@@ -103,7 +103,9 @@ public class CellReport implements ReportAdditions {
                 editDistance("edit distance", Labels.COUNTED),
                 editDistance("edit distance (no labels)", Labels.IGNORED)));
     if (cells.hasParts()) {
-      measures.add(PairMeasure.of("common parts around the cell", (a, b) -> cells.leading() - otherParts(a, b)));
+      measures.add(
+          PairMeasure.of(
+              "common parts around the cell", (a, b) -> cells.leading() - otherParts(a, b)));
     }
     return measures;
   }
