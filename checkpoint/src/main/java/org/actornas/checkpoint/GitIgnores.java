@@ -18,10 +18,14 @@ public final class GitIgnores {
   private final @Nullable GitIgnores outer;
 
   private GitIgnores(Path folder, @Nullable GitIgnores outer) throws IOException {
+    this(folder, outer, List.of(folder.resolve(".git/info/exclude"), folder.resolve(".gitignore")));
+  }
+
+  private GitIgnores(Path folder, @Nullable GitIgnores outer, List<Path> files) throws IOException {
     this.folder = folder;
     this.outer = outer;
     this.rules = new IgnoreNode();
-    for (Path file : List.of(folder.resolve(".git/info/exclude"), folder.resolve(".gitignore"))) {
+    for (Path file : files) {
       if (Files.isRegularFile(file)) {
         byte[] bytes = Files.readAllBytes(file);
         boolean isWide = bytes.length > 0 && (bytes[0] & 0xFE) == 0xFE; // PowerShell writes UTF-16
@@ -35,12 +39,24 @@ public final class GitIgnores {
 
   /** Reads the rules of a folder, and of those above it in the same repository. */
   public static GitIgnores of(Path folder) throws IOException {
+    return of(folder, List.of());
+  }
+
+  /**
+   * Also reads rules that are not in the repository.
+   *
+   * @param weakest further files of rules, which apply from the top of the repository
+   */
+  public static GitIgnores of(Path folder, List<Path> weakest) throws IOException {
     Path top = folder;
     while (top != null && !Files.exists(top.resolve(".git"))) {
       top = top.getParent();
     }
     return new GitIgnores(
-        folder, top == null || top.equals(folder) ? null : of(folder.resolveSibling("")));
+        folder,
+        top == null || top.equals(folder)
+            ? new GitIgnores(folder, null, weakest)
+            : of(folder.resolveSibling(""), weakest));
   }
 
   public GitIgnores in(Path inner) throws IOException {

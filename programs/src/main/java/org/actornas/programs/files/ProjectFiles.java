@@ -3,6 +3,7 @@ package org.actornas.programs.files;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,7 +19,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
-import org.actornas.checkpoint.GitIgnores;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.programs.command.CommandPaths;
 import org.actornas.programs.trial.TrialFileNames;
@@ -34,6 +34,7 @@ public final class ProjectFiles {
   private static final int DATA_FILES = 1_000;
   private static final int MOST_VISITS = 200_000;
   private static final String DATA = "large data";
+  private static final String HIDDEN = "hidden";
 
   private static final Pattern SOURCE =
       Pattern.compile(
@@ -61,7 +62,7 @@ public final class ProjectFiles {
   public ProjectFiles(Path project, Predicate<Path> isSecret) throws IOException {
     this.project = project;
     this.isSecret = isSecret;
-    visit(project, GitIgnores.of(project));
+    visit(project, GitView.of(project), "");
   }
 
   /** The files and the empty folders, in a fixed order. */
@@ -91,9 +92,12 @@ public final class ProjectFiles {
         .filter(any -> bytes() > CodeVersion.MOST_BYTES);
   }
 
-  private void visit(Path folder, GitIgnores ignores) throws IOException {
+  /**
+   * @param untracked why only tracked files are taken here; empty if others are too
+   */
+  private void visit(Path folder, GitView git, String untracked) throws IOException {
     List<Path> entries = new ArrayList<>(Disk.list(folder));
-    entries.removeIf(path -> name(path).startsWith(".") || path.endsWith("__pycache__"));
+    entries.removeIf(path -> !git.tracks(path) && (isHidden(path) || untracked.equals(HIDDEN)));
     Map<String, Long> counts =
         entries.stream()
             .filter(path -> !isSource(path))
@@ -105,11 +109,12 @@ public final class ProjectFiles {
     Collections.sort(entries);
     for (int i = 0; i < entries.size() && visits++ < MOST_VISITS; i++) {
       Path path = entries.get(i);
-      String reason = reason(path, ignores);
+      String unwanted = untracked.isEmpty() ? unwanted(path, git) : untracked;
+      String reason = unwanted.isEmpty() || git.tracks(path) ? unfit(path) : unwanted;
       if (reason.equals(DATA)) {
         data.add(ending(path));
       } else if (reason.isEmpty() && Files.isDirectory(path)) {
-        reason = enter(path, ignores);
+        reason = enter(path, git, Files.exists(path.resolve(".git")) ? "" : unwanted);
       } else if (reason.isEmpty()) {
         taken.add(path);
       }
@@ -120,10 +125,10 @@ public final class ProjectFiles {
   }
 
   /** A set of data stays behind whole, because a program could mistake a part for all of it. */
-  private String enter(Path folder, GitIgnores ignores) throws IOException {
+  private String enter(Path folder, GitView git, String untracked) throws IOException {
     int takenBefore = taken.size();
     int dataBefore = data.size();
-    visit(folder, ignores.in(folder));
+    visit(folder, git.in(folder), untracked);
     List<Path> inside = taken.subList(takenBefore, taken.size());
     Set<String> endings = Set.copyOf(data.subList(dataBefore, data.size()));
     if (inside.stream().noneMatch(ProjectFiles::isSource)
@@ -146,10 +151,26 @@ public final class ProjectFiles {
     return "";
   }
 
-  private String reason(Path path, GitIgnores ignores) throws IOException {
-    if (ignores.ignore(path)) {
+  private static boolean isHidden(Path path) {
+    return name(path).startsWith(".") || path.endsWith("__pycache__");
+  }
+
+  /** Why a file or folder stays behind unless Git tracks it; empty if it does not. */
+  private static String unwanted(Path path, GitView git) throws IOException {
+    if (isHidden(path)) {
+      return HIDDEN;
+    }
+    if (git.rules().ignore(path)) {
       return "in .gitignore";
     }
+    if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(path)) {
+      return ofFolder(path);
+    }
+    return Files.isRegularFile(path) && LOGS.matcher(name(path)).matches() ? "runs" : "";
+  }
+
+  /** Why a file or folder stays behind even if Git tracks it; empty if it does not. */
+  private String unfit(Path path) throws IOException {
     if (!Files.isReadable(path) || !(Files.isDirectory(path) || Files.isRegularFile(path))) {
       return "not readable";
     }
@@ -157,13 +178,10 @@ public final class ProjectFiles {
       return "a link";
     }
     if (Files.isDirectory(path)) {
-      return ofFolder(path);
+      return Files.isSymbolicLink(path) ? ofFolder(path) : "";
     }
     if (SECRET.matcher(name(path)).matches() || isSecret.test(path)) {
       return "a secret";
-    }
-    if (LOGS.matcher(name(path)).matches()) {
-      return "runs";
     }
     return Files.size(path) > DATA_BYTES && !isSource(path) ? DATA : "";
   }

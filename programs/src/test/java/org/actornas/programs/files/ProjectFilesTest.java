@@ -1,11 +1,13 @@
 package org.actornas.programs.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.actornas.programs.Project;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,6 +98,41 @@ class ProjectFilesTest {
     }
     assertThat(project.taken())
         .containsExactly("a/b/y.py", "a/x.py", "b/a/x.py", "b/y.py", "common.py", "train.py");
+  }
+
+  private static void git(Path folder, String... arguments) throws Exception {
+    List<String> command = Stream.concat(Stream.of("git"), Stream.of(arguments)).toList();
+    assertThat(new ProcessBuilder(command).directory(folder.toFile()).start().waitFor()).isZero();
+  }
+
+  @Test
+  void a_repository_gives_the_files_that_git_would() throws Exception {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/git")), "needs git");
+    project.with(
+        "settings.json",
+        "build/kept.py",
+        ".config/a.yaml",
+        "expected.log",
+        "ca.key",
+        "lib/own.json",
+        "lib/a.tmp");
+    git(project.folder(), "init");
+    git(project.folder().resolve("lib"), "init");
+    git(project.folder(), "add", "settings.json", "build", ".config", "expected.log", "ca.key");
+    new Project(dir).write("personal", "credentials.txt\n");
+    git(project.folder(), "config", "core.excludesFile", dir.resolve("personal").toString());
+    project.with("result.json", "build/made.py", ".config/cache", "credentials.txt");
+    project.write(".gitignore", "*.json\nbuild/\n");
+    project.write("lib/.gitignore", "*.tmp\n");
+
+    assertThat(project.taken())
+        .containsExactly(
+            ".config/a.yaml",
+            "build/kept.py",
+            "expected.log",
+            "lib/own.json",
+            "settings.json",
+            "train.py");
   }
 
   @Test

@@ -1,0 +1,82 @@
+package org.actornas.programs.files;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.actornas.checkpoint.GitIgnores;
+
+/**
+ * What Git would take of a folder: the tracked files, and those that no rule ignores. If the
+ * command git is missing, no file counts as tracked.
+ *
+ * @param tracked the tracked files, and the folders that lead to them
+ */
+record GitView(GitIgnores rules, Set<Path> tracked) {
+  static GitView of(Path folder) throws IOException {
+    Set<Path> tracked = new HashSet<>();
+    for (String name : git(folder, "ls-files", "-z").split("\0")) {
+      try {
+        for (Path path = folder.resolve(name); !path.equals(folder) && tracked.add(path); ) {
+          path = path.resolveSibling("");
+        }
+      } catch (InvalidPathException e) {
+        // this machine's locale cannot spell the name, so only the rules decide
+      }
+    }
+    List<Path> rules = new ArrayList<>(List.of(personalRules(folder)));
+    git(folder, "rev-parse", "--git-path", "info/exclude")
+        .lines()
+        .map(folder::resolve)
+        .forEach(rules::add);
+    return new GitView(GitIgnores.of(folder, rules), tracked);
+  }
+
+  private static Path personalRules(Path folder) throws InterruptedIOException {
+    String named = git(folder, "config", "--path", "--get", "core.excludesFile").strip();
+    if (!named.isEmpty()) {
+      return folder.resolve(named);
+    }
+    String settings = Objects.requireNonNullElse(System.getenv("XDG_CONFIG_HOME"), "");
+    String home =
+        Objects.requireNonNullElse(System.getenv("HOME"), System.getProperty("user.home"));
+    return (settings.isEmpty() ? Path.of(home, ".config") : Path.of(settings))
+        .resolve("git/ignore");
+  }
+
+  /** Returns the output of a command; nothing if it fails. */
+  private static String git(Path folder, String... arguments) throws InterruptedIOException {
+    List<String> command = Stream.concat(Stream.of("git"), Stream.of(arguments)).toList();
+    try {
+      Process git =
+          new ProcessBuilder(command)
+              .directory(folder.toFile())
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start();
+      String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      return git.waitFor() == 0 ? output : "";
+    } catch (IOException e) {
+      return "";
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
+  }
+
+  /** A nested repository has only its own rules. */
+  GitView in(Path inner) throws IOException {
+    return Files.exists(inner.resolve(".git")) ? of(inner) : new GitView(rules.in(inner), tracked);
+  }
+
+  boolean tracks(Path path) {
+    return tracked.contains(path);
+  }
+}
