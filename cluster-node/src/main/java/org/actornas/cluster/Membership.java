@@ -42,7 +42,7 @@ final class Membership {
           + " account list pods? "
           + tls(node);
     }
-    return "it looks for one at %s. Does a core node run there, and can it be reached? %s"
+    return "it looks for one at %s. Does a core node run there, and can it be reached? A seed must spell that node's nas.cluster.host and port as its line node-started does, not the port of its web server. %s"
         .formatted(String.join(", ", node.joining().seeds()), tls(node));
   }
 

@@ -116,7 +116,8 @@ final class NodeAkka {
    * the cluster before startup is complete.
    */
   static List<Address> seeds(ClusterConfig cluster) {
-    return cluster.joining().seeds().stream()
+    String self = cluster.address().host() + ":" + cluster.address().port();
+    return Seeds.spelled(cluster.joining().seeds(), self).stream()
         .map(seed -> AddressFromURIString.parse("akka://" + SYSTEM + "@" + seed))
         .toList();
   }

@@ -9,6 +9,7 @@ import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -305,6 +306,12 @@ public final class ClusterClient {
   }
 
   private ClusterException unreachable(Throwable failure) {
+    if (!(failure instanceof ConnectException || failure instanceof HttpTimeoutException)) {
+      return new ClusterException(
+          ClusterException.Reason.UNREACHABLE,
+          "no node of a cluster answers at %s: the connection opens, but no web server answers (%s). --core and NAS_CORE need a core node's cluster.http.port, 8558 by default, not its cluster.port"
+              .formatted(node, reason(failure)));
+    }
     return new ClusterException(
         ClusterException.Reason.UNREACHABLE,
         "no node of a cluster answers at %s (%s). Start a core node there, or name another one by --core or NAS_CORE"

@@ -138,7 +138,7 @@ class KubernetesManifestTest {
     }
     for (JsonNode volume : pods.spec().path("volumes")) {
       String claim = volume.path("persistentVolumeClaim").path("claimName").asText();
-      if (manifest.find("PersistentVolumeClaim", claim).isPresent()) {
+      if (volume.has("emptyDir") || manifest.find("PersistentVolumeClaim", claim).isPresent()) {
         names.add(volume.path("name").asText());
       }
     }
