@@ -21,6 +21,9 @@ import org.actornas.worker.engine.JointWeights;
  * training.
  */
 final class JointSteps {
+  /** Averaged steps of AdamW have so little noise that the team can take longer ones. */
+  private static final JointWeights.Momentum WITH_ADAM = new JointWeights.Momentum(0.7f, 0.6f);
+
   private final Share share;
   private final CellModel model;
   private final JointWeights weights;
@@ -33,7 +36,12 @@ final class JointSteps {
    * @param model has the weights with which all workers begin
    * @param from the minibatches that these weights have had
    */
-  JointSteps(Work.TrainFromScratch work, CellModel model, long from, Engine.Listener worker) {
+  JointSteps(
+      Work.TrainFromScratch work,
+      CellModel model,
+      long from,
+      boolean usesAdam,
+      Engine.Listener worker) {
     this.share = work.share().orElseThrow();
     this.model = model;
     this.from = from;
@@ -47,7 +55,8 @@ final class JointSteps {
             name -> {
               int[] shape = Objects.requireNonNull(shapes.get(name.text()));
               return shape[shape.length - 1];
-            });
+            },
+            usesAdam ? WITH_ADAM : JointWeights.Momentum.NONE);
   }
 
   private static Map<BlockName, float[]> blocks(WeightSet weights) {

@@ -166,7 +166,9 @@ public final class ScratchTrainer implements AutoCloseable {
 
   /** Lets all further steps be this worker's part in a work that several share. */
   public void join(Work.TrainFromScratch work, Engine.Listener worker) {
-    joint = new JointSteps(work, model, progress.steps().taken(), worker);
+    joint =
+        new JointSteps(
+            work, model, progress.steps().taken(), settings.descent().adamW().isPresent(), worker);
     if (work.assists()) { // the saved state belongs to another place in the text
       carry = new float[carry.length];
     }

@@ -19,13 +19,28 @@ public final class JointWeights {
   private final Engine.Listener worker;
   private final ToIntFunction<BlockName> columns;
   private final Map<BlockName, float[]> common;
+  private final Momentum rule;
+  private final Map<BlockName, float[]> velocities = new HashMap<>();
+
+  /**
+   * Nesterov momentum on the mean deltas g of a lease: {@code v = decay v + g}, and then {@code w
+   * += rate (g + decay v)}.
+   */
+  public record Momentum(float rate, float decay) {
+    /** Adds each mean as it is. */
+    public static final Momentum NONE = new Momentum(1, 0);
+  }
 
   /**
    * @param start the weights with which all workers begin. The arrays do not change
    * @param columns returns the length of a block's rows
    */
   public JointWeights(
-      Engine.Listener worker, Map<BlockName, float[]> start, ToIntFunction<BlockName> columns) {
+      Engine.Listener worker,
+      Map<BlockName, float[]> start,
+      ToIntFunction<BlockName> columns,
+      Momentum rule) {
+    this.rule = rule;
     this.worker = worker;
     this.columns = columns;
     this.common = new HashMap<>(start);
@@ -48,13 +63,27 @@ public final class JointWeights {
     List<BlockDelta> mean = worker.average(step, deltas);
     for (BlockDelta delta : mean) {
       float[] before = base(delta.name());
-      float[] next = new float[before.length];
-      for (int i = 0; i < next.length; i++) {
-        next[i] = before[i] + Bfloat16.at(delta.values(), i);
-      }
+      float[] next = step(before, delta);
       common.put(delta.name(), Arrays.equals(before, next) ? before : next);
     }
     return mean.isEmpty() ? Map.of() : Map.copyOf(common);
+  }
+
+  private float[] step(float[] before, BlockDelta mean) {
+    float[] next = new float[before.length];
+    if (rule.equals(Momentum.NONE)) { // a large model has no room for velocities
+      for (int i = 0; i < next.length; i++) {
+        next[i] = before[i] + Bfloat16.at(mean.values(), i);
+      }
+      return next;
+    }
+    float[] velocity = velocities.computeIfAbsent(mean.name(), any -> new float[before.length]);
+    for (int i = 0; i < next.length; i++) {
+      float delta = Bfloat16.at(mean.values(), i);
+      velocity[i] = rule.decay() * velocity[i] + delta;
+      next[i] = before[i] + rule.rate() * (delta + rule.decay() * velocity[i]);
+    }
+    return next;
   }
 
   private BlockDelta delta(BlockName name, float[] trained) {

@@ -15,20 +15,24 @@ class JointWeightsTest {
 
   private final List<List<BlockDelta>> sent = new ArrayList<>();
   private List<BlockDelta> mean = List.of(delta(0.5f, -1));
-  private final JointWeights weights =
-      new JointWeights(
-          new Engine.Listener() {
-            @Override
-            public void nearlyDone() {}
+  private final JointWeights weights = joint(JointWeights.Momentum.NONE);
 
-            @Override
-            public List<BlockDelta> average(long step, List<BlockDelta> deltas) {
-              sent.add(deltas);
-              return mean;
-            }
-          },
-          Map.of(A, new float[] {1, 1}),
-          name -> 2);
+  private JointWeights joint(JointWeights.Momentum rule) {
+    return new JointWeights(
+        new Engine.Listener() {
+          @Override
+          public void nearlyDone() {}
+
+          @Override
+          public List<BlockDelta> average(long step, List<BlockDelta> deltas) {
+            sent.add(deltas);
+            return mean;
+          }
+        },
+        Map.of(A, new float[] {1, 1}),
+        name -> 2,
+        rule);
+  }
 
   private static BlockDelta delta(float... values) {
     return new BlockDelta(A, 0, Bfloat16.pack(values), 2);
@@ -42,6 +46,14 @@ class JointWeightsTest {
     assertThat(weights.meet(20, trained).get(A)).containsExactly(1.5f, 0);
     assertThat(weights.meet(40, trained).get(A)).containsExactly(2, -1);
     assertThat(sent).containsExactly(List.of(delta(2, 0)), List.of(delta(1.5f, 1)));
+  }
+
+  @Test
+  void momentum_lengthens_the_steps_in_one_direction() {
+    JointWeights moving = joint(new JointWeights.Momentum(0.5f, 0.5f));
+
+    assertThat(moving.meet(20, Map.of(A, new float[2])).get(A)).containsExactly(1.375f, 0.25f);
+    assertThat(moving.meet(40, Map.of(A, new float[2])).get(A)).containsExactly(1.8125f, -0.625f);
   }
 
   @Test
