@@ -52,8 +52,8 @@ public final class Benchmarks implements Callable<Integer> {
       split = ",",
       paramLabel = "PART",
       description =
-          "Parts to measure: step, profile, controller, actors, transfer, checkpoint, idle, workers,"
-              + " joint, scaling, nodes, snapshot, ranking, gains, race, search; links, which needs iproute2"
+          "Parts to measure: step, profile, controller, actors, transfer, checkpoint, idle,"
+              + " scaling, snapshot, ranking, gains, race, search; links, which needs iproute2"
               + " and network namespaces; pytorch, copying and worth, which need PyTorch; subwords, which needs tokenizers; release, which needs"
               + " --against; optuna and conditions, which need Optuna; supernet_overhead, supernet_memory,"
               + " supernet_nodes, supernet_optuna and shrink, which need PyTorch. Default: those that need nothing.")
@@ -105,14 +105,6 @@ public final class Benchmarks implements Callable<Integer> {
       paramLabel = "NAS",
       description = "The start script of another build, for release.")
   private @Nullable Path against;
-
-  @Option(
-      names = "--team",
-      paramLabel = "TEAM",
-      description =
-          "A variant of workers instead of the usual ones, as 'WORKERS;MINIBATCHES OF EACH;SEED'."
-              + " Settings may follow, as ';key=value'. Can be repeated.")
-  private List<String> teams = new ArrayList<>();
 
   @Option(
       names = "--sizes",
@@ -251,7 +243,7 @@ public final class Benchmarks implements Callable<Integer> {
     } else if (part == Part.WORTH) {
       return texts;
     }
-    return part == Part.WORKERS && !teams.isEmpty() ? teams : part.variants();
+    return part.variants();
   }
 
   private void say(Part part, String variant) {

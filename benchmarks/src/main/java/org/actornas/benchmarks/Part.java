@@ -25,11 +25,8 @@ import org.actornas.benchmarks.transfers.SnapshotCost;
 import org.actornas.benchmarks.transfers.TransferProcess;
 import org.actornas.benchmarks.workers.IdleLoad;
 import org.actornas.benchmarks.workers.IdleProcess;
-import org.actornas.benchmarks.workers.JointProcess;
 import org.actornas.benchmarks.workers.LinksProcess;
-import org.actornas.benchmarks.workers.NodesProcess;
 import org.actornas.benchmarks.workers.ScalingProcess;
-import org.actornas.benchmarks.workers.WorkersProcess;
 import org.actornas.recurrent.ConfiguredCorpus;
 
 /** The parts of the benchmarks. Each variant of a part runs in a JVM of its own. */
@@ -43,11 +40,8 @@ enum Part {
   TRANSFER,
   CHECKPOINT,
   IDLE,
-  WORKERS,
-  JOINT,
   SCALING,
   LINKS,
-  NODES,
   SNAPSHOT,
   RANKING,
   WORTH,
@@ -70,17 +64,7 @@ enum Part {
   List<String> variants() {
     return switch (this) {
       case STEP, PYTORCH -> List.of("64", "200", "650", "1000");
-      case PROFILE,
-          COPYING,
-          CONTROLLER,
-          ACTORS,
-          TRANSFER,
-          SCALING,
-          LINKS,
-          NODES,
-          SNAPSHOT,
-          SUBWORDS ->
-          List.of("");
+      case PROFILE, COPYING, CONTROLLER, ACTORS, TRANSFER, LINKS, SNAPSHOT, SUBWORDS -> List.of("");
       case CHECKPOINT -> List.of("saving", "recovery");
       case IDLE ->
           List.of(
@@ -94,14 +78,7 @@ enum Part {
               "2 ALTERNATING",
               "2 OVERLAPPED",
               "2 SECONDS");
-      case WORKERS ->
-          Stream.of(1, 2, 3)
-              .flatMap(seed -> Stream.of("1;4500;", "4;1250;", "16;560;").map(team -> team + seed))
-              .toList();
-      case JOINT ->
-          Stream.of("cell;2", "lstm;3")
-              .flatMap(model -> Stream.of("1;" + model, "4;" + model))
-              .toList();
+      case SCALING -> List.of("4", "5");
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
       case WORTH -> List.of(ConfiguredCorpus.GLOSSES);
       case GAINS -> List.of("2");
@@ -168,11 +145,9 @@ enum Part {
         String[] words = variant.split(" ");
         yield IdleProcess.measure(IdleLoad.valueOf(words[1]), Integer.parseInt(words[0]));
       }
-      case WORKERS -> WorkersProcess.measure(variant);
-      case JOINT -> JointProcess.measure(variant);
-      case SCALING -> ScalingProcess.measure();
+      case SCALING -> ScalingProcess.measure(variant);
       case LINKS -> LinksProcess.measure(directory);
-      case NODES -> NodesProcess.measure();
+
       case SNAPSHOT -> SnapshotCost.measure(4);
       case RANKING -> RankingProcess.measure(RankingProcess.Variant.valueOf(variant));
       case WORTH -> WorthProcess.measure(variant, directory);

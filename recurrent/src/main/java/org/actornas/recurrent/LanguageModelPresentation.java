@@ -151,14 +151,12 @@ final class LanguageModelPresentation extends CellPresentation {
   @Override
   public List<Note> notes(RunSnapshot run, List<Note> general) {
     List<Note> notes = new ArrayList<>();
-    run.finals()
-        .flatMap(finals -> new LstmComparison(finals).choice())
+    Optional<LstmComparison> comparison = run.finals().map(LstmComparison::new);
+    comparison
+        .flatMap(LstmComparison::choice)
         .ifPresent(choice -> notes.add(new Note("info", choice)));
-    run.finals()
-        .map(
-            finals ->
-                new LstmComparison(finals)
-                    .note(run.yardstick().map(Yardstick::value).orElse(Double.NaN)))
+    comparison
+        .map(both -> both.note(run.yardstick().map(Yardstick::value).orElse(Double.NaN)))
         .or(() -> missingWinner(run))
         .ifPresent(notes::add);
     run.corpus().flatMap(text -> new CellResult(run.best(), text).note()).ifPresent(notes::add);

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.benchmarks.harness.NasCommand;
 import org.actornas.benchmarks.harness.Result;
@@ -136,7 +135,7 @@ public final class WorthProcess {
       ScratchSettings settings, RecurrentCell model, Corpus corpus, double minibatches) {
     try (ScratchTrainer trainer =
         new ScratchTrainer(
-            settings.within(new ScratchSettings.Limits(Integer.MAX_VALUE, 0, Optional.empty())),
+            settings.within(ScratchSettings.Limits.NONE),
             settings.shape(model, NodeForm.HIGHWAY, corpus),
             done -> 1 - done / minibatches,
             corpus,

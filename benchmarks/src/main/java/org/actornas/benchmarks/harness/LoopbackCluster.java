@@ -85,12 +85,6 @@ public final class LoopbackCluster implements AutoCloseable {
     await(status -> status.path("nodes").size() == count);
   }
 
-  public void awaitSecondEpoch(String run) throws InterruptedException {
-    await(
-        status ->
-            status.path("run").asText().equals(run) && status.at("/search/epoch").asInt() > 1);
-  }
-
   /** Returns the time at which the search is complete, in seconds. */
   public double awaitEnd(String run) throws InterruptedException {
     await(

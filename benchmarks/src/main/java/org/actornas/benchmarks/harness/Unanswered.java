@@ -3,12 +3,11 @@ package org.actornas.benchmarks.harness;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
-import java.util.List;
 import java.util.Map;
 import org.actornas.protocol.WeightsProtocol;
-import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.worker.engine.Engine;
+import org.actornas.worker.lease.WorkerAction;
 
 /** Builds requests for a store that is called directly, and so sends no answer. */
 public final class Unanswered {
@@ -28,18 +27,26 @@ public final class Unanswered {
     return new WeightsProtocol.Pull(0, known, NOBODY);
   }
 
-  public static WeightsProtocol.Average average(
-      WeightsProtocol.Meeting meeting, List<BlockDelta> deltas) {
-    return new WeightsProtocol.Average(0, meeting, deltas, NOBODY);
+  public static WeightsProtocol.Pull pull(WorkerAction.Pull pull) {
+    return new WeightsProtocol.Pull(pull.request(), pull.known(), pull.cursor(), NOBODY);
+  }
+
+  public static WeightsProtocol.Average average(WorkerAction.Average own) {
+    return new WeightsProtocol.Average(own.request(), own.meeting(), own.deltas(), NOBODY);
+  }
+
+  public static WeightsProtocol.Push push(WorkerAction.Push push) {
+    return push(push.request(), push.source(), push.training());
   }
 
   public static WeightsProtocol.Push push(long task, Engine.Training training, boolean compressed) {
+    return push(
+        0, new WeightsProtocol.Source(task, "worker", training.inRound(), compressed), training);
+  }
+
+  private static WeightsProtocol.Push push(
+      long request, WeightsProtocol.Source source, Engine.Training training) {
     return new WeightsProtocol.Push(
-        0,
-        new WeightsProtocol.Source(task, "worker", training.inRound(), compressed),
-        training.deltas(),
-        training.advanced(),
-        training.outcome(),
-        NOBODY);
+        request, source, training.deltas(), training.advanced(), training.outcome(), NOBODY);
   }
 }

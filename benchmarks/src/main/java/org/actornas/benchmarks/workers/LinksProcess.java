@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,13 +14,11 @@ import org.actornas.benchmarks.harness.LoopbackCluster;
 import org.actornas.benchmarks.harness.NasCommand;
 import org.actornas.benchmarks.harness.ProductSettings;
 import org.actornas.benchmarks.harness.Result;
-import org.actornas.benchmarks.harness.Spread;
-import org.actornas.protocol.work.Work;
+import org.actornas.runs.SearchFailedException;
 
 /**
  * Holds the simulation against real nodes, whose weights travel on a link of limited rate. The
  * process must have a network namespace of its own, because it throttles the loopback interface.
- * The simulation gets the median times of the real workers' steps.
  */
 public final class LinksProcess {
   /** Starts a command in a new network namespace. */
@@ -27,6 +26,7 @@ public final class LinksProcess {
 
   private static final int PORT = 25521;
   private static final int MEGABITS = 40;
+  private static final int EPOCHS = 3;
   private static final int NODES = 2;
   private static final int WORKERS_PER_NODE = 2;
 
@@ -46,28 +46,21 @@ public final class LinksProcess {
 
   private LinksProcess() {}
 
-  public static List<Result> measure(Path directory) throws IOException, InterruptedException {
+  public static List<Result> measure(Path directory)
+      throws IOException, InterruptedException, SearchFailedException {
     throttle();
-    MergeCost cost = MergeCost.measure();
+
     List<JsonNode> events =
         realSearch(Files.createTempDirectory(directory.toAbsolutePath(), "links-"));
-    ProductSettings settings = ProductSettings.preset("demo");
+    ProductSettings settings = ProductSettings.preset("demo").with("corpus.tokens", "words");
     SEARCH.forEach(settings::with);
-    SimulatedHardware hardware =
-        new SimulatedHardware(
-            step(events, Work.TrainShared.KIND),
-            step(events, Work.Evaluate.KIND),
-            MEGABITS / 8e3,
-            0,
-            false,
-            cost);
-    List<SimulatedLeader.Epoch> simulated =
-        ScalingProcess.simulate(
-            ProductSettings.parts(settings.onCluster()), hardware, NODES * WORKERS_PER_NODE, 1);
+    settings.with("search.epochs", EPOCHS).with("search.final-samples", 1);
+    List<Duration> simulated =
+        SimulatedSearch.of(settings.onCluster(), NODES * WORKERS_PER_NODE, MEGABITS).epochs();
     List<Result> results = new ArrayList<>();
     for (JsonNode epoch : named("epoch-finished", events).limit(simulated.size()).toList()) {
       double real = epoch.required("seconds").asDouble();
-      double expected = simulated.get(results.size()).took().toMillis() / 1e3;
+      double expected = simulated.get(results.size()).toMillis() / 1e3;
       results.add(
           Result.of("Four workers on %d Mbit/s".formatted(MEGABITS), "epoch " + epoch.get("epoch"))
               .with("real seconds", real)
@@ -106,7 +99,7 @@ public final class LinksProcess {
         cluster.startWorker("--set=workers.count=" + WORKERS_PER_NODE);
       }
       cluster.awaitNodes(1 + NODES);
-      List<String> options = new ArrayList<>(List.of("--epochs=" + ScalingProcess.EPOCH));
+      List<String> options = new ArrayList<>(List.of("--epochs=" + EPOCHS));
       options.add("--data=glosses");
       options.add("--set=search.final-samples=1");
       SEARCH.forEach((key, value) -> options.add("--set=%s=%s".formatted(key, value)));
@@ -126,16 +119,5 @@ public final class LinksProcess {
 
   private static Stream<JsonNode> named(String name, List<JsonNode> events) {
     return events.stream().filter(event -> event.path("event").asText().equals(name));
-  }
-
-  /** The nanoseconds of a minibatch, which has 8 tokens. */
-  private static long step(List<JsonNode> events, String work) {
-    double[] seconds =
-        named("lease-done", events)
-            .filter(lease -> lease.path("work").asText().equals(work))
-            .mapToDouble(
-                lease -> 8 * lease.path("seconds").asDouble() / lease.path("tokens").asInt())
-            .toArray();
-    return (long) (1e9 * Spread.of(seconds).median());
   }
 }

@@ -2,6 +2,8 @@ package org.actornas.benchmarks.workers;
 
 import java.util.Comparator;
 import java.util.PriorityQueue;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The clock and the agenda of a simulation. Times are nanoseconds. */
 final class VirtualTime {
@@ -31,11 +33,26 @@ final class VirtualTime {
   final class Lane {
     private long freeAt;
 
-    /** Queues work, and runs an action at its end. Returns the time from now until then. */
-    long work(long nanos, Runnable done) {
+    /** Queues work, and runs an action at its end. */
+    void work(long nanos, Runnable done) {
       freeAt = Math.max(freeAt, now) + nanos;
       after(freeAt - now, done);
-      return freeAt - now;
+    }
+
+    /** Computes now, and passes the result on when the lane would have it. */
+    <T> void compute(Supplier<T> computation, Consumer<T> done) {
+      long began = System.nanoTime();
+      T result = computation.get();
+      work(System.nanoTime() - began, () -> done.accept(result));
+    }
+
+    void compute(Runnable computation) {
+      compute(
+          () -> {
+            computation.run();
+            return true;
+          },
+          done -> {});
     }
   }
 

@@ -102,10 +102,8 @@ public final class Streams {
     int taken = Math.min(steps, length() - position);
     int[] inputs = new int[taken * batch];
     int[] targets = new int[taken * batch];
-
     for (int stream = 0; stream < batch; stream++) {
       int from = stream * tokensPerStream + position;
-
       for (int step = 0; step < taken; step++) {
         inputs[step * batch + stream] = tokens[from + step];
         targets[step * batch + stream] = tokens[from + step + 1];

@@ -119,6 +119,9 @@ public record ScratchSettings(
    *     validates the weights
    */
   public record Limits(int maxEpochs, int patience, Optional<Duration> timeBudget) {
+    /** The limits of a training whose caller ends it. */
+    public static final Limits NONE = new Limits(Integer.MAX_VALUE, 0, Optional.empty());
+
     boolean isOutOfTime(double seconds) {
       return timeBudget.filter(budget -> seconds >= budget.toNanos() / 1e9).isPresent();
     }

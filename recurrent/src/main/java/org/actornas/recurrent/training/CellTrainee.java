@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -147,7 +146,7 @@ public final class CellTrainee implements Trainee {
             .settings()
             .with(Report.of(0, work.settings()).numbersByName())
             .slowed(work.rateFactor())
-            .within(new ScratchSettings.Limits(Integer.MAX_VALUE, 0, Optional.empty()));
+            .within(ScratchSettings.Limits.NONE);
     RecurrentCell cell = bench.cells.cell(work.architectures().get(0));
     NodeForm nodeForm = bench.cells.nodeForm();
     this.identity =

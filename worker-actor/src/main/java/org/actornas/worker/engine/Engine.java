@@ -158,6 +158,20 @@ public interface Engine extends AutoCloseable {
     throw new UnsupportedOperationException("this engine does not train from scratch");
   }
 
+  /** Does any work other than shared training. */
+  default Outcome.Evaluated assess(Work work, long weightsVersion, Listener listener) {
+    if (work instanceof Work.Evaluate evaluate) {
+      return evaluate(evaluate, weightsVersion, listener);
+    }
+    if (work instanceof Work.Score score) {
+      return score(score, weightsVersion, listener);
+    }
+    Work.TrainFromScratch scratch = (Work.TrainFromScratch) work;
+    Outcome.Evaluated done = trainFromScratch(scratch, listener);
+    // without a report, an assistant's result can never count as that of its task
+    return scratch.assists() ? new Outcome.Evaluated(List.of(), done.tokens(), 0) : done;
+  }
+
   /** The mean loss of evaluated architectures, for the log; NaN if it is unknown. */
   default double loss(Outcome.Evaluated outcome) {
     return Double.NaN;

@@ -1,0 +1,143 @@
+package org.actornas.benchmarks.workers;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+import org.actornas.protocol.transfer.DaemonThreads;
+import org.actornas.protocol.weights.BlockDelta;
+import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.Work;
+import org.actornas.worker.engine.Engine;
+import org.actornas.worker.lease.LeasedTask;
+import org.actornas.worker.lease.WorkerAction;
+import org.actornas.worker.lease.WorkerCore;
+
+/**
+ * A real engine in virtual time. The simulation stands still while the engine computes, and then
+ * lets that much virtual time pass. So each of any number of engines has a core of its own.
+ */
+final class SimulatedEngine implements AutoCloseable {
+  private final VirtualTime time;
+  private final Engine engine;
+  private final Receiver worker;
+
+  /** An engine waits for its team in the middle of a call, so the call needs a thread. */
+  private final ExecutorService thread =
+      Executors.newSingleThreadExecutor(DaemonThreads.named("engine"));
+
+  private final BlockingQueue<Notice> notices = new LinkedBlockingQueue<>();
+  private final BlockingQueue<List<BlockDelta>> means = new LinkedBlockingQueue<>();
+  private final Deque<WorkerAction.Compute> waiting = new ArrayDeque<>();
+
+  /** Receives the events of the engine, in virtual time. */
+  interface Receiver {
+    void handle(Consumer<WorkerCore> event);
+  }
+
+  /**
+   * @param halts whether the engine has stopped computing
+   */
+  private record Notice(long nanos, boolean halts, Consumer<WorkerCore> event) {}
+
+  SimulatedEngine(VirtualTime time, Engine engine, Receiver worker) {
+    this.time = time;
+    this.engine = engine;
+    this.worker = worker;
+  }
+
+  void compute(WorkerAction.Compute compute) {
+    waiting.add(compute);
+    if (waiting.size() == 1) {
+      begin(compute);
+    }
+  }
+
+  void resume(List<BlockDelta> mean) {
+    follow(() -> means.add(mean));
+  }
+
+  private void begin(WorkerAction.Compute compute) {
+    Work work = compute.work();
+    follow(() -> thread.execute(() -> call(compute, work)));
+  }
+
+  private void follow(Runnable start) {
+    long began = System.nanoTime();
+    start.run();
+    Notice last;
+    do {
+      Notice notice = take(notices);
+      time.after(notice.nanos() - began, () -> worker.handle(notice.event()));
+      last = notice;
+    } while (!last.halts());
+  }
+
+  private void call(WorkerAction.Compute compute, Work work) {
+    Consumer<WorkerCore> result = result(compute, work);
+    notices.add(
+        new Notice(
+            System.nanoTime(),
+            true,
+            core -> {
+              result.accept(core);
+              waiting.remove();
+              Optional.ofNullable(waiting.peek()).ifPresent(this::begin);
+            }));
+  }
+
+  private Consumer<WorkerCore> result(WorkerAction.Compute compute, Work work) {
+    LeasedTask task = compute.task();
+    try {
+      engine.install(compute.pulled().changed());
+      if (work instanceof Work.TrainShared train) {
+        Engine.Training training = engine.train(train, compute.base(), listener(task));
+        return core -> core.onTrained(task, training);
+      }
+      Outcome.Evaluated outcome =
+          engine.assess(work, compute.pulled().storeVersion(), listener(task));
+      return core -> core.onEvaluated(task, outcome);
+    } catch (RuntimeException e) {
+      return core -> {
+        throw new IllegalStateException("An engine has failed.", e);
+      };
+    }
+  }
+
+  private Engine.Listener listener(LeasedTask task) {
+    return new Engine.Listener() {
+      @Override
+      public void nearlyDone() {
+        notices.add(new Notice(System.nanoTime(), false, core -> core.onNearlyDone(task)));
+      }
+
+      @Override
+      public List<BlockDelta> average(long step, List<BlockDelta> deltas) {
+        notices.add(
+            new Notice(System.nanoTime(), true, core -> core.onMeeting(task, step, deltas)));
+        return take(means);
+      }
+    };
+  }
+
+  private static <T> T take(BlockingQueue<T> queue) {
+    try {
+      return queue.take();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CancellationException("The simulation was interrupted.");
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+    engine.close();
+  }
+}
