@@ -455,6 +455,46 @@ paths:
         "200": {description: OK, content: {application/zip: {}}}
         "404": {$ref: "#/components/responses/Message"}
         "422": {$ref: "#/components/responses/Message"}
+  /api/copy:
+    get:
+      summary: An ended search as a local run, in a ZIP file
+      description: The folder run/ has the settings, results, checkpoints and models, but no code, text, output or log.
+      parameters: [{$ref: "#/components/parameters/run"}]
+      responses:
+        "200": {description: OK, content: {application/zip: {}}}
+        "404": {$ref: "#/components/responses/Message"}
+  /api/timeline:
+    get:
+      summary: The curves of the finalists and of the nodes, from the run's log
+      parameters: [{$ref: "#/components/parameters/run"}]
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [finalists, nodes, unit, changes]
+                properties:
+                  finalists:
+                    type: array
+                    description: the value of each model, by minibatches
+                    items: {$ref: "#/components/schemas/TimelineCurve"}
+                  nodes:
+                    type: array
+                    description: the throughput of each node, by seconds since the first worker joined
+                    items: {$ref: "#/components/schemas/TimelineCurve"}
+                  unit: {type: string, enum: [tokens per second, busy workers]}
+                  changes:
+                    type: array
+                    items:
+                      type: object
+                      required: [seconds, node, kind]
+                      properties:
+                        seconds: {type: number}
+                        node: {type: string}
+                        kind: {type: string, enum: [joined, left, lost]}
+        "404": {$ref: "#/components/responses/Message"}
   /api/trial:
     get:
       summary: The files of a trial, as a ZIP file without symbolic links
@@ -663,6 +703,12 @@ components:
         application/json:
           schema: {$ref: "#/components/schemas/Message"}
   schemas:
+    TimelineCurve:
+      type: object
+      required: [name, points]
+      properties:
+        name: {type: string}
+        points: {type: array, items: {type: array, items: {type: number}}}
     Message:
       type: object
       required: [message]
@@ -882,8 +928,8 @@ components:
         - trials
         - constraints
       properties:
-        phase: {type: string, description: phase that the last result belongs to; empty between epochs}
-        done: {type: integer, description: controller steps or candidates of the phase}
+        phase: {type: string, description: "phase of a running search; otherwise that of the last result, or empty"}
+        done: {type: integer, description: "minibatches, controller steps or candidates of the phase; in the finals, percent"}
         total: {type: integer}
         fraction: {$ref: "#/components/schemas/Number", description: "share of the estimated time, 0 to 1"}
         columns:

@@ -5,6 +5,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import java.util.List;
 import org.actornas.buffer.state.BufferState;
 import org.actornas.protocol.BufferProtocol;
 import org.actornas.protocol.BufferProtocol.Sample;
@@ -12,6 +13,7 @@ import org.actornas.protocol.BufferProtocol.Sampled;
 import org.actornas.protocol.BufferProtocol.Store;
 import org.actornas.protocol.BufferProtocol.Stored;
 import org.actornas.protocol.BufferProtocol.TakeSnapshot;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.log.LogEvent;
 
 /**
@@ -20,6 +22,9 @@ import org.actornas.protocol.log.LogEvent;
  */
 public final class MemoryBuffer extends AbstractBehavior<BufferProtocol> {
   private BufferState state;
+
+  /** The architectures that were sampled since the last ones were stored. */
+  private long handedOut;
 
   private MemoryBuffer(ActorContext<BufferProtocol> context, BufferState state) {
     super(context);
@@ -51,12 +56,17 @@ public final class MemoryBuffer extends AbstractBehavior<BufferProtocol> {
     if (replaced > 0) {
       LogEvent.BUFFER_REPLACED.log(getContext().getLog(), command.epoch(), replaced, state.size());
     }
+    LogEvent.BUFFER_UPDATED.log(
+        getContext().getLog(), command.epoch(), added, replaced, handedOut, state.size());
+    handedOut = 0;
     command.replyTo().tell(new Stored(state.size()));
     return this;
   }
 
   private Behavior<BufferProtocol> onSample(Sample command) {
-    command.replyTo().tell(new Sampled(state.sample(command.counter(), command.count())));
+    List<Architecture> sample = state.sample(command.counter(), command.count());
+    handedOut += sample.size();
+    command.replyTo().tell(new Sampled(sample));
     return this;
   }
 

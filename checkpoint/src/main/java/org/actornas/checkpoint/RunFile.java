@@ -14,10 +14,16 @@ public enum RunFile {
   HISTORY("history.jsonl"),
   EPOCHS("epochs.csv"),
   FRONT("pareto.csv"),
+  /** Exists only while the search runs. */
+  PROGRESS("progress.json"),
+  /** The trials that workers keep running for the next leader. */
+  CLAIMS("claims.json"),
   CURVES("tensorboard"),
   LOGS("logs"),
   /** The snapshots of the user's code. Only the runs of a cluster have them. */
   CODE("code"),
+  /** The text that was submitted with the search. Only the runs of a cluster have it. */
+  TEXT("text"),
   /** The working folders of the programs that evaluate architectures. */
   EVALUATIONS("evaluations"),
   /** The state of the search in the queue. Only the runs of a cluster have it. */

@@ -30,13 +30,16 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.actornas.cluster.log.LogCourier;
 import org.actornas.cluster.metrics.NodeMetrics;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.cluster.NodeDescription;
@@ -99,7 +102,6 @@ public final class ClusterNode {
    * @param name the name that users see
    * @param akka the user's Akka settings
    * @param code the version and commit of the program
-   * @param metrics the metrics of this process, for the web server
    * @param pages a function that creates the routes that a core node serves in addition to {@link
    *     HttpApi}
    * @throws SearchFailedException if an address or a port cannot be used
@@ -109,7 +111,7 @@ public final class ClusterNode {
       String name,
       Config akka,
       String code,
-      NodeMetrics metrics,
+      NodeParts parts,
       Function<ActorSystem<?>, Route> pages)
       throws SearchFailedException, InterruptedException {
     Config config = NodeAkka.of(settings.cluster(), name, code, akka);
@@ -128,7 +130,7 @@ public final class ClusterNode {
     }
     ClusterNode node = new ClusterNode(settings, name, system);
     try {
-      node.begin(code, metrics, pages);
+      node.begin(code, parts, pages);
       return node;
     } catch (SearchFailedException | RuntimeException | InterruptedException e) {
       system.terminate();
@@ -147,7 +149,7 @@ public final class ClusterNode {
     NodeAkka.requireProtection(settings.cluster());
   }
 
-  private void begin(String code, NodeMetrics metrics, Function<ActorSystem<?>, Route> pages)
+  private void begin(String code, NodeParts parts, Function<ActorSystem<?>, Route> pages)
       throws SearchFailedException, InterruptedException {
     ClusterConfig cluster = settings.cluster();
     SubmittedRuns searches =
@@ -157,6 +159,7 @@ public final class ClusterNode {
             code,
             Runtime.getRuntime().availableProcessors(),
             Clock.system(ZoneId.systemDefault()));
+    Map<String, String> runOfNode = new ConcurrentHashMap<>();
     ActorRef<HostProtocol> host =
         ClusterSingleton.get(system)
             .init(
@@ -167,7 +170,8 @@ public final class ClusterNode {
                                 settings.cluster().searchesAtOnce(),
                                 () -> ClusterView.of(system),
                                 Clock.systemUTC(),
-                                System::nanoTime)),
+                                System::nanoTime,
+                                runOfNode)),
                         SearchHost.NAME)
                     .withProps(DispatcherSelector.blocking())
                     .withSettings(
@@ -183,16 +187,19 @@ public final class ClusterNode {
               return CompletableFuture.completedFuture(Done.getInstance());
             });
     if (cluster.isCore()) {
-      system.systemActorOf(MemberWatch.create(), "member-watch", Props.empty());
+      system.systemActorOf(MemberWatch.create(runOfNode), "member-watch", Props.empty());
     } else {
       system.systemActorOf(CoreWatch.create(this::findAnotherCluster), "core-watch", Props.empty());
     }
     if (cluster.isWorker()) {
-      offerDevices(searches, host, metrics);
+      offerDevices(searches, host, parts);
       system.systemActorOf(
-          Housekeeper.create(searches.work(), host), "housekeeper", DispatcherSelector.blocking());
+          Housekeeper.create(searches.work(), parts.trials(), host),
+          "housekeeper",
+          DispatcherSelector.blocking());
     }
-    ServerBinding server = serve(host, searches.uploads(), metrics, pages);
+    system.systemActorOf(LogCourier.create(name, parts.log(), host), "log-courier", Props.empty());
+    ServerBinding server = serve(host, searches.uploads(), parts.metrics(), pages);
     LogEvent.NODE_STARTED.log(
         LOG,
         name,
@@ -241,18 +248,20 @@ public final class ClusterNode {
         .toList();
   }
 
-  private void offerDevices(
-      SubmittedRuns searches, ActorRef<HostProtocol> host, NodeMetrics metrics) {
+  private void offerDevices(SubmittedRuns searches, ActorRef<HostProtocol> host, NodeParts parts) {
     Behavior<WorkerHost.Command> workerHost =
         Behaviors.supervise(
                 WorkerHost.create(
                     new WorkerHost.Partners(
                         new NodeDescription(
                             name, self(), devices(), settings.cluster().access().allowPrograms()),
-                        search -> searches.crew(search, metrics::transferredBytes),
+                        search ->
+                            searches.crew(
+                                search, parts.metrics()::transferredBytes, parts.trials()),
                         host,
                         settings.cluster().joining().leaveWhenIdle(),
-                        this::end)))
+                        this::end,
+                        parts.trials()::keep)))
             .onFailure(SupervisorStrategy.restartWithBackoff(RESTART, LAST_RESTART, 0.1));
     ActorRef<WorkerHost.Command> workers =
         AskPattern.<SpawnProtocol.Command, ActorRef<WorkerHost.Command>>ask(

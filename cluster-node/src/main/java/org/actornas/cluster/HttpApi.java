@@ -36,6 +36,7 @@ import org.actornas.protocol.HostProtocol.Overview;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.json.JsonText;
+import org.actornas.search.logging.RunLogging;
 import org.actornas.search.text.FailureText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -343,11 +344,23 @@ final class HttpApi extends AllDirectives {
     return answer(
         answered.thenApply(
             answer -> {
-              LogEvent.COMMAND_ANSWERED.log(LOG, name, sender, answer.done(), answer.message());
+              RunLogging.of(
+                  runOf(message.apply(system.ignoreRef()), answer),
+                  () ->
+                      LogEvent.COMMAND_ANSWERED.log(
+                          LOG, name, sender, answer.done(), answer.message()));
               return answer.done()
                   ? json(StatusCodes.OK, new CommandBody.Answer(answer.message()))
                   : rejection(StatusCodes.CONFLICT, answer.message());
             }));
+  }
+
+  /** The search that a command names; empty if it names none. */
+  private static String runOf(HostProtocol command, Answered answer) {
+    if (command instanceof HostProtocol.SearchCommand named) {
+      return named.run();
+    }
+    return command instanceof HostProtocol.Submit && answer.done() ? answer.message() : "";
   }
 
   /**

@@ -18,9 +18,12 @@ import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.FailedAttempt;
 
-/** Gives worker nodes the code of a run, and stores the files of their trials. */
+/** Gives worker nodes the code and the text of a run, and stores the files of their trials. */
 record LedFolder(
-    Path run, CodeVersion version, Supplier<Future<ControllerProtocol.Status>> controller)
+    Path run,
+    CodeVersion version,
+    CodeVersion sentText,
+    Supplier<Future<ControllerProtocol.Status>> controller)
     implements LeaderFolder {
   private static final AtomicLong ARRIVALS = new AtomicLong();
 
@@ -32,6 +35,11 @@ record LedFolder(
   @Override
   public Path code() {
     return version.in(RunFile.CODE.in(run));
+  }
+
+  @Override
+  public Path text() {
+    return sentText.in(RunFile.TEXT.in(run));
   }
 
   /** Deletes the files that were on their way when an earlier leader ended. */

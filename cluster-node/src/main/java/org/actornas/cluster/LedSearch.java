@@ -12,7 +12,6 @@ import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.runs.HostedSearch;
 import org.actornas.runs.HostedSearch.Hosting;
-import org.actornas.runs.RemainingTime;
 
 /**
  * An open search on the cluster, with its persisted state and what the host does with it.
@@ -36,13 +35,7 @@ final class LedSearch {
 
   private record Reading() implements State {}
 
-  /** The controller has run since the monotonic time {@code begun}. */
-  private record Working(NodeProtocol.Assigned work, RemainingTime remaining, long begun)
-      implements State {
-    Duration age(long nanos) {
-      return Duration.ofNanos(nanos - begun);
-    }
-  }
+  private record Working(NodeProtocol.Assigned work) implements State {}
 
   private record Ending() implements State {}
 
@@ -95,17 +88,14 @@ final class LedSearch {
     state = new Reading();
   }
 
-  void onOffered(NodeProtocol.Assigned work, RemainingTime remaining, long nanos) {
-    state = new Working(work, remaining, nanos);
+  void onOffered(NodeProtocol.Assigned work) {
+    state = new Working(work);
     areWorkersSetAside = false;
     paused = Optional.empty();
   }
 
-  void onEpoch(Duration took, long nanos) {
+  void onEpoch() {
     retries.clear();
-    if (state instanceof Working working) {
-      working.remaining().epochEnded(took, working.age(nanos));
-    }
   }
 
   void onStatus(ControllerProtocol.Status status, WorkerNodes nodes) {
@@ -175,10 +165,9 @@ final class LedSearch {
    *
    * @param controller the answer of the controller; empty if there was none
    * @param nodes the nodes that offer devices
-   * @param nanos the monotonic time
    */
   SearchStatus status(
-      Optional<ControllerProtocol.Status> controller, WorkerNodes nodes, Instant now, long nanos) {
+      Optional<ControllerProtocol.Status> controller, WorkerNodes nodes, Instant now) {
     SearchStage stage = saved.shown(hosting());
     String message = saved.statusText(hosting(), retries.trouble());
     if (message.isEmpty()
@@ -200,7 +189,7 @@ final class LedSearch {
         controller.or(this::last),
         elapsedSeconds(now),
         stage == SearchStage.RUNNING && !lacksNodes(nodes)
-            ? controller.map(status -> remainingSeconds(status, nodes, nanos)).orElse(Double.NaN)
+            ? controller.map(status -> status.standing().remainingSeconds()).orElse(Double.NaN)
             : Double.NaN,
         saved.submitter(),
         lacksNodes(nodes));
@@ -240,14 +229,5 @@ final class LedSearch {
    */
   private double elapsedSeconds(Instant now) {
     return Math.max(0, Duration.between(Instant.parse(saved.accepted()), now).toSeconds());
-  }
-
-  private double remainingSeconds(ControllerProtocol.Status status, WorkerNodes nodes, long nanos) {
-    if (!(state instanceof Working working)) {
-      return Double.NaN;
-    }
-    long tokens = nodes.tokens(working.work().session());
-    Duration estimate = working.remaining().estimate(status.standing(), working.age(nanos), tokens);
-    return estimate == null ? Double.NaN : estimate.toSeconds();
   }
 }

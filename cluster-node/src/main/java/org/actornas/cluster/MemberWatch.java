@@ -12,8 +12,11 @@ import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Down;
 import akka.cluster.typed.Subscribe;
 import java.time.Duration;
+import java.util.Map;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.search.config.ClusterConfig;
+import org.actornas.search.logging.RunLogging;
+import org.slf4j.Logger;
 
 /**
  * Runs on each core node. Logs what happens to the other members, and removes unreachable worker
@@ -35,20 +38,30 @@ final class MemberWatch {
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final Cluster cluster;
+  private final Map<String, String> runOfNode;
 
   /** How long a worker node may be unreachable. This time ends well before the resolver acts. */
   private final Duration patience;
 
-  private MemberWatch(ActorContext<Command> context, TimerScheduler<Command> timers) {
+  private MemberWatch(
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      Map<String, String> runOfNode) {
+    this.runOfNode = runOfNode;
     this.context = context;
     this.timers = timers;
     this.cluster = Cluster.get(context.getSystem());
     this.patience = context.getSystem().settings().config().getDuration(STABLE_AFTER).dividedBy(2);
   }
 
-  static Behavior<Command> create() {
+  /**
+   * @param runOfNode the search that each node works on, by its address. Only the host's node knows
+   *     it
+   */
+  static Behavior<Command> create(Map<String, String> runOfNode) {
     return Behaviors.withTimers(
-        timers -> Behaviors.setup(context -> new MemberWatch(context, timers).watching()));
+        timers ->
+            Behaviors.setup(context -> new MemberWatch(context, timers, runOfNode).watching()));
   }
 
   private Behavior<Command> watching() {
@@ -95,6 +108,7 @@ final class MemberWatch {
           before.equals(MemberStatus.leaving()) || before.equals(MemberStatus.exiting());
       log(hasLeft ? LogEvent.NODE_LEFT : LogEvent.NODE_LOST, member);
     }
+    runOfNode.remove(ClusterView.text(member.address()));
   }
 
   private Behavior<Command> onOverdue(Overdue overdue) {
@@ -108,6 +122,10 @@ final class MemberWatch {
   }
 
   private void log(LogEvent event, Member member) {
-    event.log(context.getLog(), ClusterView.name(member), ClusterView.text(member.address()));
+    String address = ClusterView.text(member.address());
+    Logger logger = context.getLog();
+    RunLogging.of(
+        runOfNode.getOrDefault(address, ""),
+        () -> event.log(logger, ClusterView.name(member), address));
   }
 }

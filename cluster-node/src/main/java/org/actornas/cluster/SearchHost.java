@@ -28,6 +28,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.actornas.checkpoint.FencedOffException;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.cluster.log.RunLogs;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.HostProtocol.Answered;
@@ -57,13 +58,15 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
    *
    * @param atOnce the number of searches that run at the same time
    * @param nanoTime a monotonic clock
+   * @param runOfNode receives the search that each node works on, by its address
    */
   record Partners(
       SubmittedRuns searches,
       int atOnce,
       Supplier<ClusterView> cluster,
       Clock clock,
-      LongSupplier nanoTime) {}
+      LongSupplier nanoTime,
+      Map<String, String> runOfNode) {}
 
   sealed interface Command {}
 
@@ -95,6 +98,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   private final Partners partners;
   private final Background<Command> background;
   private final WorkerNodes nodes;
+  private final RunLogs logs;
   private final SavedQueue book;
   private final SearchQueue searches;
   private final SearchHostCore core;
@@ -116,6 +120,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
     this.partners = partners;
     this.background = new Background<>(context);
     this.nodes = new WorkerNodes(partners.cluster(), partners.nanoTime());
+    this.logs = new RunLogs(partners.searches().runs(), partners.nanoTime());
     try {
       this.searches = new SearchQueue(partners.atOnce());
       this.book = new SavedQueue(partners.searches().runs(), searches);
@@ -170,6 +175,9 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
     if (message instanceof HostProtocol.Enlist enlist) {
       nodes.enlist(enlist);
       book.saveTurns(nodes);
+    } else if (message instanceof HostProtocol.StoreLog sent) {
+      logs.store(sent.node(), sent.lines());
+      sent.replyTo().tell(new Answered(true, ""));
     } else if (message instanceof HostProtocol.DrainNode drain) {
       drain.replyTo().tell(nodes.drain(drain.node()));
     } else if (message instanceof HostProtocol.GetOverview get) {
@@ -366,8 +374,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
             (run, status) ->
                 searches.search(run).ifPresent(search -> search.onStatus(status, nodes)));
     List<HostProtocol.SearchStatus> statuses =
-        searches.status(
-            arrived.running(), nodes, partners.clock().instant(), partners.nanoTime().getAsLong());
+        searches.status(arrived.running(), nodes, partners.clock().instant());
     arrived.replyTo().tell(new Overview(statuses, nodes.statuses()));
     return this;
   }
@@ -388,12 +395,13 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
     }
     LedSearch search = led.get();
     if (news instanceof SearchLeader.Offered offered) {
-      core.onOffered(
-          search, offered.search(), offered.remaining(), partners.nanoTime().getAsLong());
+      core.onOffered(search, offered.search());
       act();
       LogEvent.SEARCH_LED.log(getContext().getLog(), search.run(), nodes.count());
-    } else if (news instanceof SearchLeader.Advanced advanced) {
-      search.onEpoch(advanced.took(), partners.nanoTime().getAsLong());
+    } else if (news instanceof SearchLeader.Advanced) {
+      search.onEpoch();
+    } else if (news instanceof SearchLeader.Suspending) {
+      search.work().ifPresent(work -> nodes.keepTrials(work.session()));
     } else if (news instanceof SearchLeader.Paused paused) {
       search.onPaused(paused.standing());
     } else if (news instanceof SearchLeader.Over) {
@@ -459,6 +467,8 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
       }
     }
     book.saveTurns(nodes);
+    logs.review(searches.open().stream().map(LedSearch::run).toList());
+    partners.runOfNode().putAll(nodes.runs());
     return this;
   }
 
@@ -482,7 +492,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
                     partners.nanoTime()),
                 "search-" + ++spawned,
                 DispatcherSelector.blocking());
-    leader.tell(new SearchLeader.Open());
+    leader.tell(new SearchLeader.Open(nodes.workers()));
     getContext().watch(leader);
     leaders.put(search.run(), leader);
   }

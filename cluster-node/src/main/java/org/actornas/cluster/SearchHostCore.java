@@ -12,7 +12,6 @@ import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.runs.HostedSearch;
-import org.actornas.runs.RemainingTime;
 import org.slf4j.Logger;
 
 /**
@@ -96,6 +95,7 @@ final class SearchHostCore {
       return;
     }
     LedSearch search = searches.search(next.run()).orElseThrow();
+    logPause(search.saved().stage(), next);
     search.onSaved(next);
     if (search.hasLeader()) {
       forward.ifPresent(message -> tell(search, new SearchLeader.Forward(message)));
@@ -108,11 +108,18 @@ final class SearchHostCore {
     leadNext();
   }
 
+  private void logPause(SearchStage before, HostedSearch next) {
+    if (before != SearchStage.PAUSED && next.stage() == SearchStage.PAUSED) {
+      LogEvent.SEARCH_PAUSED.log(log.get(), next.run());
+    } else if (before == SearchStage.PAUSED && next.stage() == SearchStage.RUNNING) {
+      LogEvent.SEARCH_CONTINUED.log(log.get(), next.run());
+    }
+  }
+
   // ---- leaders
 
-  void onOffered(
-      LedSearch search, NodeProtocol.Assigned work, RemainingTime remaining, long nanos) {
-    search.onOffered(work, remaining, nanos);
+  void onOffered(LedSearch search, NodeProtocol.Assigned work) {
+    search.onOffered(work);
     actions.add(new DivideNodes());
   }
 

@@ -30,10 +30,12 @@ import org.actornas.controller.Controller;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.cluster.SearchStage;
+import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.transfer.WeightsServer;
+import org.actornas.protocol.work.Claim;
 import org.actornas.runs.HostedSearch;
-import org.actornas.runs.RemainingTime;
 import org.actornas.runs.RunOutline;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.Summary;
@@ -52,7 +54,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
   sealed interface Command {}
 
   /** Begins or resumes the search. This is the first message from the host. */
-  record Open() implements Command {}
+  record Open(int workers) implements Command {}
 
   /** A user's command, which the leader passes on to the controller. */
   record Forward(ControllerProtocol message) implements Command {}
@@ -67,6 +69,9 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
   /** Asks the leader to save the search, because another leader will continue it. */
   record HandOver(ActorRef<Done> replyTo) implements Command {}
 
+  /** The node is ending. Like a {@link HandOver}, but workers keep their trials running. */
+  record Suspend(ActorRef<Done> replyTo) implements Command {}
+
   private record NewsArrived(Controller.News news) implements Command {}
 
   /** A notification to the host. */
@@ -76,11 +81,13 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
   }
 
   /** The search is ready for worker nodes. */
-  record Offered(ActorRef<Command> leader, NodeProtocol.Assigned search, RemainingTime remaining)
-      implements News {}
+  record Offered(ActorRef<Command> leader, NodeProtocol.Assigned search) implements News {}
 
   /** An epoch has ended. */
-  record Advanced(ActorRef<Command> leader, Duration took) implements News {}
+  record Advanced(ActorRef<Command> leader) implements News {}
+
+  /** The leader's node is ending. */
+  record Suspending(ActorRef<Command> leader) implements News {}
 
   /** The search is paused and saved. */
   record Paused(ActorRef<Command> leader, Standing standing) implements News {}
@@ -108,6 +115,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
   private final SearchLeaderCore core = new SearchLeaderCore();
   private final List<Closeable> toClose = new ArrayList<>();
   private Optional<Running> running = Optional.empty();
+  private boolean isSuspending;
 
   private SearchLeader(
       ActorContext<Command> context,
@@ -131,7 +139,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
                 "save the search",
                 () ->
                     AskPattern.ask(
-                            self, HandOver::new, SAVING_LIMIT, context.getSystem().scheduler())
+                            self, Suspend::new, SAVING_LIMIT, context.getSystem().scheduler())
                         .exceptionally(late -> Done.getInstance()));
   }
 
@@ -151,9 +159,10 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
   @Override
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
-        .onMessage(Open.class, message -> onOpen())
+        .onMessage(Open.class, this::onOpen)
         .onMessage(Forward.class, forward -> act(core.onForward(forward.message())))
         .onMessage(HandOver.class, request -> act(core.onHandOver(request)))
+        .onMessage(Suspend.class, this::onSuspend)
         .onMessage(NewsArrived.class, arrived -> onNews(arrived.news()))
         .onMessage(Finish.class, finish -> act(core.onNodesLeft(finish.devices())))
         .onSignal(ChildFailed.class, SearchLeader::onChildFailed)
@@ -162,8 +171,9 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
         .build();
   }
 
-  private Behavior<Command> onOpen() throws SearchFailedException, IOException {
+  private Behavior<Command> onOpen(Open open) throws SearchFailedException, IOException {
     SubmittedRuns.Ready opened = searches.open(search.run(), search.config());
+    opened.parts().logStart(open.workers());
     toClose.add(() -> background.close(opened.resources().natives()));
     SearchActors actors =
         SearchActors.start(
@@ -173,6 +183,10 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
             getContext().messageAdapter(Controller.News.class, NewsArrived::new));
     Duration preparing = Duration.ofNanos(nanoTime.getAsLong() - started);
     running = Optional.of(new Running(opened, actors.controller(), preparing));
+    List<Claim> claims = ClaimsFile.take(opened.resources().storage().fence());
+    if (!claims.isEmpty()) {
+      actors.controller().tell(new ControllerProtocol.ReserveTasks(claims));
+    }
     act(core.onOpened(search));
     ActorSystem<?> system = getContext().getSystem();
     WeightsServer weights =
@@ -200,21 +214,45 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
                 opened.config(),
                 actors.controller(),
                 weights.address(),
-                search.identity()),
-            opened.parts().remainingTime()));
+                search.identity())));
     return this;
   }
 
+  private Behavior<Command> onSuspend(Suspend request) throws SearchFailedException {
+    isSuspending = true;
+    host.tell(new Suspending(getContext().getSelf()));
+    return act(core.onHandOver(new HandOver(request.replyTo())));
+  }
+
+  private void leaveClaims(SubmittedRuns.Ready ready, List<WorkerStatus> workers) {
+    isSuspending = false;
+    List<Claim> claims =
+        workers.stream()
+            .filter(any -> ready.parts().supernet().isEmpty())
+            .flatMap(
+                worker ->
+                    worker.lease().stream()
+                        .map(lease -> new Claim(lease.id().taskId(), worker.id())))
+            .toList();
+    LogEvent.SEARCH_SUSPENDED.log(
+        getContext().getLog(),
+        search.run(),
+        ClaimsFile.leave(ready.resources().storage().fence(), claims));
+  }
+
   private Behavior<Command> onNews(Controller.News news) throws SearchFailedException {
-    if (news instanceof Controller.EpochFinished finished) {
-      host.tell(new Advanced(getContext().getSelf(), finished.took()));
+    if (news instanceof Controller.EpochFinished) {
+      host.tell(new Advanced(getContext().getSelf()));
     } else if (news instanceof Controller.Ended end) {
       core.onOver(end);
       host.tell(new Over(getContext().getSelf()));
     } else if (news instanceof Controller.Saved) {
       act(core.onSaved());
     } else if (news instanceof Controller.Paused paused) {
-      host.tell(new Paused(getContext().getSelf(), paused.standing()));
+      host.tell(new Paused(getContext().getSelf(), paused.status().standing()));
+      if (isSuspending) {
+        leaveClaims(running.orElseThrow().ready(), paused.status().workers());
+      }
       act(core.onPaused());
     }
     return this;
@@ -243,7 +281,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
         new FinishedRun(
             search.run(), searches.code(), ready.resources().storage().fence(), ready.parts());
     Summary summary = run.write(end, began, led.preparing(), devices.size(), devices);
-    RunOutline.Reached reached = RunOutline.of(summary.result(), began).reached();
+    RunOutline.Reached reached = RunOutline.of(summary.result(), Optional.empty()).reached();
     int front = summary.result().front().size();
     host.tell(
         new Ended(

@@ -149,14 +149,13 @@ final class SearchQueue {
    * @param running the controllers' answers, keyed by search name
    */
   List<SearchStatus> status(
-      Map<String, ControllerProtocol.Status> running, WorkerNodes nodes, Instant now, long nanos) {
+      Map<String, ControllerProtocol.Status> running, WorkerNodes nodes, Instant now) {
     List<SearchStatus> searches = new ArrayList<>();
     inTurn()
         .forEach(
             search ->
                 searches.add(
-                    search.status(
-                        Optional.ofNullable(running.get(search.run())), nodes, now, nanos)));
+                    search.status(Optional.ofNullable(running.get(search.run())), nodes, now)));
     ended.forEach(
         search ->
             searches.add(

@@ -3,12 +3,14 @@ package org.actornas.cluster;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.DoubleSupplier;
@@ -40,8 +42,10 @@ import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.kept.KeptTrials;
 import org.actornas.search.lifecycle.LifeCycle;
 import org.actornas.search.lifecycle.RunDirectory;
+import org.actornas.search.lifecycle.SentText;
 import org.actornas.search.lifecycle.WorkFolders;
 import org.actornas.search.notes.SettingNote;
 import org.actornas.search.notes.SettingNotes;
@@ -59,6 +63,9 @@ final class SubmittedRuns {
   private static final String ORIGIN = "the submitted configuration";
 
   private static final int KEY_BYTES = 24;
+
+  /** Leaves room in a message between nodes, whose limit is in cluster-akka.conf. */
+  private static final int MOST_CONFIG_BYTES = 3 << 19;
 
   /**
    * The minimum size of the buffer in which workers' pushes wait for the weights store. The buffer
@@ -243,6 +250,7 @@ final class SubmittedRuns {
    */
   synchronized String begin(String name, String config) throws SearchFailedException {
     ResolvedConfig submitted = resolved(new ConfigSources().text(config, ORIGIN));
+    requireConfigSize(submitted.searchText());
     String run =
         name.isEmpty()
             ? RunDirectory.newName(runs(), clock, submitted.settings().run().strategy().label())
@@ -252,14 +260,15 @@ final class SubmittedRuns {
           Reason.CONFIGURATION,
           "no run can be called '%s': expected %s".formatted(run, SearchConfig.Run.ID));
     }
+    Path staging = uploads.staging(submitted.settings());
     try {
       LifeCycle.createHosted(
           runs(),
           run,
           submitted,
           code,
-          search -> search.onNode(node, run, cores),
-          this::loadOnCore);
+          search -> onCore(search, run, staging),
+          this::loadSubmitted);
     } catch (IOException e) {
       throw onCore(LifeCycle.unwritable(directory(run), e));
     }
@@ -269,6 +278,42 @@ final class SubmittedRuns {
     } catch (SearchFailedException e) {
       discard(run);
       throw e;
+    }
+  }
+
+  /** Also checks that the text is the one that the user has. */
+  private Workload loadSubmitted(SearchConfig settings) throws SearchFailedException {
+    Workload workload = loadOnCore(settings);
+    try {
+      SentText.requireSame(settings);
+    } catch (SearchFailedException e) {
+      throw onCore(e);
+    }
+    return workload;
+  }
+
+  /**
+   * @param texts the folder in which the search's text is unpacked, if it was sent
+   */
+  private SearchConfig onCore(SearchConfig search, String run, Path texts) {
+    SearchConfig own = search.onNode(node, run, cores);
+    return withText(own, SentText.in(texts, own));
+  }
+
+  private static SearchConfig withText(SearchConfig search, Optional<Path> text) {
+    return text.map(search::withText).orElse(search);
+  }
+
+  private static void requireConfigSize(String config) throws SearchFailedException {
+    int bytes = config.getBytes(StandardCharsets.UTF_8).length;
+    if (bytes > MOST_CONFIG_BYTES) {
+      throw new SearchFailedException(
+          Reason.CONFIGURATION,
+          String.format(
+              Locale.ROOT,
+              "the configuration has %,d bytes with all its keys. On a cluster, it may have %,d. Let long lists of choices be numbers of lines in a file",
+              bytes,
+              MOST_CONFIG_BYTES));
     }
   }
 
@@ -303,7 +348,7 @@ final class SubmittedRuns {
         new RunDirectory(run, directory(run)),
         changes,
         fence,
-        search -> search.onNode(node, run, cores),
+        search -> onCore(search, run, RunFile.TEXT.in(directory(run))),
         search -> {
           uploads.attach(search, directory(run));
           return loadOnCore(search);
@@ -331,7 +376,9 @@ final class SubmittedRuns {
           "on the core node %s: the run's folder %s is gone. Put it back".formatted(name, folder));
     }
     String config = completed(submitted, folder);
-    SearchConfig settings = settings(run, config);
+    requireConfigSize(config);
+    SearchConfig settings =
+        onCore(resolved(accepted(config)).settings(), run, RunFile.TEXT.in(folder));
     SearchParts parts = new SearchParts(settings, folder, loadOnCore(settings));
     parts.workload().log();
     try {
@@ -353,7 +400,11 @@ final class SubmittedRuns {
       Supplier<Future<ControllerProtocol.Status>> controller)
       throws IOException {
     LedFolder run =
-        new LedFolder(directory(parts.config().run().id()), parts.problem().code(), controller);
+        new LedFolder(
+            directory(parts.config().run().id()),
+            parts.problem().code(),
+            parts.config().shipping().sentText(),
+            controller);
     run.clear();
     byte[] key = new byte[KEY_BYTES];
     new SecureRandom().nextBytes(key);
@@ -383,8 +434,10 @@ final class SubmittedRuns {
    *     pulled and pushed
    * @throws SearchFailedException if the configuration or the corpus is invalid
    */
-  WorkerHost.PreparedCrew crew(NodeProtocol.Assigned search, DoubleSupplier transferred)
+  WorkerHost.PreparedCrew crew(
+      NodeProtocol.Assigned search, DoubleSupplier transferred, KeptTrials trials)
       throws SearchFailedException, IOException {
+    trials.prepare(search);
     boolean isShared = identified(search.identity()).isPresent();
     Path folder = isShared ? directory(search.run()) : work.of(search.identity());
     SearchConfig sent = settings(search.run(), search.config());
@@ -394,7 +447,9 @@ final class SubmittedRuns {
             search.weights(), transfer(sent, LEAST_TRANSFER_MEMORY, LEAST_TRANSFER_MEMORY), name);
     String program = work.prepare(sent, search.identity(), folder, leader);
     SearchConfig settings =
-        sent.hasCommand() ? settings(search.run(), search.config() + "\n" + program) : sent;
+        withText(
+            sent.hasCommand() ? settings(search.run(), search.config() + "\n" + program) : sent,
+            work.text(sent, search.identity(), leader));
     SearchParts own = new SearchParts(settings, folder, settings.problem().load());
     SettingNotes.onNode(own.config()).forEach(SettingNote::log);
     if (node.cluster().access().allowPrograms() && own.config().text().isPresent()) {
@@ -414,7 +469,8 @@ final class SubmittedRuns {
                     search.controller(),
                     WorkerCrew.StoreAccess.remote(search.weights(), transfer, parts),
                     natives,
-                    rejections)),
+                    rejections,
+                    Optional.of(trials))),
         parts::tokens,
         () -> parts.busyNanos(System.nanoTime()).stream().mapToLong(Long::longValue).sum(),
         () -> {

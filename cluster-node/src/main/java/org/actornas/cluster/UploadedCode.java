@@ -14,6 +14,7 @@ import org.actornas.runs.CodeVersion;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.LifeCycle;
+import org.actornas.search.lifecycle.SentText;
 
 /**
  * The snapshots that wait for their search. They are too large for a message, so they reach the
@@ -30,7 +31,7 @@ record UploadedCode(Path runs, Clock clock) {
   synchronized String save(byte[] archive) throws IOException {
     for (Path old : Disk.list(Files.createDirectories(folder()))) {
       if (old.toFile().lastModified() < clock.millis() - KEPT.toMillis()) {
-        Files.deleteIfExists(old);
+        Disk.deleteAny(old);
       }
     }
     CodeVersion version = CodeVersion.of(Sha256.brief(archive));
@@ -38,16 +39,46 @@ record UploadedCode(Path runs, Clock clock) {
     return version.text();
   }
 
-  /** Copies the snapshot that a search names into its run, from the uploads or from another run. */
+  /**
+   * Unpacks the text that a new search names, so that it can be checked. Returns the folder of
+   * texts.
+   */
+  synchronized Path staging(SearchConfig search) throws SearchFailedException {
+    takeText(search, folder());
+    return folder();
+  }
+
+  /**
+   * Copies the snapshots that a search names into its run, from the uploads or from another run.
+   */
   void attach(SearchConfig search, Path run) throws SearchFailedException {
-    CodeVersion version = search.shipping().version();
-    Path own = version.in(RunFile.CODE.in(run));
+    take(search.shipping().version(), RunFile.CODE, RunFile.CODE.in(run));
+    takeText(search, RunFile.TEXT.in(run));
+  }
+
+  private void takeText(SearchConfig search, Path into) throws SearchFailedException {
+    CodeVersion sent = search.shipping().sentText();
+    if (take(sent, RunFile.TEXT, into)) {
+      try {
+        SentText.unpack(into, sent);
+      } catch (IOException e) {
+        throw LifeCycle.unwritable(into, e);
+      }
+    }
+  }
+
+  /**
+   * Copies a snapshot into a folder. Returns false if the version has none.
+   *
+   * @param kind the folder in which runs keep such snapshots, which is named like their key
+   */
+  private boolean take(CodeVersion version, RunFile kind, Path into) throws SearchFailedException {
     if (version.snapshot().isEmpty()) {
-      return;
+      return false;
     }
     try {
       Path source =
-          Stream.concat(Stream.of(folder()), Disk.list(runs).stream().map(RunFile.CODE::in))
+          Stream.concat(Stream.of(folder()), Disk.list(runs).stream().map(kind::in))
               .map(version::in)
               .filter(Files::exists)
               .findFirst()
@@ -55,12 +86,18 @@ record UploadedCode(Path runs, Clock clock) {
                   () ->
                       new SearchFailedException(
                           SearchFailedException.Reason.CONFIGURATION,
-                          "nas.run.code is %s, but the cluster has no such snapshot. nas submit and nas resume --code send one"
-                              .formatted(version.text())));
-      Files.createDirectories(RunFile.CODE.in(run));
-      FileChanges.unfenced().write(own, Files.readAllBytes(source));
+                          "nas.run.%s is %s, but the cluster has no such snapshot. %s"
+                              .formatted(
+                                  kind,
+                                  version.text(),
+                                  kind == RunFile.CODE
+                                      ? "nas submit and nas resume --code send one"
+                                      : "nas submit sends one")));
+      FileChanges.unfenced()
+          .write(version.in(Files.createDirectories(into)), Files.readAllBytes(source));
+      return true;
     } catch (IOException e) {
-      throw LifeCycle.unwritable(run, e);
+      throw LifeCycle.unwritable(into, e);
     }
   }
 }

@@ -36,13 +36,15 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
    *
    * @param leaveWhenIdle the time without a task after which the node leaves; zero for never
    * @param leaveCluster a callback that runs when a drained node has no workers any more
+   * @param keepTrials lets the running trials outlive their workers
    */
   record Partners(
       NodeDescription node,
       CrewFactory crews,
       ActorRef<HostProtocol> host,
       Duration leaveWhenIdle,
-      Runnable leaveCluster) {}
+      Runnable leaveCluster,
+      Runnable keepTrials) {}
 
   /** Creates the crew for a search. This takes seconds, because it reads the search's corpus. */
   interface CrewFactory {
@@ -168,6 +170,7 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
         case PREPARE_CREW -> prepare(core.assigned().orElseThrow());
         case DRAIN_CREW -> crew.orElseThrow().ref().tell(new WorkerCrew.Drain());
         case STOP_CREW -> getContext().stop(crew.orElseThrow().ref());
+        case KEEP_TRIALS -> partners.keepTrials().run();
         case RETRY_LATER ->
             timers.startSingleTimer(new Retry(), RETRY_DELAY.multipliedBy(core.retryFactor()));
         case CANCEL_RETRY -> timers.cancel(new Retry());

@@ -24,6 +24,8 @@ final class WorkerHostCore {
     DRAIN_CREW,
     /** Ends the workers at once. Their leases go to other workers. */
     STOP_CREW,
+    /** Lets the running trials go on when the workers end with their controller. */
+    KEEP_TRIALS,
     RETRY_LATER,
     CANCEL_RETRY,
     LEAVE_CLUSTER,
@@ -77,6 +79,9 @@ final class WorkerHostCore {
   List<Action> onMessage(NodeProtocol message) {
     if (message instanceof Assigned search) {
       return onAssigned(search);
+    }
+    if (message instanceof NodeProtocol.KeepTrials) {
+      return running.equals(assigned) && !isLeaving() ? List.of(Action.KEEP_TRIALS) : List.of();
     }
     return message instanceof NodeProtocol.Drain ? onDrain() : onUnassigned();
   }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol.Answered;
@@ -41,9 +42,6 @@ final class WorkerNodes {
   /** The nodes that the controller of each session expects. */
   private final Map<String, List<String>> announced = new HashMap<>();
 
-  /** The number of training and evaluation tokens processed, by session. */
-  private final Map<String, Long> tokens = new HashMap<>();
-
   /** The demand of each session. */
   private final Map<String, Demand> demands = new HashMap<>();
 
@@ -63,11 +61,7 @@ final class WorkerNodes {
       this.nanos = nanos;
     }
 
-    /**
-     * Records a message. Returns the number of tokens the node has processed since its previous
-     * message.
-     */
-    private long update(Enlist enlist, long now) {
+    private void update(Enlist enlist, long now) {
       long more = Math.max(0, enlist.tokens() - last.tokens());
       if (now > nanos) {
         tokensPerSecond = more * (double) TimeUnit.SECONDS.toNanos(1) / (now - nanos);
@@ -79,7 +73,6 @@ final class WorkerNodes {
       } else {
         failures.put(enlist.session(), enlist.failure());
       }
-      return more;
     }
 
     private String name() {
@@ -110,7 +103,7 @@ final class WorkerNodes {
       entry.search = Optional.ofNullable(searches.get(enlist.session()));
       byAddress.put(address, entry);
     } else {
-      tokens.merge(enlist.session(), entry.update(enlist, nanoTime.getAsLong()), Long::sum);
+      entry.update(enlist, nanoTime.getAsLong());
     }
     Optional<NodeProtocol.Assigned> search = entry.search;
     if (search.isEmpty()) {
@@ -154,7 +147,7 @@ final class WorkerNodes {
     sharing = Math.min(most, next.size());
     searches.clear();
     next.forEach(search -> searches.put(search.session(), search));
-    tokens.keySet().retainAll(searches.keySet());
+
     demands.keySet().retainAll(searches.keySet());
     divide();
   }
@@ -278,6 +271,25 @@ final class WorkerNodes {
                 String.join(", ", byAddress.values().stream().map(Entry::name).sorted().toList())));
   }
 
+  /** Tells the nodes of a search that its leader is about to end. */
+  void keepTrials(String session) {
+    assignedTo(session).forEach(entry -> entry.last.replyTo().tell(new NodeProtocol.KeepTrials()));
+  }
+
+  /** The search of each node, by its address; empty for a node without one. */
+  Map<String, String> runs() {
+    return byAddress.entrySet().stream()
+        .collect(
+            Collectors.toMap(
+                Map.Entry::getKey,
+                node -> node.getValue().search.map(NodeProtocol.Assigned::run).orElse("")));
+  }
+
+  /** The number of workers of all nodes. */
+  int workers() {
+    return byAddress.values().stream().mapToInt(entry -> entry.last.node().devices().size()).sum();
+  }
+
   /** The number of nodes that offer devices. */
   int count() {
     removeThoseThatLeft();
@@ -293,11 +305,6 @@ final class WorkerNodes {
     removeThoseThatLeft();
     return byAddress.values().stream()
         .filter(entry -> entry.search.filter(of -> of.session().equals(session)).isPresent());
-  }
-
-  /** The number of training and evaluation tokens processed for a search. */
-  long tokens(String session) {
-    return tokens.getOrDefault(session, 0L);
   }
 
   /** The status of each member of the cluster, whether it offers devices or not. */

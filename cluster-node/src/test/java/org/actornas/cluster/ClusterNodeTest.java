@@ -21,12 +21,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.actornas.cluster.log.LogOutbox;
 import org.actornas.cluster.metrics.NodeMetrics;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.json.JsonText;
 import org.actornas.search.TestMachine;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.kept.KeptTrials;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -90,7 +92,7 @@ class ClusterNodeTest {
                       "late",
                       ConfigFactory.empty(),
                       "code",
-                      new NodeMetrics(),
+                      new NodeParts(new NodeMetrics(), new LogOutbox(), new KeptTrials()),
                       system -> Directives.reject()));
 
       assertThat(failure).hasMessageContaining("the web server can't listen");
@@ -109,7 +111,7 @@ class ClusterNodeTest {
             "newer",
             ConfigFactory.empty(),
             "9.9.9",
-            new NodeMetrics(),
+            new NodeParts(new NodeMetrics(), new LogOutbox(), new KeptTrials()),
             system -> Directives.reject());
 
     SearchFailedException failure =
@@ -154,7 +156,7 @@ class ClusterNodeTest {
             "worker",
             ConfigFactory.empty(),
             "code",
-            new NodeMetrics(),
+            new NodeParts(new NodeMetrics(), new LogOutbox(), new KeptTrials()),
             system -> Directives.reject());
     try {
       for (String path : List.of("/status", "/metrics", "/cluster/members", "/alive")) {

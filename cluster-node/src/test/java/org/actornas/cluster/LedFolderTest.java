@@ -27,7 +27,11 @@ class LedFolderTest {
 
   private LeaderFolder.Receipt deliver(String node, long bytes, String holderAfterwards)
       throws IOException {
-    return new LedFolder(run, CodeVersion.of(""), () -> CompletableFuture.completedFuture(status()))
+    return new LedFolder(
+            run,
+            CodeVersion.of(""),
+            CodeVersion.of(""),
+            () -> CompletableFuture.completedFuture(status()))
         .receive(
             new LeaderFolder.Delivery(node, "7/0", bytes),
             into -> {
@@ -62,7 +66,11 @@ class LedFolderTest {
   void the_next_node_gets_no_checkpoint_of_a_failed_attempt_whose_output_stays()
       throws IOException {
     Files.createFile(Files.createDirectories(RunFile.copies(run)).resolve("7-0.zip"));
-    new LedFolder(run, CodeVersion.of(""), () -> CompletableFuture.completedFuture(status()))
+    new LedFolder(
+            run,
+            CodeVersion.of(""),
+            CodeVersion.of(""),
+            () -> CompletableFuture.completedFuture(status()))
         .receive(
             new LeaderFolder.Delivery("gpu-1", "7/0", 0),
             into -> {

@@ -24,11 +24,11 @@ class LedSearchTest {
       new LedSearch(HostedSearch.accepted("a", 0, SUBMITTED.toString(), "nas {}"));
 
   private SearchStatus status(LedSearch of) {
-    return of.status(Optional.empty(), noNodes, SUBMITTED, 0);
+    return of.status(Optional.empty(), noNodes, SUBMITTED);
   }
 
   private SearchStatus statusAt(Instant now) {
-    return search.status(Optional.empty(), noNodes, now, 0);
+    return search.status(Optional.empty(), noNodes, now);
   }
 
   @Test
@@ -47,7 +47,7 @@ class LedSearchTest {
     Duration first = search.onBroken("the disk is full");
     assertThat(search.onBroken("the disk is full")).isGreaterThan(first);
 
-    search.onEpoch(Duration.ofSeconds(1), 0);
+    search.onEpoch();
 
     assertThat(search.onBroken("the disk is full")).isEqualTo(first);
   }

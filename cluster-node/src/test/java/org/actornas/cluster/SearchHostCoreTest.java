@@ -25,7 +25,6 @@ import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.weights.WeightsAddress;
 import org.actornas.runs.HostedSearch;
 import org.actornas.runs.HostedSearch.Hosting;
-import org.actornas.search.Estimates;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.helpers.NOPLogger;
@@ -61,7 +60,7 @@ class SearchHostCoreTest {
     Assigned work =
         new Assigned(
             "session", "a", "nas {}", controller, new WeightsAddress("core", 1, "key"), "run-1");
-    core.onOffered(a(), work, Estimates.withoutCandidates(), 0);
+    core.onOffered(a(), work);
     assertThat(core.actions()).containsExactly(new DivideNodes());
   }
 

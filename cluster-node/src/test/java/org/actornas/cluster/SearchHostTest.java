@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.protocol.HostProtocol;
@@ -279,7 +280,8 @@ class SearchHostTest {
                           List.of(
                               new ClusterView.Member("a", "a:1", List.of("worker"), "up", true))),
                   Clock.systemUTC(),
-                  System::nanoTime)),
+                  System::nanoTime,
+                  new HashMap<>())),
           DispatcherSelector.blocking());
     } catch (InvalidConfigException e) {
       throw new AssertionError(e);

@@ -60,7 +60,7 @@ class SearchLeaderTest {
                 host.ref(),
                 System::nanoTime),
             DispatcherSelector.blocking());
-    leader.tell(new SearchLeader.Open());
+    leader.tell(new SearchLeader.Open(1));
 
     SearchLeader.Offered offered = host.expectMessageClass(SearchLeader.Offered.class, PATIENCE);
     assertThat(offered.search().run()).isEqualTo("run");

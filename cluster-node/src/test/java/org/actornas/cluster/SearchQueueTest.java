@@ -115,8 +115,7 @@ class SearchQueueTest {
             queue.status(
                 Map.of(),
                 new WorkerNodes(() -> new ClusterView("", List.of()), () -> 0),
-                Instant.EPOCH,
-                0))
+                Instant.EPOCH))
         .extracting(SearchStatus::run)
         .containsExactly("b", "a");
   }

@@ -67,7 +67,12 @@ class WorkerHostTest {
         kit.spawn(
             WorkerHost.create(
                 new WorkerHost.Partners(
-                    NODE, this::prepare, host.ref(), Duration.ZERO, () -> departures.add("left"))));
+                    NODE,
+                    this::prepare,
+                    host.ref(),
+                    Duration.ZERO,
+                    () -> departures.add("left"),
+                    () -> {})));
   }
 
   @AfterEach

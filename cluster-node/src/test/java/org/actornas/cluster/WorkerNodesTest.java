@@ -145,17 +145,6 @@ class WorkerNodesTest {
   }
 
   @Test
-  void tokens_are_counted_from_the_first_message_of_each_process() {
-    nodes.assign(List.of(SEARCH), Map.of(), 1);
-    enlist("a", a, "session-1", 100);
-    now = TimeUnit.SECONDS.toNanos(2);
-    enlist("a", a, "session-1", 500);
-    enlist("a", b, "session-1", 50); // the process was started again
-
-    assertThat(nodes.tokens("session-1")).isEqualTo(400);
-  }
-
-  @Test
   void the_status_of_a_node_has_its_devices_and_its_speed() {
     enlist("a", a, "", 100);
     now = TimeUnit.SECONDS.toNanos(2);

@@ -50,6 +50,7 @@ import org.actornas.tensorflow.NativeCalls;
  */
 public final class Controller extends AbstractBehavior<Controller.Command> {
   private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(500);
 
   /**
    * The actors that the controller works with.
@@ -88,7 +89,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
   /**
    * The search is paused, and the attempt to save a checkpoint has finished, successfully or not.
    */
-  public record Paused(Standing standing) implements News {}
+  public record Paused(ControllerProtocol.Status status) implements News {}
 
   /** Messages to this actor. */
   sealed interface Command {}
@@ -99,6 +100,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
   private record WorkerGone(String workerId, ActorRef<WorkerProtocol> ref) implements Command {}
 
   private record Tick() implements Command {}
+
+  private record ShowProgress() implements Command {}
 
   private record Drawn(List<SampledArchitecture> samples, long policyVersion) implements Command {}
 
@@ -142,6 +145,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             new SearchLog(context::getLog, partners.space()),
             now());
     timers.startTimerWithFixedDelay(new Tick(), settings.tick());
+    timers.startTimerWithFixedDelay(new ShowProgress(), PROGRESS_INTERVAL);
     act();
   }
 
@@ -199,6 +203,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         .onMessage(Received.class, received -> handle(() -> onReceived(received.message())))
         .onMessage(WorkerGone.class, gone -> handle(() -> onWorkerGone(gone)))
         .onMessage(Tick.class, tick -> handle(() -> core.onTick(now())))
+        .onMessage(ShowProgress.class, show -> handle(this::onShowProgress))
         .onMessage(Drawn.class, drawn -> handle(() -> onDrawn(drawn)))
         .onMessage(
             LearnedFrom.class, learned -> handle(() -> core.onLearned(learned.results(), now())))
@@ -247,7 +252,13 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
       core.onContinue(now());
     } else if (message instanceof ControllerProtocol.ExpectNodes expected) {
       core.onExpected(expected.nodes(), expected.workers(), now());
+    } else if (message instanceof ControllerProtocol.ReserveTasks reserved) {
+      core.onReserved(reserved.claims(), now());
     }
+  }
+
+  private void onShowProgress() {
+    core.progress(now()).map(RunRecorder.RecordProgress::new).ifPresent(partners.recorder()::tell);
   }
 
   private void onWorkerGone(WorkerGone gone) {
@@ -330,7 +341,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     } else if (action instanceof ControllerAction.Save<ActorRef<WorkerProtocol>> save) {
       save(save);
     } else if (action instanceof ControllerAction.Rest<ActorRef<WorkerProtocol>>) {
-      partners.listener().tell(new Paused(core.status().standing()));
+      partners.listener().tell(new Paused(core.status()));
     } else if (action instanceof ControllerAction.End<ActorRef<WorkerProtocol>> end) {
       partners.listener().tell(new Ended(end.how(), end.epochs(), end.effort()));
     } else if (action instanceof ControllerAction.Finish<ActorRef<WorkerProtocol>>) {

@@ -17,12 +17,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.actornas.checkpoint.FencedOffException;
 import org.actornas.controller.policy.PolicySnapshot;
+import org.actornas.controller.recorder.ProgressFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.schedule.SearchSnapshot;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.WeightsSnapshot;
+import org.actornas.runs.RunProgress;
 import org.actornas.runs.results.EpochSummary;
 
 /**
@@ -45,6 +47,9 @@ public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
 
   /** Records an epoch that has ended. */
   public record RecordEpoch(EpochSummary epoch, Duration took) implements Command {}
+
+  /** Shows readers of the run's folder how far the search is. */
+  public record RecordProgress(RunProgress progress) implements Command {}
 
   /**
    * Saves a checkpoint that covers everything recorded before this message. Answered by {@link
@@ -72,10 +77,12 @@ public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
 
   private final RunStorage storage;
   private final LongSupplier nanoTime;
+  private final ProgressFile progress;
 
   private RunRecorder(ActorContext<Command> context, RunStorage storage, LongSupplier nanoTime) {
     super(context);
     this.storage = storage;
+    this.progress = new ProgressFile(storage.fence());
     this.nanoTime = nanoTime;
   }
 
@@ -94,6 +101,7 @@ public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
     return newReceiveBuilder()
         .onMessage(RecordHistory.class, this::onHistory)
         .onMessage(RecordEpoch.class, this::onEpoch)
+        .onMessage(RecordProgress.class, this::onProgress)
         .onMessage(Save.class, this::onSave)
         .onSignal(PostStop.class, signal -> onStop())
         .build();
@@ -109,7 +117,15 @@ public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
     return this;
   }
 
+  private Behavior<Command> onProgress(RecordProgress command) {
+    progress.show(command.progress());
+    return this;
+  }
+
   private Behavior<Command> onSave(Save command) throws FencedOffException {
+    if (command.isLast()) {
+      progress.delete();
+    }
     Optional<String> failure = Optional.empty();
     try {
       long began = nanoTime.getAsLong();
@@ -132,6 +148,7 @@ public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
   }
 
   private Behavior<Command> onStop() {
+    progress.delete();
     storage.close();
     return this;
   }

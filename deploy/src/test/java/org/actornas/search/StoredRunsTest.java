@@ -22,8 +22,10 @@ import org.actornas.api.Search;
 import org.actornas.api.SearchBuilder;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.cluster.ClusterNode;
+import org.actornas.cluster.NodeParts;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.Token;
+import org.actornas.cluster.log.LogOutbox;
 import org.actornas.cluster.metrics.NodeMetrics;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.protocol.cluster.SearchStage;
@@ -35,6 +37,7 @@ import org.actornas.search.StoredRuns.StoredSearch;
 import org.actornas.search.StoredRuns.StoredStudy;
 import org.actornas.search.StoredRuns.StoredTraining;
 import org.actornas.search.config.ConfigSources;
+import org.actornas.search.kept.KeptTrials;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -277,7 +280,7 @@ class StoredRunsTest {
         "node",
         ConfigFactory.empty(),
         "code",
-        new NodeMetrics(),
+        new NodeParts(new NodeMetrics(), new LogOutbox(), new KeptTrials()),
         system -> Directives.reject());
   }
 

@@ -96,13 +96,29 @@ public final class PortableProgram implements EvaluationMethod {
       result = program.run(name, architectureJson, new CopyingListener(name, steps));
     } finally { // a trial that is stopped early has files too
       output.cancel(false);
-      isLeased = !thread.isShutdown() && deliver(name);
+      isLeased = !thread.isShutdown() && deliverToLeader(name);
     }
     if (!isLeased) {
       throw Supervisor.cancelled(); // the result must not count beside another node's files
     }
     return result.explained(
         result.failure().replace(folder.toString(), RunFile.EVALUATIONS + "/" + name));
+  }
+
+  /** Waits if the search is between two leaders. Returns false if the node has lost the lease. */
+  private boolean deliverToLeader(String name) {
+    while (!copier.hasLeader() || !deliver(name)) {
+      if (copier.hasLeader()) {
+        return false;
+      }
+      try {
+        copier.awaitLeader();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Returns false if the node has lost the lease. */
@@ -254,7 +270,7 @@ public final class PortableProgram implements EvaluationMethod {
     public synchronized void reached(long step, Report result) {
       listener.reached(step, result);
       long now = nanoTime.getAsLong();
-      if (copy.isDone() && now - copied >= interval.toNanos()) {
+      if (copier.hasLeader() && copy.isDone() && now - copied >= interval.toNanos()) {
         copied = now;
         copy = thread.submit(() -> save(name));
       }

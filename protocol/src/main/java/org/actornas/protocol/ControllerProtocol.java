@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.actornas.protocol.status.Limit;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.work.Claim;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
@@ -91,6 +92,9 @@ public sealed interface ControllerProtocol extends WireMessage {
    * @param workers the number of their workers
    */
   record ExpectNodes(List<String> nodes, int workers) implements ControllerProtocol {}
+
+  /** A new leader names the trials that workers have kept running. Not answered. */
+  record ReserveTasks(List<Claim> claims) implements ControllerProtocol {}
 
   /**
    * Answer to {@link GetStatus}.

@@ -105,6 +105,13 @@ public sealed interface HostProtocol extends WireMessage {
   /** The stage is {@link SearchStage#NONE} if the cluster no longer has the run. */
   record StageOfRun(String identity, SearchStage stage) implements WireMessage {}
 
+  /** A node sends log lines for the folders of their runs. Answered by {@link Answered}. */
+  record StoreLog(String node, List<LogLine> lines, ActorRef<Answered> replyTo)
+      implements HostProtocol {}
+
+  /** A line of a node's log, without its line end. */
+  record LogLine(String run, String json) {}
+
   /** A user asks for the state of the cluster and its searches. Answered by {@link Overview}. */
   record GetOverview(ActorRef<Overview> replyTo) implements HostProtocol {}
 

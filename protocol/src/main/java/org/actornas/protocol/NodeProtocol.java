@@ -30,4 +30,7 @@ public sealed interface NodeProtocol extends WireMessage {
 
   /** Tells the node to finish its leases and leave the cluster. */
   record Drain() implements NodeProtocol {}
+
+  /** Tells the node that its search's leader is about to end, and that trials must run on. */
+  record KeepTrials() implements NodeProtocol {}
 }

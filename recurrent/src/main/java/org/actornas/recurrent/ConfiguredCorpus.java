@@ -1,6 +1,7 @@
 package org.actornas.recurrent;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.actornas.protocol.log.LogEvent;
@@ -63,6 +64,17 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
   RawText raw() throws SearchFailedException {
     try {
       return isGlosses() ? GlossCorpus.raw() : RawText.read(Path.of(path), reading.textField());
+    } catch (CorpusException e) {
+      throw unusable(e);
+    }
+  }
+
+  /** Lists the files that have the text of a path other than {@link #GLOSSES}, in their order. */
+  public List<Path> files() throws SearchFailedException {
+    try {
+      return reading.isRaw()
+          ? RawText.files(Path.of(path), reading.textField())
+          : CorpusFolder.files(Path.of(path));
     } catch (CorpusException e) {
       throw unusable(e);
     }

@@ -31,11 +31,11 @@ import org.actornas.recurrent.training.CellVariants;
 import org.actornas.recurrent.training.PartsCost;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.Presentation;
-import org.actornas.runs.RemainingTime;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.TaskSizes;
 import org.actornas.runs.plan.Variants;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.Problem;
@@ -202,14 +202,13 @@ public record RecurrentProblem(
   }
 
   @Override
-  public RemainingTime.Sizes sizes(CorpusFacts text) {
-    return new RemainingTime.Sizes(
+  public TaskSizes sizes(CorpusFacts text) {
+    return new TaskSizes(
         (double) model.bpttSteps() * model.batch(),
         (double) model.bpttSteps() * validation.batch(),
         text.validTokens(),
         (double) recipe.retrainingEpochs() * text.trainTokens(),
-        (double) finals(text).map(plan -> plan.trying(variants(text)).minibatches()).orElse(0L)
-            * recipe.settings().sizes().tokens());
+        recipe.settings().sizes().tokens() * variants(text).cost());
   }
 
   /** A text that is too short for the settings of a training from scratch has no finals. */

@@ -7,6 +7,7 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.TaskSizes;
 import org.actornas.runs.plan.Variants;
 
 /**
@@ -34,13 +35,13 @@ public interface ProblemDefinition {
   }
 
   /** The sizes of the tasks on a text, for the estimate of the remaining time. */
-  default RemainingTime.Sizes sizes(CorpusFacts corpus) {
-    return RemainingTime.Sizes.UNKNOWN;
+  default TaskSizes sizes(CorpusFacts corpus) {
+    return TaskSizes.UNKNOWN;
   }
 
   /** The sizes of the tasks of a search without a text, in any unit. */
-  default RemainingTime.Sizes sizes() {
-    return RemainingTime.Sizes.UNKNOWN;
+  default TaskSizes sizes() {
+    return TaskSizes.UNKNOWN;
   }
 
   /** The finals of a search without a text; empty if it has none. */

@@ -109,7 +109,7 @@ public final class Run {
    *
    * @throws UnreadableRunException if a file that it needs is missing or damaged
    */
-  public synchronized RunOutline outline(Instant now) throws UnreadableRunException {
+  public synchronized RunOutline outline() throws UnreadableRunException {
     return reading(
         () -> {
           RunState state = state();
@@ -126,8 +126,18 @@ public final class Run {
           // a history that counts as a whole is cached, and only its new lines are read
           boolean isWhole = objectives.comparesAllTrials();
           List<Trial> trials = isWhole ? history(warning -> {}) : results(objectives);
-          return RunOutline.of(snapshot(state, epochs, trials), now);
+          return RunOutline.of(snapshot(state, epochs, trials), progress(state));
         });
+  }
+
+  /** How far the search is; empty unless it runs. */
+  public Optional<RunProgress> progress(RunState state) {
+    return state == RunState.RUNNING ? RunProgress.read(folder) : Optional.empty();
+  }
+
+  /** When the search last wrote its progress. */
+  public Instant progressed() {
+    return time(RunFile.PROGRESS).toInstant();
   }
 
   /** Computes something from the files of a finished search. */
@@ -209,15 +219,15 @@ public final class Run {
         !trials.isEmpty() && trials.stream().allMatch(trial -> trial.result().hasFailed());
     RunState shown = state == RunState.UNFINISHED && hasFailed ? RunState.FAILED : state;
     Plan asked = plan();
-    Instant ended = time(RunFile.EPOCHS).toInstant();
+
     RunSnapshot known = latest.get();
     if (known != null
         && known.plan().equals(asked)
         && known.epochs().size() == epochs.size()
         && known.history().equals(trials)) {
-      return new RunSnapshot(shown, asked, corpus(), epochs, trials, known.decided(), ended);
+      return new RunSnapshot(shown, asked, corpus(), epochs, trials, known.decided());
     }
-    RunSnapshot ranked = RunSnapshot.of(shown, asked, corpus(), epochs, trials, ended);
+    RunSnapshot ranked = RunSnapshot.of(shown, asked, corpus(), epochs, trials);
     latest = new SoftReference<>(ranked);
     return ranked;
   }

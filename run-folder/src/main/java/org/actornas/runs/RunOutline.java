@@ -1,7 +1,6 @@
 package org.actornas.runs;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.protocol.trial.Objectives;
@@ -40,7 +39,7 @@ public record RunOutline(
    * @param trials the {@linkplain RunSnapshot#trials trials} of a program. With shared weights,
    *     they are not all read
    * @param failed the number of a program's trials that have failed
-   * @param isTrained whether the best architecture has won the finals
+   * @param isTrained whether the best value is that of a model of the finals
    */
   public record Reached(double best, long trials, long failed, boolean isTrained) {
     static Reached of(Objectives objectives, Ranking ranking, List<Trial> history) {
@@ -55,7 +54,8 @@ public record RunOutline(
     }
   }
 
-  public static RunOutline of(RunSnapshot record, Instant now) {
+  public static RunOutline of(RunSnapshot record, Optional<RunProgress> progress) {
+    Reached reached = Reached.of(record.objectives(), record.ranking(), record.history());
     Plan plan = record.plan();
     return new RunOutline(
         record.state(),
@@ -64,8 +64,11 @@ public record RunOutline(
         record.objectives(),
         record.shown(),
         record.epochs(),
-        Reached.of(record.objectives(), record.ranking(), record.history()),
-        RemainingTime.of(record, now));
+        progress
+            .map(RunProgress::finalist)
+            .map(best -> new Reached(best, reached.trials(), reached.failed(), true))
+            .orElse(reached),
+        progress.flatMap(RunProgress::remaining));
   }
 
   /**

@@ -1,6 +1,5 @@
 package org.actornas.runs;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,8 +25,6 @@ import org.actornas.runs.results.ShownObjectives;
  *
  * @param corpus the facts about the text; empty if there is none, or until the search has read it
  * @param epochs the finished epochs
- * @param epochEnded when the last finished epoch ended; if none has finished, when the search
- *     started
  */
 public record RunSnapshot(
     RunState state,
@@ -35,8 +32,7 @@ public record RunSnapshot(
     Optional<CorpusFacts> corpus,
     List<EpochsFile.Epoch> epochs,
     List<Trial> history,
-    Decided decided,
-    Instant epochEnded) {
+    Decided decided) {
 
   /** What says which architecture is best. */
   public record Decided(Ranking ranking, Optional<FinalsResult> finals) {}
@@ -46,12 +42,11 @@ public record RunSnapshot(
       Plan plan,
       Optional<CorpusFacts> corpus,
       List<EpochsFile.Epoch> epochs,
-      List<Trial> history,
-      Instant epochEnded) {
+      List<Trial> history) {
     Objectives objectives = plan.problem().objectives();
     Ranking ranking = objectives.rank(objectives.deciding(history, epochs.size()));
     return new RunSnapshot(
-        state, plan, corpus, epochs, history, new Decided(ranking, Optional.empty()), epochEnded);
+        state, plan, corpus, epochs, history, new Decided(ranking, Optional.empty()));
   }
 
   /** The ranking of the {@linkplain Objectives#deciding deciding} trials of the history. */
@@ -76,8 +71,7 @@ public record RunSnapshot(
         corpus,
         epochs,
         history,
-        new Decided(ranking(), result.filter(any -> isCurrent)),
-        epochEnded);
+        new Decided(ranking(), result.filter(any -> isCurrent)));
   }
 
   /** The share of the finals' leases that is done; empty unless finals have begun. */

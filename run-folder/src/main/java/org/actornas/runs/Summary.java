@@ -109,12 +109,7 @@ public record Summary(
   public static Summary of(RunFacts facts, RunSnapshot stored, Path folder) {
     RunSnapshot result =
         RunSnapshot.of(
-                stored.state(),
-                stored.plan(),
-                stored.corpus(),
-                stored.epochs(),
-                deciding(stored),
-                stored.epochEnded())
+                stored.state(), stored.plan(), stored.corpus(), stored.epochs(), deciding(stored))
             .with(stored.finals());
     Map<ShownPhase, Duration> phases = new LinkedHashMap<>();
     for (ShownPhase phase : ShownPhase.values()) {

@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.actornas.protocol.ControllerProtocol;
@@ -25,10 +26,13 @@ import org.actornas.protocol.weights.WeightsAddress;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.config.TrialResources;
+import org.actornas.search.kept.KeptTrials;
 import org.actornas.search.problem.SearchParts;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.NativeResources;
 import org.actornas.worker.Worker;
+import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.Workload;
 
 /**
  * Starts the workers of a process. The crew restarts any worker that ends before the search is
@@ -43,13 +47,25 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
    * @param name the prefix of the workers' names: {@code name-1}, {@code name-2} ...
    * @param natives the models of the workers. Each worker closes its own model
    * @param rejections receives a message when all workers are rejected
+   * @param kept empty unless trials can outlive their workers
    */
   public record Partners(
       String name,
       ActorRef<ControllerProtocol> controller,
       StoreAccess store,
       NativeResources natives,
-      ActorRef<Rejection> rejections) {}
+      ActorRef<Rejection> rejections,
+      Optional<KeptTrials> kept) {
+    /** The partners of workers whose trials end with them. */
+    public Partners(
+        String name,
+        ActorRef<ControllerProtocol> controller,
+        StoreAccess store,
+        NativeResources natives,
+        ActorRef<Rejection> rejections) {
+      this(name, controller, store, natives, rejections, Optional.empty());
+    }
+  }
 
   /** How a worker reaches the store of the shared weights. */
   @FunctionalInterface
@@ -168,16 +184,27 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
                         partners.controller(),
                         stores.computeIfAbsent(
                             number, each -> partners.store().open(getContext(), each)),
-                        partners
-                            .natives()
-                            .open(actor, device, () -> parts.engine(device, progress)),
-                        new Worker.Meters(progress, parts.busyOf(number)),
+                        partners.natives().open(actor, device, () -> engine(number, device)),
+                        new Worker.Meters(
+                            progress,
+                            parts.busyOf(number),
+                            parts.workload()::tokens,
+                            parts.supernet().isEmpty()),
                         parts::blocksOf,
                         rejectionAdapter,
                         System::nanoTime)),
                 actor);
     getContext().watch(worker);
     workers.put(worker, number);
+  }
+
+  private Engine engine(int number, Device device) {
+    Workload.Seat seat = parts.seat(device, parts.progressOf(number));
+    return partners
+        .kept()
+        .filter(any -> parts.supernet().isEmpty())
+        .map(kept -> kept.engine(number, parts.workload(), seat))
+        .orElseGet(() -> parts.workload().engine(seat));
   }
 
   private Behavior<Command> onStart(Start start) {

@@ -2,8 +2,6 @@ package org.actornas.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -24,7 +22,6 @@ import org.actornas.search.config.InvalidConfigException;
 import org.junit.jupiter.api.Test;
 
 class RunSnapshotTest {
-  private static final Instant EPOCH_ENDED = Instant.parse("2026-01-01T00:00:00Z");
   private static final int CANDIDATES = 10;
   private static final int SECONDS = 100;
 
@@ -58,8 +55,7 @@ class RunSnapshotTest {
         Optional.of(
             new CorpusFacts("text", "hash", 9, 1000, 9, 200, 150, UnknownWords.NOT_RECORDED)),
         finished,
-        history,
-        EPOCH_ENDED);
+        history);
   }
 
   private static Trial cell(Phase stage, int epoch, double perplexity) {
@@ -68,26 +64,6 @@ class RunSnapshotTest {
         Architecture.of(0, 0, 1),
         Objective.PERPLEXITY.report(perplexity, 1),
         new Trial.Origin(1, "w", 0, 0));
-  }
-
-  @Test
-  void the_remaining_time_is_that_of_the_epochs_and_the_candidates_left() throws Exception {
-    // an epoch trains on 1,000 tokens in 100 s; a candidate is scored on 1,000 tokens in a third of
-    // that time
-    Duration twoEpochs = Duration.ofMillis((long) (1000 * (2 * SECONDS + CANDIDATES * 100 / 3.0)));
-
-    assertThat(RemainingTime.of(record(2, List.of()), EPOCH_ENDED)).contains(twoEpochs);
-    assertThat(RemainingTime.of(record(2, List.of()), EPOCH_ENDED.plusSeconds(30)))
-        .contains(twoEpochs.minusSeconds(30));
-    assertThat(RemainingTime.of(record(0, List.of()), EPOCH_ENDED)).isEmpty();
-  }
-
-  @Test
-  void scored_candidates_take_no_more_time() throws Exception {
-    List<Trial> scored = Collections.nCopies(4, cell(Phase.DERIVATION, 4, 50));
-
-    assertThat(RemainingTime.of(record(4, scored), EPOCH_ENDED.plusSeconds(20)))
-        .contains(Duration.ofSeconds((CANDIDATES - 4) * 100 / 3));
   }
 
   @Test

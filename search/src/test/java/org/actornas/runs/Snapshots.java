@@ -2,7 +2,6 @@ package org.actornas.runs;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,6 @@ public final class Snapshots {
         plan,
         Optional.of(TEXT),
         Collections.nCopies(epochs, new EpochsFile.Epoch(1, Map.of(), 1)),
-        history,
-        Instant.EPOCH);
+        history);
   }
 }

@@ -36,12 +36,12 @@ final class Changes {
    * @param state empty if the files that hold the state can't be read
    * @param changed the time of the last result
    */
-  private record Sign(Optional<RunState> state, Instant changed) {
+  private record Sign(Optional<RunState> state, Instant changed, Instant progressed) {
     static Sign of(Run run) {
       try {
-        return new Sign(Optional.of(run.state()), run.changed());
+        return new Sign(Optional.of(run.state()), run.changed(), run.progressed());
       } catch (IOException e) {
-        return new Sign(Optional.empty(), run.changed());
+        return new Sign(Optional.empty(), run.changed(), run.progressed());
       }
     }
   }

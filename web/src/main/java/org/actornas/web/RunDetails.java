@@ -2,7 +2,6 @@ package org.actornas.web;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -21,16 +20,15 @@ import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.runs.Note;
 import org.actornas.runs.Presentation;
-import org.actornas.runs.RemainingTime;
 import org.actornas.runs.Run;
 import org.actornas.runs.RunOutline;
+import org.actornas.runs.RunProgress;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
 import org.actornas.runs.TrialState;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.json.ObjectiveRow;
 import org.actornas.runs.plan.Budget;
-import org.actornas.runs.plan.BudgetUse;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.Metric;
@@ -103,26 +101,33 @@ record RunDetails(
   /**
    * The progress of a search.
    *
-   * @param phase {@code controller}, {@code derivation}, {@code retraining} or {@code finals};
-   *     empty until the first controller step of the current epoch
-   * @param done the number of controller steps or candidates that are done in the phase; in the
+   * @param phase the phase of a running search. Of any other search, the last one with a result
+   * @param done the minibatches, controller steps or candidates that are done in the phase; in the
    *     finals, a percentage
    * @param fraction the elapsed share of the estimated total time, 0 to 1; NaN if unknown
    */
   record Progress(String phase, int done, int total, double fraction) {
-    static Progress of(RunSnapshot record, RunSummary summary, Instant now) {
-      SearchSettings search = record.problem().schedule();
+    static Progress of(RunProgress now) {
       double fraction =
-          record.state() == RunState.FINISHED
-              ? 1
-              : summary.seconds() / (summary.seconds() + summary.remainingSeconds());
-      if (record.state() == RunState.RUNNING) {
-        fraction = RemainingTime.budgetUse(record, now).map(BudgetUse::share).orElse(fraction);
-      }
+          now.remaining()
+              .map(left -> now.seconds() / (now.seconds() + left.toMillis() / 1e3))
+              .orElse(Double.NaN);
+      boolean isInFinals = now.phase().equals(Phase.FINALS.label());
+      return new Progress(
+          now.phase(),
+          isInFinals ? (int) (100 * now.fraction()) : now.done(),
+          isInFinals ? 100 : now.total(),
+          fraction);
+    }
+
+    /** Says where a search that does not run has got to. */
+    static Progress of(RunSnapshot record) {
+      SearchSettings search = record.problem().schedule();
+      double fraction = record.state() == RunState.FINISHED ? 1 : Double.NaN;
       int planned = record.cellsToRetrain();
       int scored = (int) record.candidates().count();
       if (record.finalsDone().isPresent() && record.retrained() >= planned) {
-        double done = search.budget().has(Budget.Part.TIME) ? fraction : record.finalsDone().get();
+        double done = record.state() == RunState.FINISHED ? 1 : record.finalsDone().get();
         return new Progress(Phase.FINALS.label(), (int) (100 * done), 100, fraction);
       }
       if (planned > 0 && scored == search.candidates().count()) {
@@ -227,16 +232,17 @@ record RunDetails(
     }
   }
 
-  static RunDetails of(Run run, Instant now) throws UnreadableRunException {
+  static RunDetails of(Run run) throws UnreadableRunException {
     RunSnapshot record = run.read();
-    RunSummary summary = RunSummary.of(run, RunOutline.of(record, now));
+    Optional<RunProgress> progress = run.progress(record.state());
+    RunSummary summary = RunSummary.of(run, RunOutline.of(record, progress));
     SearchSpace space = record.problem().space();
     Presentation presentation = record.presentation();
     String objective = record.objectives().main().name();
     Presentation.Yardstick yardstick = record.yardstick().orElse(null);
     return new RunDetails(
         summary,
-        Progress.of(record, summary, now),
+        progress.map(Progress::of).orElseGet(() -> Progress.of(record)),
         Terms.of(ObjectiveRow.of(record.objectives()), presentation),
         columns(record),
         yardstick,

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.PolicyFile;
@@ -128,6 +129,38 @@ final class RunDownloads {
       throw new MissingException(TrialFolder.whyMissing(run, trial));
     }
     return folder.get();
+  }
+
+  /**
+   * What another machine needs to train the result further or to resume the search. No code and no
+   * text.
+   */
+  static HttpResponse copy(Run run) throws IOException, MissingException {
+    if (OPEN.contains(run.state())) {
+      throw new MissingException(
+          "search %s is %s. Stop it first, or wait for its end"
+              .formatted(run.name(), run.state().label()));
+    }
+    Path folder = run.folder().toRealPath();
+    Stream<Path> files =
+        Stream.of(
+                RunFile.CONFIG,
+                RunFile.PLAN,
+                RunFile.CORPUS,
+                RunFile.FACTS,
+                RunFile.HISTORY,
+                RunFile.EPOCHS,
+                RunFile.FRONT,
+                RunFile.CURVES,
+                RunFile.CHECKPOINTS,
+                RunFile.BEST)
+            .map(file -> file.in(folder));
+    return zip(
+        run.name(),
+        Stream.concat(files, Stream.of(RunFile.copies(folder)))
+            .map(file -> Portion.whole("run/" + folder.relativize(file), file))
+            .toList(),
+        false);
   }
 
   /** The settings and results, and the policy that the report measures. No code and no model. */

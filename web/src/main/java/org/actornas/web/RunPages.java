@@ -9,7 +9,6 @@ import akka.http.javadsl.server.PathMatchers;
 import akka.http.javadsl.server.Route;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -58,7 +57,7 @@ public final class RunPages extends AllDirectives {
   private final Path nodeLogs;
   private final Path folder;
   private final RunsFolder runs;
-  private final InstantSource clock;
+
   private final Requests requests;
   private final Executor reports = Executors.newSingleThreadExecutor(DaemonThreads.named("report"));
 
@@ -82,13 +81,12 @@ public final class RunPages extends AllDirectives {
    * @param nodeLogs the log folder of this node. It also holds the log lines of runs on a cluster,
    *     which have no log folder of their own
    */
-  public RunPages(
-      ActorSystem<?> system, Path folder, Path nodeLogs, Place place, InstantSource clock) {
+  public RunPages(ActorSystem<?> system, Path folder, Path nodeLogs, Place place) {
     this.folder = folder;
     this.nodeLogs = nodeLogs;
     this.place = place;
     this.runs = Runs.below(folder);
-    this.clock = clock;
+
     this.requests = new Requests(system);
   }
 
@@ -105,7 +103,7 @@ public final class RunPages extends AllDirectives {
     return concat(
         requests.json("place", parameters -> place),
         requests.json("runs", parameters -> list(parameters.all("run"))),
-        requests.json("run", parameters -> RunDetails.of(run(parameters), clock.instant())),
+        requests.json("run", parameters -> RunDetails.of(run(parameters))),
         ofRun("cells", (record, parameters) -> new CellQuery(parameters, record).result()),
         ofRun("cell", RunPages::cell),
         ofRun("controller", (record, parameters) -> ControllerView.of(record)),
@@ -132,6 +130,8 @@ public final class RunPages extends AllDirectives {
             "trial",
             () -> requests.response(asked -> RunDownloads.trial(run(asked), trial(asked)))),
         path("record", () -> requests.response(asked -> RunDownloads.record(run(asked)))),
+        path("copy", () -> requests.response(asked -> RunDownloads.copy(run(asked)))),
+        requests.json("timeline", parameters -> TimelineView.of(run(parameters))),
         requests.json("printed", this::printed),
         // reports are slow, so they have no timeout. They are generated one at a time to limit
         // memory use.
@@ -167,7 +167,7 @@ public final class RunPages extends AllDirectives {
     // A plan takes longer to read than a summary, so only one is read for each objective.
     Map<ObjectiveRow, Terms> terms = new LinkedHashMap<>();
     for (Run run : listed) {
-      RunSummary summary = RunSummary.of(run, clock.instant());
+      RunSummary summary = RunSummary.of(run);
       summaries.add(summary);
       if (summary.objective() != null) {
         terms.computeIfAbsent(

@@ -2,7 +2,6 @@ package org.actornas.web;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -55,9 +54,9 @@ public record RunSummary(
     String submitter,
     boolean bestIsOfSupernet) {
 
-  public static RunSummary of(Run run, Instant now) {
+  public static RunSummary of(Run run) {
     try {
-      return of(run, run.outline(now));
+      return of(run, run.outline());
     } catch (UnreadableRunException e) {
       double unknown = Double.NaN;
       return new RunSummary(

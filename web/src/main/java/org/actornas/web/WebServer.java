@@ -6,7 +6,6 @@ import akka.http.javadsl.Http;
 import akka.http.javadsl.ServerBinding;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 
@@ -41,12 +40,7 @@ public final class WebServer implements AutoCloseable {
                 .resolve());
     Path folder = runs.toAbsolutePath().normalize();
     RunPages pages =
-        new RunPages(
-            system,
-            folder,
-            folder,
-            new RunPages.Place(folder.toString(), version, false),
-            InstantSource.system());
+        new RunPages(system, folder, folder, new RunPages.Place(folder.toString(), version, false));
     try {
       ServerBinding binding =
           Http.get(system)

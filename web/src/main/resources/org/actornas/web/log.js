@@ -49,7 +49,8 @@ function shown(value) {
 }
 
 function Line({ line }) {
-  const others = Object.entries(line).filter(([key]) => !KNOWN.includes(key));
+  const namesNode = line.role?.includes('worker') && !line.worker;
+  const others = Object.entries(line).filter(([key]) => !KNOWN.includes(key) || (namesNode && key === 'node'));
   return html`
     <li class=${line.level}>
       <time datetime=${line.time} title=${line.time}>${new Date(line.time).toLocaleTimeString('en-GB')}</time>${' '}

@@ -8,6 +8,7 @@ import { url } from './server.js';
 import { changed } from './route.js';
 import { LearningCurves, Trials } from './trials.js';
 import { Finals } from './finals.js';
+import { Timeline } from './timeline.js';
 import { Empty } from './parts.js';
 
 /* detail: the answer of api/run */
@@ -21,6 +22,7 @@ export function Overview({ detail, query }) {
     <div class="split">
       <div>
         ${detail.finals && html`<${Finals} ...${detail.finals} />`}
+        ${!detail.by_program && html`<${Timeline} detail=${detail} />`}
         ${(detail.by_program || detail.objectives.length > 1) && html`
           <div class="trials">
             <${Trials} ...${{ detail, query }} />
@@ -29,6 +31,7 @@ export function Overview({ detail, query }) {
           </div>`}
         ${(!detail.by_program || detail.has_controller) && html`
           <${Curves} run=${detail} ofWeights ofController=${!isSupernet(detail)} />`}
+        ${detail.by_program && html`<${Timeline} detail=${detail} />`}
       </div>
       <div>
         <${Best} run=${detail} />
@@ -66,19 +69,21 @@ function goalFacts({ objectives, constraints }) {
 
 function Progress({ run }) {
   const phase = { derivation: 'Candidate', retraining: 'Training from scratch' }[run.phase]
-    ?? `Epoch ${run.epochs + 1} of ${run.epochs_planned}, controller step`;
+    ?? `Epoch ${run.epochs + 1} of ${run.epochs_planned}, ${{ shared: 'minibatch', controller: 'controller step' }[run.phase] ?? 'step'}`;
   const steps = run.by_program ? `${counted(run.trials, 'evaluation')} done`
-    : run.phase === 'finals' ? `Finals, ${run.done} % of their leases`
+    : run.phase === 'finals' ? `Finals, ${run.done} % done`
     : `${phase} ${count(run.done)} of ${count(run.total)}`;
   const left = run.remaining_seconds === null ? '' : `, about ${duration(run.remaining_seconds)} left`;
   const ofEpochs = hidesEpochs(run) ? [['time', duration(run.seconds)]] : [
     ['epochs', `${run.epochs}/${run.epochs_planned}`], ['time of the epochs', duration(run.seconds)],
     [`mean ${run.objective.label} of the last epoch`, valueText(run.objective, run.mean_value)]
   ];
+  const ofBest = run.state === 'running' && run.phase === 'finals' && run.done > 0 ? ' of a finalist'
+    : words(run)['best_in_' + run.best?.stage] ?? '';
   const values = [
     ...(run.by_program ? [[run.has_repeats ? 'evaluations' : 'trials', count(run.trials)]] : []),
     ...(run.by_program && run.epochs === 0 ? [] : ofEpochs),
-    [words(run).best + (words(run)['best_in_' + run.best?.stage] ?? ''), valueText(run.objective, run.best_value)],
+    [words(run).best + ofBest, valueText(run.objective, run.best_value)],
     ...[...testResults(run)].map(([name, value]) => [`${name}, ${words(run).trained}`, value])
   ];
   return html`

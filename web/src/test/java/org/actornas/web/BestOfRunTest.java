@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -31,7 +30,7 @@ class BestOfRunTest {
   }
 
   private static RunSummary listed(Path run) {
-    return RunSummary.of(Runs.at(run), Instant.EPOCH);
+    return RunSummary.of(Runs.at(run));
   }
 
   @Test
@@ -42,7 +41,7 @@ class BestOfRunTest {
             SPACE,
             List.of("3 failed", "2 99 stopped", "0 9", "1 5", "0 1", "1 7", "1 50 stopped"));
 
-    RunDetails details = RunDetails.of(Runs.at(run), Instant.EPOCH);
+    RunDetails details = RunDetails.of(Runs.at(run));
 
     assertThat(ranked(run)).extracting(CellRow::line).containsExactly(4, 6, 3, 5, 2, 7, 1);
     assertThat(ranked(run)).extracting(CellRow::repeats).containsExactly(2, 2, 2, 2, 1, 0, 0);
@@ -56,7 +55,7 @@ class BestOfRunTest {
   void a_program_that_always_failed_has_no_best() throws Exception {
     Path run = WrittenRuns.byProgram(folder.resolve("a"), SPACE, List.of("3 failed", "0 failed"));
 
-    assertThat(RunDetails.of(Runs.at(run), Instant.EPOCH).best()).isNull();
+    assertThat(RunDetails.of(Runs.at(run)).best()).isNull();
     assertThat(listed(run).bestValue()).isNaN();
     assertThat(EffectsView.of(Runs.at(run).read(), Objective.REWARD).effects()).isEmpty();
   }
@@ -79,9 +78,7 @@ class BestOfRunTest {
             folder.resolve("a"), List.of("controller 1 20", "controller 2 45", "controller 2 44"));
 
     assertThat(ranked(run)).extracting(CellRow::line).containsExactly(3, 2, 1);
-    assertThat(RunDetails.of(Runs.at(run), Instant.EPOCH).best())
-        .extracting("perplexity")
-        .isEqualTo(44.0);
+    assertThat(RunDetails.of(Runs.at(run)).best()).extracting("perplexity").isEqualTo(44.0);
   }
 
   @Test
@@ -91,9 +88,7 @@ class BestOfRunTest {
             folder.resolve("a"), List.of("controller 1 20", "derivation 1 40", "controller 2 44"));
 
     assertThat(ranked(run)).extracting(CellRow::line).containsExactly(3, 2, 1);
-    assertThat(RunDetails.of(Runs.at(run), Instant.EPOCH).best())
-        .extracting("value")
-        .isEqualTo(44.0);
+    assertThat(RunDetails.of(Runs.at(run)).best()).extracting("value").isEqualTo(44.0);
   }
 
   @Test

@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WorkerProtocol;
@@ -41,14 +42,28 @@ import org.actornas.worker.lease.WorkerSettings;
  * {@link WorkerCore} and carries out the resulting actions.
  */
 public final class Worker extends AbstractBehavior<Worker.Command> {
+  private static final Duration FIRST_LINE = Duration.ofSeconds(10);
+  private static final Duration LINE_INTERVAL = Duration.ofSeconds(30);
 
   /**
    * Counters that other threads read.
    *
    * @param progress a number that the engine increases while it computes
    * @param busy the time spent in engine calls
+   * @param toTokens converts the progress to tokens; to 0 if the engine reads none
+   * @param runsTrials whether each evaluation is a trial of a program
    */
-  public record Meters(AtomicLong progress, BusyTime busy) {}
+  public record Meters(
+      AtomicLong progress, BusyTime busy, LongUnaryOperator toTokens, boolean runsTrials) {
+    /** The counters of an engine that reads no tokens. */
+    public Meters(AtomicLong progress, BusyTime busy) {
+      this(progress, busy, any -> 0, false);
+    }
+
+    long tokens() {
+      return toTokens.applyAsLong(progress.get());
+    }
+  }
 
   /**
    * The actors and the engine that a worker uses.
@@ -80,6 +95,8 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private record Answered(WeightsProtocol.Answer answer) implements Command {}
 
   private record Drain() implements Command {}
+
+  private record LineDue() implements Command {}
 
   private record Due(Runnable reminder) implements Command {}
 
@@ -115,6 +132,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private final ActorRef<WeightsProtocol.Answer> storeReplies;
   private final WorkerCore core;
   private final TransferTime transfer = new TransferTime();
+  private final WorkLog workLog;
 
   /** The mean that the engine has waited for last. */
   private CompletableFuture<List<BlockDelta>> mean = new CompletableFuture<>();
@@ -143,6 +161,8 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
             partners.meters().progress()::get,
             context::getLog);
     this.idleSince = partners.nanoTime().getAsLong();
+    this.workLog = new WorkLog(description.id(), partners.meters(), idleSince);
+    timers.startTimerWithFixedDelay(new LineDue(), FIRST_LINE, LINE_INTERVAL);
     act();
   }
 
@@ -187,6 +207,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         .onMessage(Received.class, received -> handle(() -> core.onMessage(received.message())))
         .onMessage(Answered.class, answered -> handle(() -> onAnswer(answered.answer())))
         .onMessage(Drain.class, drain -> handle(core::drain))
+        .onMessage(LineDue.class, due -> handle(this::logProgress))
         .onMessage(Due.class, due -> handle(due.reminder()))
         .onMessage(NearlyDone.class, soon -> handle(() -> core.onNearlyDone(soon.task())))
         .onMessage(
@@ -248,6 +269,11 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         effort.tokens(),
         assists || (effort.tokens() == 0 && Double.isNaN(loss)) ? "none" : loss);
     idleSince = effort.ended();
+    workLog.finished(lease.work(), effort.ended() - effort.began(), assists ? Double.NaN : loss);
+  }
+
+  private void logProgress() {
+    workLog.log(getContext().getLog(), core.currentWork(), partners.nanoTime().getAsLong());
   }
 
   /** Converts to seconds, with millisecond precision. */
@@ -256,6 +282,9 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   }
 
   private Behavior<Command> onPostStop() {
+    if (workLog.hasNews()) {
+      logProgress();
+    }
     partners.engine().close();
     return this;
   }
@@ -398,24 +427,10 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
       Engine.Training training = engine.train(train, compute.base(), listener);
       return new Trained(compute.task(), training, effort(began, progress.get() - before));
     }
-    Outcome.Evaluated outcome = evaluate(engine, work, version, listener);
+    Outcome.Evaluated outcome = engine.assess(work, version, listener);
     // an engine that reads no tokens increases its progress only to keep its lease
     long tokens = outcome.tokens() == 0 ? 0 : progress.get() - before;
     return new Evaluated(compute.task(), outcome, engine.loss(outcome), effort(began, tokens));
-  }
-
-  private static Outcome.Evaluated evaluate(
-      Engine engine, Work work, long weightsVersion, Engine.Listener listener) {
-    if (work instanceof Work.Evaluate evaluate) {
-      return engine.evaluate(evaluate, weightsVersion, listener);
-    }
-    if (work instanceof Work.Score score) {
-      return engine.score(score, weightsVersion, listener);
-    }
-    Work.TrainFromScratch scratch = (Work.TrainFromScratch) work;
-    Outcome.Evaluated done = engine.trainFromScratch(scratch, listener);
-    // without a report, an assistant's result can never count as that of its task
-    return scratch.assists() ? new Outcome.Evaluated(List.of(), done.tokens(), 0) : done;
   }
 
   private Effort effort(long began, long tokens) {

@@ -279,13 +279,18 @@ public record ClusterStatus(
   }
 
   /**
-   * The number of workers that the searches whose turn it is could use now. A search counts at
-   * least 1 before its controller reports, so that a cluster without workers gets one.
+   * The number of workers that the searches whose turn it is could use now. A search counts 1 until
+   * a worker can run it, because more nodes of the same kind may be of no use.
    */
   public static int usefulWorkers(Overview overview) {
     return overview.searches().stream()
         .filter(one -> one.stage() == SearchStage.STARTING || one.stage() == SearchStage.RUNNING)
-        .mapToInt(one -> Math.max(1, one.status().map(Status::usefulWorkers).orElse(0)))
+        .mapToInt(
+            one ->
+                one.status()
+                    .filter(known -> !one.waiting() && !known.workers().isEmpty())
+                    .map(known -> Math.max(1, known.usefulWorkers()))
+                    .orElse(1))
         .sum();
   }
 

@@ -222,6 +222,24 @@ class NodeMetricsTest {
   }
 
   @Test
+  void a_search_that_no_node_may_run_asks_for_one_worker() {
+    SearchStatus waiting =
+        new SearchStatus(
+            "r",
+            SearchStage.RUNNING,
+            0,
+            1,
+            "",
+            search(SearchStage.RUNNING, 200).status(),
+            0,
+            0,
+            "",
+            true);
+
+    assertThat(pageOf(waiting)).contains("\nactornas_useful_workers 1.0");
+  }
+
+  @Test
   void a_search_can_use_one_worker_before_its_controller_reports() {
     SearchStatus starting =
         new SearchStatus("new", SearchStage.STARTING, 0, 1, "", Optional.empty(), 0, 0, "", false);
@@ -238,7 +256,14 @@ class NodeMetricsTest {
     Standing standing = new Standing(1, 1, "shared", 0, 1, 0, 0, Objectives.REWARD, List.of());
     ControllerProtocol.Status status =
         new ControllerProtocol.Status(
-            standing, List.of(), "", 0, 0, false, Optional.empty(), useful);
+            standing,
+            List.of(new WorkerStatus("a-1", "cpu", Optional.empty(), 0, "")),
+            "",
+            0,
+            0,
+            false,
+            Optional.empty(),
+            useful);
     return new SearchStatus(
         stage.label() + useful, stage, 0, 1, "", Optional.of(status), 0, 0, "", false);
   }

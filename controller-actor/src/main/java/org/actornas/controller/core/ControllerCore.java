@@ -9,6 +9,7 @@ import java.util.stream.LongStream;
 import org.actornas.controller.lease.LeaseDesk;
 import org.actornas.controller.lease.Leases;
 import org.actornas.controller.policy.SampledArchitecture;
+import org.actornas.controller.scaling.Advice;
 import org.actornas.controller.scaling.Scaling;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.controller.schedule.SearchProgress;
@@ -23,13 +24,17 @@ import org.actornas.controller.task.TaskResult;
 import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Claim;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.WorkerDescription;
+import org.actornas.runs.RunProgress;
 import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.BudgetUse;
 import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochSummary;
@@ -59,6 +64,8 @@ public final class ControllerCore<W> {
   private final SearchLog log;
   private final SearchHealth health;
   private final PhaseClock clock;
+  private final EpochTime epochTime = new EpochTime();
+  private final ProgressLog progressLog;
   private final CheckpointSchedule checkpoints;
   private final List<ControllerAction<W>> actions = new ArrayList<>();
 
@@ -105,12 +112,19 @@ public final class ControllerCore<W> {
     saved.ifPresent(snapshot -> schedule.restore(snapshot, history));
     this.remarks = new FirstRemarks(history, log);
     this.scaling =
-        Scaling.of(schedule, settings.leases().team(), settings.search(), log.ofScaling());
+        Scaling.of(
+            schedule,
+            settings.leases().team(),
+            settings.search(),
+            settings.subject().finalsRules().sizes(),
+            log.ofScaling());
+    this.progressLog = new ProgressLog(now);
     this.desk = new LeaseDesk<>(settings.leases(), term, new Tasks(), scaling, log.ofLeases(), now);
     this.health = new SearchHealth(log, settings.subject().guessing(), rules.ifDiverged());
     this.effort = saved.map(SearchSnapshot::effort).orElse(Effort.NONE);
     this.clock = new PhaseClock(schedule.phase(), effort.nanos(), now);
     this.checkpoints = new CheckpointSchedule(settings.checkpoints(), log, now);
+    log.searchPlanned(settings);
     if (saved.isPresent()) {
       log.searchResumed(term, schedule);
     }
@@ -197,6 +211,9 @@ public final class ControllerCore<W> {
       proceed();
       return;
     }
+    if (outcome instanceof Outcome.Evaluated assistance && assistance.size() == 0) {
+      scaling.assisted(lease.taskId(), workerId, transfer, now);
+    }
     Optional<Task> task = desk.complete(lease, workerId, outcome);
     if (task.isPresent()) {
       desk.ended(task.get(), workerId, failed.isEmpty(), now);
@@ -254,6 +271,13 @@ public final class ControllerCore<W> {
     this.now = now;
     scaling.expect(workers);
     desk.expect(nodes);
+    proceed();
+  }
+
+  /** Keeps trials for the workers that have run them since the last leader ended. */
+  public void onReserved(List<Claim> claims, long now) {
+    this.now = now;
+    desk.reserve(claims, now);
     proceed();
   }
 
@@ -430,21 +454,55 @@ public final class ControllerCore<W> {
   /** The progress of the search and of its workers. */
   public Status status() {
     Optional<String> trouble = checkpoints.trouble(now);
+    Advice advice = advice();
     return new Status(
-        schedule.standing(),
+        standing(),
         desk.statuses(),
         trouble.orElse(desk.lastFailure()),
         trouble.isPresent() ? 0 : desk.sinceLastFailure(now).toSeconds(),
         checkpoints.age(now).toSeconds(),
         trouble.isPresent(),
-        scaling.limit(),
-        stage == Stage.SEARCHING && !isPaused ? scaling.usefulWorkers() : 0);
+        advice.limit(),
+        advice.usefulWorkers());
+  }
+
+  private Advice advice() {
+    return stage == Stage.SEARCHING && !isPaused ? scaling.advice() : Advice.NONE;
+  }
+
+  /** The one source of the progress, the best value and the time left that users see. */
+  private Standing standing() {
+    Standing standing = schedule.standing();
+    return standing.withRemaining(Math.rint(remainingNanos(standing) / 1e9));
+  }
+
+  private double remainingNanos(Standing standing) {
+    if (stage != Stage.SEARCHING) {
+      return 0;
+    }
+    if (desk.isPaused() || desk.workerCount() == 0) {
+      return Double.NaN;
+    }
+    Optional<BudgetUse> use = BudgetUse.in(standing);
+    if (use.isPresent()) {
+      return use.get().remaining().map(left -> 1e6 * (double) left.toMillis()).orElse(Double.NaN);
+    }
+    int epochs = standing.epochs() - progress.epochsDone();
+    int useful = Math.min(desk.workerCount(), scaling.advice().usefulWorkers());
+    return (epochs > 0 ? epochTime.nanos(epochs, useful) : 0) + scaling.closingNanos(now);
+  }
+
+  /** The progress for the run's folder; empty if the search is over. */
+  public Optional<RunProgress> progress(long now) {
+    Standing standing = status(now).standing();
+    return Optional.of(RunProgress.of(standing, effort.lasting(clock.spent(now)).time()))
+        .filter(any -> stage == Stage.SEARCHING);
   }
 
   /** The status with the time until now, which a long trial would otherwise leave outdated. */
   public Status status(long now) {
+    this.now = now;
     if (!budget.parts().isEmpty()) {
-      this.now = now;
       proceed();
     }
     return status();
@@ -495,8 +553,13 @@ public final class ControllerCore<W> {
     }
     if (stage != Stage.SEARCHING || desk.isPaused()) {
       scaling.rest(now);
+      epochTime.observe(0, 0, now);
     } else {
       scaling.observe(desk.busyCount(), requests.isOpen(), now);
+      epochTime.observe(desk.workerCount(), desk.busyCount(), now);
+      if (progressLog.isDue(schedule, desk.workerCount(), now)) {
+        log.searchProgress(standing(), schedule.round(), desk.workerCount(), advice());
+      }
     }
     if (stage == Stage.SEARCHING) {
       LongStream.concat(scaling.roundDeadline().stream(), desk.nextChance(now).stream())
@@ -564,11 +627,15 @@ public final class ControllerCore<W> {
 
   private void endEpoch(EpochSummary epoch) {
     Duration took = clock.epochEnded(now);
-    actions.add(new ControllerAction.RecordEpoch<>(epoch, schedule.standing(), took));
+    epochTime.epochEnded(now);
+    Standing standing = schedule.standing();
     log.epochFinished(epoch, took);
     health.epochEnded(epoch);
     scaling.epochEnded(epoch.epoch());
     happened(new SearchEvent.EpochEnded());
+    actions.add(
+        new ControllerAction.RecordEpoch<>(
+            epoch, standing.withRemaining(standing().remainingSeconds()), took));
     checkpoints.request();
   }
 

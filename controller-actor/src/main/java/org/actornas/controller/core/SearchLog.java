@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
+import org.actornas.controller.finals.Finals;
 import org.actornas.controller.lease.LeaseLog;
+import org.actornas.controller.scaling.Advice;
 import org.actornas.controller.scaling.ScalingLog;
 import org.actornas.controller.schedule.ScheduleLog;
 import org.actornas.controller.schedule.SearchProgress;
@@ -16,6 +18,7 @@ import org.actornas.controller.task.StaleStep;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Remedy;
+import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
@@ -23,6 +26,9 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Remarks;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.BudgetUse;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.EpochStatistics;
 import org.actornas.runs.results.EpochStatistics.Sum;
 import org.actornas.runs.results.EpochSummary;
@@ -70,6 +76,52 @@ public final class SearchLog {
         state.epoch(),
         state.phase().label(),
         state.openTasks().size());
+  }
+
+  void searchPlanned(ControllerSettings settings) {
+    SearchSettings search = settings.search();
+    Budget budget = search.budget();
+    Optional<FinalsPlan> finals =
+        settings.subject().finals().filter(any -> !budget.has(Budget.Part.TIME));
+    log(
+        LogEvent.SEARCH_PLANNED,
+        budget.parts().stream()
+            .map(part -> part.label() + " " + budget.text(part))
+            .reduce((one, other) -> one + ", " + other),
+        positive(search.mostEpochs() == search.epochs() ? search.epochs() : 0),
+        positive(search.shared().minibatches()),
+        search.controller().steps(),
+        positive(settings.usesMemory() ? search.memory().firstEpoch() : 0),
+        positive(search.candidates().count()),
+        finals.map(FinalsPlan::finalists),
+        finals.map(plan -> plan.halvings() + 1),
+        finals.map(FinalsPlan::total));
+  }
+
+  private static Optional<Integer> positive(int count) {
+    return Optional.of(count).filter(any -> count > 0);
+  }
+
+  void searchProgress(
+      Standing standing, Optional<Finals.Position> round, int workers, Advice advice) {
+    Standing now = ShownObjectives.of(standing);
+    Phase phase = Phase.labelled(now.phase());
+    double left = now.remainingSeconds();
+    log(
+        LogEvent.SEARCH_PROGRESS,
+        now.phase(),
+        Optional.of(now.epoch()).filter(any -> phase.compareTo(Phase.DERIVATION) < 0),
+        round.map(Finals.Position::round),
+        (int) (100 * BudgetUse.fraction(now)),
+        known("best", roundedToFourDigits(Metric.best(now.objectives()).of(now))),
+        Optional.of(Math.round(left)).filter(any -> !Double.isNaN(left)),
+        workers,
+        advice.usefulWorkers(),
+        workers == 0
+            ? "it waits for a worker"
+            : advice.usefulWorkers() > workers
+                ? "more workers would help"
+                : "more workers would not help");
   }
 
   void checkpointFailed(String reason, Duration age) {

@@ -111,6 +111,26 @@ public final class FinalStages {
     return finals.map(Finals::position);
   }
 
+  public Optional<Trial> leader() {
+    return finals.flatMap(Finals::leader);
+  }
+
+  public StagesLeft left() {
+    if (phase() != Phase.DERIVATION) {
+      return new StagesLeft(
+          0, 0, retraining.openTasks().size(), finals.map(Finals::roundsLeft).orElse(List.of()));
+    }
+    int unscored = settings.count() - scored().size();
+    return new StagesLeft(
+        (unscored - 1) / settings.raceSize() + 1,
+        (double) settings.passes() * unscored / settings.count(),
+        settings.retrained(),
+        subject
+            .finals()
+            .map(plan -> StagesLeft.rounds(plan.trying(pace.variants()), 0))
+            .orElse(List.of()));
+  }
+
   /** The number of models that train in this round of the finals; 0 outside them. */
   public int models() {
     return finals.map(Finals::models).orElse(0);

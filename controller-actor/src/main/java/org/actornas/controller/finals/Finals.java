@@ -400,6 +400,24 @@ public final class Finals {
         round < plan.halvings() ? plan.goal(round) : plan.total());
   }
 
+  List<StagesLeft.Round> roundsLeft() {
+    List<Long> lacking = behind().stream().map(one -> plan.goal(round) - one.done()).toList();
+    return Stream.concat(
+            Stream.of(new StagesLeft.Round(models(), lacking)),
+            StagesLeft.rounds(plan, round + 1).stream())
+        .toList();
+  }
+
+  /** The best of the latest results. The yardstick counts only until a candidate has one. */
+  Optional<Trial> leader() {
+    return all.stream()
+        .filter(one -> one.done() > 0)
+        .min(
+            Comparator.comparing(Finalist::yardstick)
+                .thenComparing(Finalist::trial, objectives.bestFirst()))
+        .map(Finalist::trial);
+  }
+
   /** The planned minibatches. */
   int total() {
     return (int) Math.min(Integer.MAX_VALUE, plan.minibatches());

@@ -31,6 +31,7 @@ final class Grants<W> {
 
   final Leases leases;
   final Assistants assistants;
+  final Claims claims = new Claims();
 
   private final LeaseDesk.Rules rules;
   private final LeaseDesk.Search<W> search;
@@ -133,7 +134,9 @@ final class Grants<W> {
 
   /** The next time at which {@link #make} may lease a task although nothing has happened. */
   OptionalLong nextChance(long now) {
-    LongStream gathered = gatheringSince.stream().map(since -> since + gatheringNanos());
+    LongStream gathered =
+        LongStream.concat(
+            gatheringSince.stream().map(since -> since + gatheringNanos()), claims.deadline());
     return LongStream.concat(leases.granted().stream().flatMapToLong(this::due), gathered)
         .filter(time -> time - now > 0)
         .min();
@@ -153,6 +156,7 @@ final class Grants<W> {
 
   private boolean mayTake(String worker, Task task) {
     return faults.allows(worker, task.id(), granting)
+        && claims.allows(worker, task.id(), granting)
         && (!(task instanceof Task.Training) || mayTrain(worker, task))
         && (parts(task, leases.attempts(task) + 1) == 1 || hasGathered(worker, task));
   }
@@ -198,6 +202,7 @@ final class Grants<W> {
     String id = holder.description.id();
     Leases.NewLease leased = leases.grant(id, granting).orElseThrow();
     workers.waitsNoMore(id);
+    claims.leased(leased.task().id());
     int parts = parts(leased.task(), leased.id().attempt());
     List<Workers.Entry<W>> all = new ArrayList<>(List.of(holder));
     if (parts > 1) {

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.work.Claim;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.WorkerDescription;
@@ -100,6 +101,12 @@ public final class LeaseDesk<W> {
   /** Adds a task. The next {@link #grant} leases it. */
   public void add(Task task) {
     leases.add(task);
+  }
+
+  /** Keeps open tasks for some workers, for a limited time. */
+  public void reserve(List<Claim> claims, long now) {
+    grants.claims.reserve(
+        claims.stream().filter(claim -> leases.isOpen(claim.task())).toList(), now);
   }
 
   /** Records that the search has made progress. */
@@ -304,17 +311,20 @@ public final class LeaseDesk<W> {
     if (leases.openCount() == 0
         || paused
         || workerCount() == 0
-        || (busyCount() == 0 && faults.isPending())) {
+        || (busyCount() == 0 && (faults.isPending() || grants.claims.isPending(now)))) {
       moved(now);
     } else if (now - lastProgress > stallTimeout().toNanos()) {
       search.giveUp(
-          "no worker made progress for %s s, which is nas.workers.lease-timeout = %s s times nas.workers.stall-timeouts = %d. %d tasks are open; workers: %s. If a minibatch takes longer than the lease timeout, raise it"
+          "no worker made progress for %s s, which is nas.workers.lease-timeout = %s s times nas.workers.stall-timeouts = %d. %d tasks are open; workers: %s. If a minibatch takes longer than the lease timeout, raise it%s"
               .formatted(
                   seconds(stallTimeout()),
                   seconds(rules.leaseTimeout()),
                   rules.stallTimeouts(),
                   leases.openCount(),
-                  statuses().stream().map(WorkerStatus::id).collect(Collectors.joining(", "))));
+                  statuses().stream().map(WorkerStatus::id).collect(Collectors.joining(", ")),
+                  sinceLastFailure(now).compareTo(stallTimeout()) < 0 && !lastFailure.isEmpty()
+                      ? ". The last failure: " + lastFailure
+                      : ""));
     }
   }
 
@@ -387,6 +397,7 @@ public final class LeaseDesk<W> {
   public boolean lacksTasks() {
     return !closed
         && !paused
+        && !grants.claims.holdsNewTrials(granting)
         && workers.isAnyWaiting(id -> faults.allowsNewTask(id, granting) && !leases.hasTaskFor(id));
   }
 
@@ -442,6 +453,9 @@ public final class LeaseDesk<W> {
     }
     if (!workers.isWaiting(worker)) {
       return "it has not asked for work";
+    }
+    if (grants.claims.holdsNewTrials(granting)) {
+      return "the search waits for the workers that kept their trials running";
     }
     if (placement.holdsBack(worker, Math.max(1, leases.waitingCount()))) {
       return "the other workers finish sooner without it";

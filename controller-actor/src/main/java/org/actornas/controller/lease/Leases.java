@@ -154,6 +154,10 @@ public final class Leases {
     return waitingSteps.size() + waitingTrainingTasks.size() + waitingOthers.size();
   }
 
+  boolean isOpen(long task) {
+    return open.containsKey(task);
+  }
+
   /** The number of tasks that are not done. */
   public int openCount() {
     return open.size();

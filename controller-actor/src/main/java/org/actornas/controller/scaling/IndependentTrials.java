@@ -2,7 +2,6 @@ package org.actornas.controller.scaling;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.actornas.controller.schedule.TrialSchedule;
 import org.actornas.controller.task.Task;
 import org.actornas.controller.task.TaskResult;
@@ -55,19 +54,13 @@ final class IndependentTrials implements Scaling {
   }
 
   @Override
-  public int usefulWorkers() {
-    return Math.max(1, schedule.trialsLeft(PhasePlan.MOST));
-  }
-
-  @Override
-  public Optional<Limit> limit() {
-    return time.limit(
-        schedule.progress().hasEpochsLeft() ? Limit.Cause.COMPUTING : Limit.Cause.FEW_TASKS);
+  public Advice advice() {
+    return time.advice(Math.max(1, schedule.trialsLeft(PhasePlan.MOST)), Limit.Cause.FEW_TASKS);
   }
 
   @Override
   public void epochEnded(int epoch) {
-    limit().ifPresent(limit -> log.epochLimited(epoch, limit));
+    advice().limit().ifPresent(limit -> log.epochLimited(epoch, limit));
     time.epochEnded();
   }
 }

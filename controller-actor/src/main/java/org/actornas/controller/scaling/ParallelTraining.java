@@ -16,6 +16,7 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.Share;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.TaskSizes;
 
 /**
  * Lets several workers train shared weights and finalists. It forms the rounds of shared training,
@@ -34,6 +35,8 @@ final class ParallelTraining implements Scaling {
   private final TimeUse time = new TimeUse();
   private final WorkerSpeeds speeds = new WorkerSpeeds();
   private final TeamLimit teamLimit = new TeamLimit();
+  private final TeamSpeeds teamSpeeds = new TeamSpeeds();
+  private final ClosingTime closing;
 
   /** The evaluations that wait for the result of an earlier task. */
   private final Map<Long, TaskResult> early = new HashMap<>();
@@ -43,10 +46,17 @@ final class ParallelTraining implements Scaling {
   private int slowWorkers;
   private int expected;
   private int perModel = 1;
+  private boolean hasBegunFinals;
+  private Phase measured = Phase.SHARED;
   private int minibatchesPerLease;
 
   ParallelTraining(
-      Team team, SearchSettings settings, SharedWeightsSchedule schedule, ScalingLog log) {
+      Team team,
+      SearchSettings settings,
+      TaskSizes sizes,
+      SharedWeightsSchedule schedule,
+      ScalingLog log) {
+    this.closing = new ClosingTime(sizes, speeds);
     this.team = team;
     this.settings = settings;
     this.schedule = schedule;
@@ -70,7 +80,13 @@ final class ParallelTraining implements Scaling {
   @Override
   public void count(List<String> present) {
     workers = present.size();
-    slowWorkers = team.isElastic() ? (int) present.stream().filter(speeds::isSlow).count() : 0;
+    if (schedule.phase() == Phase.FINALS && !hasBegunFinals) {
+      hasBegunFinals = true;
+      present.stream()
+          .filter(speeds::isSlow)
+          .forEach(worker -> teamSpeeds.suspect(worker, speeds.slowness(worker)));
+    }
+    slowWorkers = (int) present.stream().filter(this::isSlow).count();
     schedule.learnFrom(stepsPerUpdate());
   }
 
@@ -124,7 +140,7 @@ final class ParallelTraining implements Scaling {
   /** Training goes to the fastest worker. */
   @Override
   public double rank(String worker, boolean forTraining) {
-    if (isSpare(worker) || (team.isElastic() && speeds.isSlow(worker))) {
+    if (isSpare(worker) || isSlow(worker)) {
       return Double.MAX_VALUE;
     }
     if (team.isElastic() && movesSlowly() && !speeds.has(worker)) {
@@ -140,9 +156,11 @@ final class ParallelTraining implements Scaling {
         : OptionalLong.empty();
   }
 
+  /** The finals measure anew, because a worker may have been slow only for a while. */
   @Override
   public boolean isSlow(String worker) {
-    return team.isElastic() && speeds.isSlow(worker);
+    return team.isElastic()
+        && (schedule.phase() == Phase.FINALS ? teamSpeeds.isSlow(worker) : speeds.isSlow(worker));
   }
 
   @Override
@@ -170,7 +188,9 @@ final class ParallelTraining implements Scaling {
       }
       if (team.isElastic()) {
         teamLimit.leased(task, holders.size(), now);
+        teamSpeeds.leased(task.id(), now);
       }
+      closing.leased(leg, holders.size(), now);
       return holders.size() == 1
           ? List.of(leg.work())
           : IntStream.range(0, holders.size())
@@ -233,6 +253,11 @@ final class ParallelTraining implements Scaling {
     time.finished(transfer);
     Task task = result.task();
     teamLimit.finished(task, transfer, now);
+    if (task instanceof Task.ScratchTraining leg) {
+      closing.finished(leg, now);
+      teamSpeeds.finished(task.id(), result.worker(), transfer, now);
+      teamSpeeds.ended(task.id());
+    }
     OptionalLong took = speeds.finished(task, result.worker(), transfer, now);
     if (task instanceof Task.Training) {
       took.ifPresent(nanos -> costs.finished(task, nanos, transfer));
@@ -259,6 +284,10 @@ final class ParallelTraining implements Scaling {
   @Override
   public void observe(int busy, boolean isPolicyBusy, long now) {
     time.enter(new TimeUse.Moment(workers, busy, idleFor(busy, isPolicyBusy)), now);
+    if (!schedule.progress().hasEpochsLeft() && schedule.phase() != measured) {
+      measured = schedule.phase();
+      time.restart();
+    }
   }
 
   @Override
@@ -287,8 +316,8 @@ final class ParallelTraining implements Scaling {
     return atATime < workers ? Limit.Cause.FEW_TASKS : Limit.Cause.SLOWEST_WORKER;
   }
 
-  @Override
-  public int usefulWorkers() {
+  /** The most workers that the tasks of this phase keep busy. */
+  private int mostWorkers() {
     if (schedule.phase() == Phase.FINALS) {
       int models = schedule.modelsInFinals();
       return Math.max(1, schedule.openTasks().size() * partsAmong(PhasePlan.MOST, models));
@@ -296,24 +325,35 @@ final class ParallelTraining implements Scaling {
     if (schedule.phase() == Phase.RETRAINING) {
       return Math.max(1, schedule.openTasks().size());
     }
-    return usefulInEpoch();
+    return schedule.phase() == Phase.DERIVATION
+        ? Math.max(1, schedule.openTasks().size())
+        : usefulInEpoch();
   }
 
   @Override
-  public Optional<Limit> limit() {
-    if (!schedule.progress().hasEpochsLeft()) {
-      return time.limit(
-          (schedule.phase() == Phase.FINALS ? usefulWorkers() : schedule.openTasks().size())
-                  > workers
-              ? Limit.Cause.COMPUTING
-              : Limit.Cause.FEW_TASKS);
+  public Advice advice() {
+    boolean isInEpoch = schedule.progress().hasEpochsLeft();
+    if (team.isFullWith(workers) && isInEpoch) {
+      return time.advice(Math.min(workers, mostWorkers()), Limit.Cause.TRAIN_AT_ONCE);
     }
-    return time.limit(team.isFullWith(workers) ? Limit.Cause.TRAIN_AT_ONCE : Limit.Cause.COMPUTING);
+    boolean movesTooMuch = isInEpoch && workers >= Math.max(plan.trainers(), plan.evaluators());
+    return time.advice(mostWorkers(), movesTooMuch ? Limit.Cause.TRANSFER : Limit.Cause.FEW_TASKS);
+  }
+
+  @Override
+  public void assisted(long task, String worker, Duration transfer, long now) {
+    teamSpeeds.finished(task, worker, transfer, now);
+  }
+
+  @Override
+  public double closingNanos(long now) {
+    return closing.nanos(
+        schedule.stagesLeft(), fastWorkers(), models -> partsAmong(fastWorkers(), models), now);
   }
 
   @Override
   public void epochEnded(int epoch) {
-    limit().ifPresent(limit -> log.epochLimited(epoch, limit));
+    advice().limit().ifPresent(limit -> log.epochLimited(epoch, limit));
     time.epochEnded();
     costs.epochEnded();
     double perStep = speeds.evaluating().usual() * settings.controller().architecturesPerStep();

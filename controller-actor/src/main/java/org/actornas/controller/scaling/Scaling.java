@@ -2,7 +2,6 @@ package org.actornas.controller.scaling;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import org.actornas.controller.lease.Placement;
 import org.actornas.controller.lease.Team;
@@ -10,8 +9,8 @@ import org.actornas.controller.schedule.SearchSchedule;
 import org.actornas.controller.schedule.SharedWeightsSchedule;
 import org.actornas.controller.schedule.TrialSchedule;
 import org.actornas.controller.task.TaskResult;
-import org.actornas.protocol.status.Limit;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.TaskSizes;
 
 /**
  * Lets a search use several workers: places its tasks, says when their results count, and measures
@@ -19,9 +18,14 @@ import org.actornas.runs.plan.SearchSettings;
  */
 public sealed interface Scaling extends Placement permits ParallelTraining, IndependentTrials {
   /** Returns the scaling that suits a schedule. */
-  static Scaling of(SearchSchedule schedule, Team team, SearchSettings settings, ScalingLog log) {
+  static Scaling of(
+      SearchSchedule schedule,
+      Team team,
+      SearchSettings settings,
+      TaskSizes sizes,
+      ScalingLog log) {
     return schedule instanceof SharedWeightsSchedule shared
-        ? new ParallelTraining(team, settings, shared, log)
+        ? new ParallelTraining(team, settings, sizes, shared, log)
         : new IndependentTrials((TrialSchedule) schedule, log);
   }
 
@@ -62,11 +66,15 @@ public sealed interface Scaling extends Placement permits ParallelTraining, Inde
   /** Stops measuring while no task may be leased. */
   void rest(long now);
 
-  /** The most workers that would make the search end sooner now. */
-  int usefulWorkers();
+  Advice advice();
 
-  /** What limits the speed; empty until the present workers have finished a task. */
-  Optional<Limit> limit();
+  /** Notes that a worker has done its part in the lease of another one. */
+  default void assisted(long task, String worker, Duration transfer, long now) {}
+
+  /** Estimates how long the stages after the epochs will still take; NaN if it is unknown. */
+  default double closingNanos(long now) {
+    return 0;
+  }
 
   void epochEnded(int epoch);
 }

@@ -13,7 +13,7 @@ import org.actornas.protocol.status.Limit;
  * nanoseconds from a monotonic clock.
  */
 final class TimeUse {
-  /** The workers are the limit if they compute at least this share of their time. */
+  /** Workers that compute this share of their time wait for nothing in particular. */
   private static final double BUSY = 2.0 / 3;
 
   private Map<Limit.Cause, Double> previous = Map.of();
@@ -21,6 +21,9 @@ final class TimeUse {
   private Moment moment = new Moment(0, 0, Limit.Cause.POLICY);
   private long since;
   private boolean hasResult;
+
+  /** The most workers that would still compute half of their time, as last measured. */
+  private int paying = PhasePlan.MOST;
 
   /**
    * What the workers do at one time.
@@ -71,23 +74,40 @@ final class TimeUse {
     return Math.max(0, previous.getOrDefault(cause, 0.0) + current.getOrDefault(cause, 0.0));
   }
 
+  /** Forgets all measurements, because a phase with other limits begins. */
+  void restart() {
+    previous = Map.of();
+    current.clear();
+    hasResult = false;
+    paying = PhasePlan.MOST;
+  }
+
   /**
-   * Returns the limit; empty until the present workers have finished a task.
+   * Estimates how many workers are useful. If n workers compute a share c of their time, and
+   * further ones do not shorten the rest, then {@code n c / (1 - c)} workers compute half of their
+   * time. More than that do not pay.
    *
-   * @param ifBusy the cause if the workers compute most of the time
+   * @param most the most workers that have a task at the same time
+   * @param ifEnough the cause if the workers are busy, and there is no task for another one
    */
-  Optional<Limit> limit(Limit.Cause ifBusy) {
+  Advice advice(int most, Limit.Cause ifEnough) {
     double all = Stream.of(Limit.Cause.values()).mapToDouble(this::spent).sum();
-    if (!hasResult || all == 0) {
-      return Optional.empty();
+    int workers = moment.workers();
+    if (!hasResult || all == 0 || workers == 0) {
+      return new Advice(Math.min(most, Math.max(workers, paying)), Optional.empty());
     }
     double computing = spent(Limit.Cause.COMPUTING) / all;
-    if (computing >= BUSY) {
-      return Optional.of(new Limit(ifBusy, computing));
-    }
+    paying = (int) Math.min(PhasePlan.MOST, workers * computing / (1 - computing));
+    int useful = Math.min(most, Math.max(workers, paying));
+    Limit.Cause cause =
+        useful > workers ? Limit.Cause.COMPUTING : computing >= BUSY ? ifEnough : longestWait();
+    return new Advice(useful, Optional.of(new Limit(cause, computing)));
+  }
+
+  private Limit.Cause longestWait() {
     return Stream.of(Limit.Cause.values())
         .filter(cause -> cause != Limit.Cause.COMPUTING)
         .max(Comparator.comparingDouble(this::spent))
-        .map(cause -> new Limit(cause, computing));
+        .orElseThrow();
   }
 }

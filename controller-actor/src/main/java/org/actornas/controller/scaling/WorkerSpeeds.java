@@ -58,7 +58,16 @@ final class WorkerSpeeds {
 
   /** Evaluations are short, so they show soonest that a worker has become slow or fast. */
   boolean isSlow(String worker) {
-    return (evaluating().of(worker) > 0 ? evaluating() : training()).isSlow(worker);
+    return latest(worker).isSlow(worker);
+  }
+
+  /** How many times as long as usual a worker takes. */
+  double slowness(String worker) {
+    return latest(worker).of(worker) / latest(worker).usual();
+  }
+
+  private Paces latest(String worker) {
+    return evaluating().of(worker) > 0 ? evaluating() : training();
   }
 
   /**

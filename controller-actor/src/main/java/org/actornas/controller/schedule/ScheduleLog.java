@@ -1,6 +1,7 @@
 package org.actornas.controller.schedule;
 
 import java.math.BigDecimal;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.actornas.controller.finals.Finals;
@@ -57,7 +58,10 @@ public record ScheduleLog(Supplier<Logger> logger) {
         position.round(),
         position.rounds(),
         position.goal(),
-        task.finalist().variant().map(any -> settings(task.finalist())));
+        task.finalist().variant().map(any -> settings(task.finalist())),
+        task.finalist().name(),
+        Optional.of(task.finalist().trial().architecture().text())
+            .filter(any -> !task.finalist().yardstick()));
     if (!Double.isFinite(value) && (failsIfDiverged || !event.report().hasFailed())) {
       log(LogEvent.FINALIST_DIVERGED, task.id(), number, task.until(), task.finalist().restarts());
     }

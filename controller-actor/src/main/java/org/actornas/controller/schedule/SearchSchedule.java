@@ -3,6 +3,7 @@ package org.actornas.controller.schedule;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.actornas.controller.finals.Finals;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
@@ -90,6 +91,11 @@ public sealed interface SearchSchedule permits SharedWeightsSchedule, TrialSched
 
   /** The best result so far. */
   Optional<Trial> best();
+
+  /** The round of the finals; empty outside them. */
+  default Optional<Finals.Position> round() {
+    return Optional.empty();
+  }
 
   /** The progress of the search, as shown to users. */
   Standing standing();

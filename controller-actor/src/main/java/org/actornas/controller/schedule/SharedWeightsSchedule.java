@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.actornas.controller.finals.FinalStages;
 import org.actornas.controller.finals.Finals;
 import org.actornas.controller.finals.FinalsPace;
+import org.actornas.controller.finals.StagesLeft;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
@@ -438,6 +439,15 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     policy.learnFrom(steps);
   }
 
+  public StagesLeft stagesLeft() {
+    return finals.left();
+  }
+
+  @Override
+  public Optional<Finals.Position> round() {
+    return finals.position().filter(any -> phase() == Phase.FINALS);
+  }
+
   /** The number of models that train in this round of the finals. */
   public int modelsInFinals() {
     return finals.models();
@@ -461,7 +471,8 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   }
 
   private EpochSummary summary() {
-    return progress.summary(training.tally(), best());
+    return progress.summary(
+        training.tally(), finals.leader().filter(any -> phase() == Phase.FINALS).or(this::best));
   }
 
   @Override

@@ -70,6 +70,12 @@ public record Finalist(
     return yardstick ? -1 : trial.step();
   }
 
+  /** A name that no other model of the finals has, such as 12, 12.3 or yardstick. */
+  public String name() {
+    return (yardstick ? "yardstick" : Long.toString(number()))
+        + variant.filter(one -> one.number() > 0).map(one -> "." + one.number()).orElse("");
+  }
+
   /** The beginning of the names of all its trainings. */
   public String prefix() {
     return Work.TrainFromScratch.PREFIX

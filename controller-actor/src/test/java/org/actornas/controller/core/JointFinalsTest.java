@@ -2,12 +2,17 @@ package org.actornas.controller.core;
 
 import static org.actornas.controller.core.TimedTeam.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.actornas.controller.lease.Team;
+import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.Share;
 import org.actornas.runs.plan.Budget;
@@ -74,6 +79,74 @@ class JointFinalsTest {
     TimedTeam team = beforeFinals(ELASTIC, 1, 1, 1, 1, 1, 10).run(9);
 
     assertThat(parts(team)).containsOnly(2);
+  }
+
+  @Test
+  void a_worker_that_was_slow_only_in_the_epoch_soon_joins_a_team() {
+    TimedTeam team = beforeFinals(ELASTIC, 1, 1, 1, 3);
+    team.slowDown("w3", 1);
+
+    assertThat(parts(team.run(9))).startsWith(1).endsWith(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 4, 8})
+  void the_time_left_includes_the_finals_and_their_teams(int workers) {
+    double[] speeds = new double[workers];
+    Arrays.fill(speeds, 1);
+    TimedTeam team = beforeFinals(ELASTIC, speeds);
+    double estimate = team.core.status(team.now).standing().remainingSeconds();
+
+    assertThat(estimate).isCloseTo((double) duration(team) / SECOND, withinPercentage(10));
+  }
+
+  @Test
+  void the_time_left_follows_a_worker_that_is_lost() {
+    TimedTeam team =
+        new TimedTeam(4, ELASTIC, OptionalInt.empty(), TRIALS, Schedule.ALTERNATING, 1, 1).run(1);
+    team.kill("w1");
+    double estimate = team.core.status(team.now).standing().remainingSeconds();
+
+    assertThat(estimate).isCloseTo((double) duration(team) / SECOND, withinPercentage(10));
+  }
+
+  @Test
+  void the_advice_and_the_number_of_useful_workers_agree_at_all_times() {
+    TimedTeam team =
+        new TimedTeam(2, ELASTIC, OptionalInt.empty(), TRIALS, Schedule.ALTERNATING, 1, 1);
+    team.policyNanos = 10 * SECOND;
+    Set<Boolean> seen = new HashSet<>();
+    for (int second = 1; second < 1000; second += 7) {
+      team.after(
+          second * SECOND,
+          () -> {
+            ControllerProtocol.Status status = team.core.status(team.now);
+            status
+                .limit()
+                .ifPresent(
+                    limit -> {
+                      assertThat(limit.anotherWorkerHelps()).isEqualTo(status.usefulWorkers() > 2);
+                      seen.add(limit.anotherWorkerHelps());
+                    });
+          });
+    }
+
+    team.run(9);
+
+    assertThat(seen).containsExactlyInAnyOrder(true, false);
+  }
+
+  @Test
+  void a_paused_search_gives_no_advice_and_no_time() {
+    TimedTeam team = beforeFinals(ELASTIC, 1, 1);
+    team.transfer = Duration.ofSeconds(1);
+    team.core.onPause(team.now);
+
+    ControllerProtocol.Status status = team.run(9).core.status(team.now);
+
+    assertThat(status.limit()).isEmpty();
+    assertThat(status.usefulWorkers()).isZero();
+    assertThat(status.standing().remainingSeconds()).isNaN();
   }
 
   @Test

@@ -136,7 +136,7 @@ class ParallelTrainingTest {
   void another_worker_helps_with_the_final_samples_while_some_wait() {
     TimedTeam team = new TimedTeam(fixed(1), AUTO, 1).run(3);
     List<Boolean> helps = new ArrayList<>();
-    for (double seconds : List.of(0.5, 7.5)) {
+    for (double seconds : List.of(1.5, 7.5)) {
       team.after(
           (long) (seconds * TimedTeam.SECOND),
           () -> helps.add(team.core.status().limit().orElseThrow().anotherWorkerHelps()));

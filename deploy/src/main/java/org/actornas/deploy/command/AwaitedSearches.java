@@ -101,33 +101,42 @@ final class AwaitedSearches {
   private ExitCode report(SearchRow search) throws InterruptedException {
     String run = search.run();
     failuresOf(run).updateTrials();
-    screen.print("search %s: %s".formatted(run, search.stage()), search.message());
+    screen.print("search %s: %s".formatted(run, search.stage()));
     if (search.stage().equals(SearchStage.FINISHED.label())) {
-      summarize(run);
+      summarize(search);
       screen.print("To download the result: " + cluster.suggest("fetch", run));
       return ExitCode.OK;
     }
     if (search.stage().equals(SearchStage.STOPPED.label())) {
-      summarize(run);
+      summarize(search);
       screen.print(
           "To download any result so far: " + cluster.suggest("fetch", run),
           "To continue the search: " + cluster.suggest("resume", run));
       return ExitCode.SEARCH_STOPPED;
     }
     screen.print(
+        search.message(),
         "After you have removed the cause: " + cluster.suggest("resume", run),
         "A resume keeps the settings. For another command or other objectives, submit a new search.");
     return ExitCode.SEARCH_FAILED;
   }
 
-  private void summarize(String run) throws InterruptedException {
+  /**
+   * Prints the summary. With shared weights, the search's message would only repeat its verdict.
+   */
+  private void summarize(SearchRow search) throws InterruptedException {
+    String run = search.run();
     ClusterRuns remote = new ClusterRuns(cluster);
     try (remote) {
       Path copy = remote.download(run);
       if (!RunFacts.exist(copy)) {
+        screen.print(search.message());
         return; // the search was stopped before it began
       }
       Summary summary = Summary.of(RunFacts.read(copy), Runs.at(copy).read(), copy);
+      if (summary.result().ranksAllTrials()) {
+        screen.print(search.message());
+      }
       List<String> doubts =
           summary.doubts().stream().map(AwaitedFailures::withoutNodeFolders).toList();
       screen.summary(
@@ -139,7 +148,8 @@ final class AwaitedSearches {
         screen.print("To download the Pareto front: " + cluster.suggest("fetch", run, "--front"));
       }
     } catch (CommandException | ClusterException | UnreadableRunException | IOException e) {
-      screen.print("There is no summary: " + remote.named(String.valueOf(e.getMessage())));
+      screen.print(
+          search.message(), "There is no summary: " + remote.named(String.valueOf(e.getMessage())));
     }
   }
 

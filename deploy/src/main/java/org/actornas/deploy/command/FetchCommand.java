@@ -53,6 +53,12 @@ final class FetchCommand implements Callable<Integer> {
       description = "Download the files of this trial instead, also while the search runs.")
   private @Nullable Long trial;
 
+  @Option(
+      names = "--as-run",
+      description =
+          "Download the search as the local run runs/NAME instead, for nas train or nas resume.")
+  private boolean asRun;
+
   @Mixin private ClusterOptions cluster = new ClusterOptions();
 
   @Override
@@ -66,11 +72,21 @@ final class FetchCommand implements Callable<Integer> {
     if (front && trial != null) {
       throw new CommandException(ExitCode.USAGE, "--front and --trial exclude each other");
     }
+    if (asRun && (front || trial != null)) {
+      throw new CommandException(ExitCode.USAGE, "--as-run excludes --front and --trial");
+    }
     String run = given.search();
     Map.Entry<String, String> named = Map.entry("run", run);
     PrintWriter printed = spec.commandLine().getOut();
     Path target;
-    if (trial != null) {
+    if (asRun) {
+      target = download("copy", List.of(named), "run", GivenRun.RUNS.resolve(run));
+      printed.printf("a local copy of %s is in %s%n", run, target);
+      if (Files.exists(RunFile.TRAINING_RESULT.in(target))) {
+        printed.println(
+            "To train its model further: " + SuggestedCommand.of("train", target.toString()));
+      }
+    } else if (trial != null) {
       target =
           download("trial", List.of(named, Map.entry("trial", trial.toString())), "trial-" + trial);
       printed.printf("the files of trial %d of %s are in %s%n", trial, run, target);
@@ -81,6 +97,10 @@ final class FetchCommand implements Callable<Integer> {
     } else {
       target = download("best", List.of(named), "best");
       describeBest(run, target, printed);
+      if (Files.exists(target.resolve(RunFile.TRAINING_RESULT.fileName()))) {
+        printed.println(
+            "To train it further, download the run: " + cluster.suggest("fetch", run, "--as-run"));
+      }
     }
     warnOfLeftFiles(target);
     return ExitCode.OK;
@@ -88,7 +108,12 @@ final class FetchCommand implements Callable<Integer> {
 
   private Path download(String path, List<Map.Entry<String, String>> query, String top)
       throws CommandException, ClusterException, InterruptedException {
-    Path target = out == null ? Path.of(given.search(), top) : out;
+    return download(path, query, top, Path.of(given.search(), top));
+  }
+
+  private Path download(String path, List<Map.Entry<String, String>> query, String top, Path usual)
+      throws CommandException, ClusterException, InterruptedException {
+    Path target = out == null ? usual : out;
     try (FetchedFolder folder = FetchedFolder.at(target)) {
       folder.fetch(cluster.client(), path, query, top);
       return target;

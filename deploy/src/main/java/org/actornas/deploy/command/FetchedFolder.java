@@ -102,7 +102,7 @@ final class FetchedFolder implements Closeable {
     if (checksum.getValue() != entry.getCrc()) {
       throw new ZipException(entry.getName() + " has a wrong checksum");
     }
-    Files.setLastModifiedTime(path, entry.getLastModifiedTime()); // the remaining time rests on it
+    Files.setLastModifiedTime(path, entry.getLastModifiedTime());
   }
 
   private static void createParent(Path path) throws IOException {

@@ -75,9 +75,7 @@ final class ListCommand implements Callable<Integer> {
 
   private static List<RunSummary> local(Path folder) throws CommandException {
     try {
-      return Runs.below(folder).runs().stream()
-          .map(run -> RunSummary.of(run, Instant.now()))
-          .toList();
+      return Runs.below(folder).runs().stream().map(RunSummary::of).toList();
     } catch (IOException e) {
       throw new CommandException(
           ExitCode.USAGE, "%s can't be read: %s".formatted(folder, e.getMessage()), e);

@@ -34,6 +34,9 @@ import picocli.CommandLine.Spec;
 final class LogsCommand implements Callable<Integer> {
   private static final int INTERVAL_MS = 500;
 
+  /** The polls in which the lines of other nodes catch up. */
+  private static final int DELAY = 2;
+
   /** The logs of the nodes that have the default {@code cluster.directory}. */
   private static final Path NODE_LOGS = RunFile.LOGS.in(Path.of("cluster"));
 
@@ -80,6 +83,9 @@ final class LogsCommand implements Callable<Integer> {
 
   @Mixin private ClusterOptions cluster = new ClusterOptions();
 
+  /** Whether the lines are those of one search on a cluster. */
+  private boolean isOfOneSearch;
+
   /** Reads the newest matching lines, the oldest of them first. */
   @FunctionalInterface
   private interface Source {
@@ -100,18 +106,52 @@ final class LogsCommand implements Callable<Integer> {
         cluster.isOnCommandLine()
             ? ofCore(run.search(), true)
             : find(run.equals(GivenRun.NONE) ? new GivenRun(latest().toString()) : run);
-    Instant start = Instant.now();
+
     ConsoleLine form =
         new ConsoleLine(TerminalProbe.ofThisProcess().style(), ZoneId.systemDefault());
     CountDownLatch end = new CountDownLatch(1);
     try (Interruption interruption = Interruption.listen(() -> {})) {
       interruption.onInterrupt(cause -> end.countDown());
-      Instant last = print(source.newest(lines, Instant.MIN), form, start);
-      while (follow && !end.await(INTERVAL_MS, TimeUnit.MILLISECONDS)) {
-        last = print(source.newest(Integer.MAX_VALUE, last), form, last);
+      List<RecordedLog.Line> first = source.newest(Math.max(1, lines), Instant.MIN);
+      print(first.subList(Math.max(0, first.size() - lines), first.size()), form);
+      if (follow) {
+        follow(source, first, form, end);
       }
     }
     return ExitCode.OK.code();
+  }
+
+  private void follow(
+      Source source, List<RecordedLog.Line> first, ConsoleLine form, CountDownLatch end)
+      throws CommandException, IOException, InterruptedException {
+    List<RecordedLog.Line> known = first;
+    if (!first.isEmpty()) {
+      Instant last = first.get(first.size() - 1).time();
+      known =
+          source.newest(Integer.MAX_VALUE, LogTail.since(last)).stream()
+              .filter(line -> !line.time().isAfter(last))
+              .toList();
+    }
+    LogTail tail = new LogTail(known, DELAY);
+    boolean answers = true;
+    while (!end.await(INTERVAL_MS, TimeUnit.MILLISECONDS)) {
+      try {
+        print(tail.next(source.newest(Integer.MAX_VALUE, tail.since())), form);
+        answers = true;
+      } catch (CommandException e) {
+        print(tail.next(List.of()), form);
+        if (answers) {
+          spec.commandLine().getErr().println("waiting: " + e.getMessage());
+        }
+        answers = false;
+      }
+    }
+  }
+
+  private void print(List<RecordedLog.Line> found, ConsoleLine form) {
+    PrintWriter console = spec.commandLine().getOut();
+    found.forEach(line -> console.println(form.of(line.event(), isOfOneSearch)));
+    console.flush();
   }
 
   private int showTrial(long number) throws Exception {
@@ -147,14 +187,6 @@ final class LogsCommand implements Callable<Integer> {
       printer.endLine();
     }
     return ExitCode.OK.code();
-  }
-
-  /** Prints lines. Returns the time of the last one, or {@code before} if there are none. */
-  private Instant print(List<RecordedLog.Line> found, ConsoleLine form, Instant before) {
-    PrintWriter console = spec.commandLine().getOut();
-    found.forEach(line -> console.println(form.of(line.event())));
-    console.flush();
-    return found.isEmpty() ? before : found.get(found.size() - 1).time();
   }
 
   /** Prefers files to a core node, because they can be read while the cluster is down. */
@@ -216,6 +248,7 @@ final class LogsCommand implements Callable<Integer> {
   }
 
   private RecordedLog.Filter filter(String search) {
+    isOfOneSearch = !search.isEmpty();
     boolean isAnyLevel =
         !event.isEmpty() && !spec.commandLine().getParseResult().hasMatchedOption("--level");
     return new RecordedLog.Filter(isAnyLevel ? Level.TRACE : level, event, worker, search, "");

@@ -4,13 +4,14 @@ import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.server.Route;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.actornas.cluster.ClusterNode;
+import org.actornas.cluster.NodeParts;
+import org.actornas.cluster.log.LogOutbox;
 import org.actornas.cluster.metrics.NodeMetrics;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.protocol.log.LogEvent;
@@ -20,6 +21,7 @@ import org.actornas.search.config.ClusterConfig;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.kept.KeptTrials;
 import org.actornas.search.logging.LogOrigin;
 import org.actornas.search.logging.RunLogging;
 import org.actornas.search.problem.FoundDevices;
@@ -81,7 +83,8 @@ final class NodeCommand implements Callable<Integer> {
                 new LogOrigin(name, roles(cluster), ""),
                 probe.style(),
                 Set.of(),
-                out::println)) {
+                out::println);
+        KeptTrials trials = new KeptTrials()) {
       ClusterNode.requireProtection(settings);
       var unusedFolder = NativeCache.require(); // a core node loads TensorFlow only for a search
       if (cluster.isWorker()) {
@@ -93,7 +96,9 @@ final class NodeCommand implements Callable<Integer> {
         metrics.addGpus();
       }
       logging.observe(metrics.events());
-      return runNode(resolved, name, metrics, interruption);
+      LogOutbox outbox = new LogOutbox();
+      logging.forward(outbox::add);
+      return runNode(resolved, name, new NodeParts(metrics, outbox, trials), interruption);
     }
   }
 
@@ -111,7 +116,7 @@ final class NodeCommand implements Callable<Integer> {
 
   /** Runs the node. If the cluster removes a node that is allowed to rejoin, restarts the node. */
   private static int runNode(
-      ResolvedConfig resolved, String name, NodeMetrics metrics, Interruption interruption)
+      ResolvedConfig resolved, String name, NodeParts parts, Interruption interruption)
       throws SearchFailedException, InterruptedException {
     Logger log =
         LoggerFactory.getLogger(NodeCommand.class); // a static logger would slow down --help
@@ -122,7 +127,7 @@ final class NodeCommand implements Callable<Integer> {
               name,
               resolved.akka(),
               Version.current(),
-              metrics,
+              parts,
               system -> pages(system, resolved.settings()));
       interruption.onInterrupt(cause -> node.end());
       ClusterNode.End end = node.await();
@@ -154,8 +159,7 @@ final class NodeCommand implements Callable<Integer> {
             system,
             runs,
             settings.cluster().storage().directory().resolve("logs"),
-            new RunPages.Place(runs.toString(), Version.current(), true),
-            InstantSource.system());
+            new RunPages.Place(runs.toString(), Version.current(), true));
     return pages.route();
   }
 

@@ -54,11 +54,15 @@ final class RunCommand implements Callable<Integer> {
    */
   private static final Set<String> SHOWN_ELSEWHERE =
       Set.of(
+          "buffer-updated",
           "epoch-finished",
           "evaluation-promoted",
           "evaluation-stopped",
           "result-poor",
           "search-failed",
+          "search-planned",
+          "search-progress",
+          "worker-progress",
           FAILED,
           UNEXPECTED);
 

@@ -3,7 +3,6 @@ package org.actornas.deploy.command;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -158,7 +157,7 @@ final class ShowCommand implements Callable<Integer> {
 
   private static List<List<String>> facts(RunSnapshot record, Style style) {
     Objective objective = record.shown().main();
-    RunOutline outline = RunOutline.of(record, Instant.now());
+    RunOutline outline = RunOutline.of(record, Optional.empty());
     List<List<String>> facts = new ArrayList<>();
     facts.add(List.of("state", record.state().label()));
     facts.add(

@@ -17,6 +17,7 @@ import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.FittedDefaults;
+import org.actornas.search.lifecycle.SentText;
 import org.actornas.search.notes.SettingNotes;
 import org.actornas.search.problem.StartFolder;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,9 @@ final class SubmitCommand implements Callable<Integer> {
   @Option(names = "--out", hidden = true)
   private @Nullable String directory;
 
+  /** The versions of what the cluster has received. */
+  private record Snapshots(String code, String text) {}
+
   SubmitCommand(PrintStream out) {
     this.out = out;
   }
@@ -87,9 +91,12 @@ final class SubmitCommand implements Callable<Integer> {
         new ProjectUpload(client, err::println)
             .send(
                 resolved.settings(), resolved.settings().evaluation().program().folders().start());
+    Snapshots sent =
+        new Snapshots(
+            version, TextUpload.send(resolved.absolute().settings(), client, err::println));
     if (!searches.areGiven()) {
       SettingNotes.ofStrategy(resolved).forEach(note -> err.println(note.text()));
-      return follow(client, List.of(submit(client, config.sourcesOfSearch(), version)));
+      return follow(client, List.of(submit(client, config.sourcesOfSearch(), sent)));
     }
     SearchConfig settings = resolved.settings();
     SearchConfig.Run usual = settings.run();
@@ -101,7 +108,7 @@ final class SubmitCommand implements Callable<Integer> {
         ConfigSources sources = config.sources().option("--run-id", "run.id", id);
         run.settings(settings.study())
             .forEach((key, value) -> sources.option("a study", key, value));
-        submitted.add(submit(client, sources, version));
+        submitted.add(submit(client, sources, sent));
       } catch (ClusterException e) {
         if (e.reason() != ClusterException.Reason.REJECTED) {
           throw e;
@@ -123,7 +130,7 @@ final class SubmitCommand implements Callable<Integer> {
   }
 
   /** Submits a search and returns its name. */
-  private String submit(ClusterClient client, ConfigSources sources, String code)
+  private String submit(ClusterClient client, ConfigSources sources, Snapshots sent)
       throws InvalidConfigException, ClusterException, InterruptedException, SearchFailedException {
     ResolvedConfig resolved = StartFolder.record(sources.forCluster()).resolve();
     PrintWriter err = spec.commandLine().getErr();
@@ -132,12 +139,16 @@ final class SubmitCommand implements Callable<Integer> {
           FittedDefaults.of(resolved, 2, err::println); // a worker each for the winner and the LSTM
     } catch (SearchFailedException e) {
       err.println(
-          "note: this machine cannot read the text, so size, vocabulary and dropout are not fitted to it");
+          "note: this machine cannot read the text, so the nodes use their own copy, and size, vocabulary and dropout are not fitted to it");
     }
     String run =
         client.submit(
             resolved.settings().run().id(),
-            resolved.absolute().with(ProjectUpload.KEY, code).searchText(),
+            resolved
+                .absolute()
+                .with(ProjectUpload.KEY, sent.code())
+                .with(SentText.KEY, sent.text())
+                .searchText(),
             priority,
             weight);
     if (waits) {

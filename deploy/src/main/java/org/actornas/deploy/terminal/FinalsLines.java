@@ -3,10 +3,10 @@ package org.actornas.deploy.terminal;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.trial.Objective;
@@ -16,7 +16,6 @@ import org.actornas.search.text.Printable;
 
 /** Tells the progress of the finals in words, in place of their log events. */
 public final class FinalsLines extends AppenderBase<ILoggingEvent> {
-  private static final Pattern DECISIONS = Pattern.compile("^\\d[\\d ]*(?=,)");
 
   /** The events that these lines replace. */
   public static final Set<String> EVENTS =
@@ -58,22 +57,30 @@ public final class FinalsLines extends AppenderBase<ILoggingEvent> {
             Locale.ROOT,
             "  %-14s %s%s",
             candidate >= 0
-                ? "candidate " + candidate
+                ? "candidate " + text(event, "finalist").orElseThrow()
                 : presentation.program().isPresent() ? "the yardstick" : "the LSTM",
             result(number(event, "perplexity").doubleValue(), done, goal),
-            event.getKeyValuePairs().stream()
-                .filter(pair -> pair.key.equals("settings"))
-                .map(pair -> "  (" + inNotation(pair.value.toString()) + ")")
-                .findAny()
+            text(event, "settings")
+                .map(settings -> "  (" + inNotation(event, settings) + ")")
                 .orElse("")));
   }
 
   /** Rewrites the decisions with which the settings of a finalist begin. */
-  private String inNotation(String settings) {
+  private String inNotation(ILoggingEvent event, String settings) {
     Function<Architecture, String> notation = presentation.notation().orElse(Architecture::text);
-    return DECISIONS
-        .matcher(settings)
-        .replaceFirst(found -> notation.apply(Architecture.parse(found.group())));
+    return text(event, "architecture")
+        .map(
+            decisions ->
+                notation.apply(Architecture.parse(decisions))
+                    + settings.substring(decisions.length()))
+        .orElse(settings);
+  }
+
+  private static Optional<String> text(ILoggingEvent event, String key) {
+    return event.getKeyValuePairs().stream()
+        .filter(pair -> pair.key.equals(key))
+        .map(pair -> pair.value.toString())
+        .findAny();
   }
 
   /** Only the value at the end of a round counts. Before that, it may be an old validation. */

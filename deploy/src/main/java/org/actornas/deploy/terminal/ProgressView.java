@@ -123,7 +123,10 @@ public final class ProgressView {
     Objectives objectives = progress.standing().objectives();
     if (metric == Metric.best(objectives) && !objectives.comparesAllTrials()) {
       boolean isOfSplit = progress.standing().bestMeasuredOn().equals("whole-split");
-      String name = isOfSplit ? "best on split" : "minibatch best";
+      String name =
+          progress.standing().bestIsOfFinalist()
+              ? "best finalist"
+              : isOfSplit ? "best on split" : "minibatch best";
       line.field(name, text(metric, progress), BEST_FIELD, colour);
     } else {
       // the line's label already names the objective

@@ -3,9 +3,11 @@ package org.actornas.deploy.terminal;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.actornas.cluster.client.ClusterStatus;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.runs.ShownPhase;
 import org.actornas.runs.Summary;
 import org.actornas.runs.plan.BudgetUse;
 import org.actornas.runs.results.Metric;
@@ -47,7 +49,9 @@ public final class WaitScreen {
       String end =
           (failed > 0 ? ", %d failed".formatted(failed) : "")
               + (status.message().isEmpty() ? "" : "; " + status.message());
-      printIfNew(line(status) + end, line(status) + reached(status) + end);
+      printIfNew(
+          line(status) + tenthOfFinals(status) + end,
+          line(status) + reached(status) + left(status) + end);
     }
   }
 
@@ -97,6 +101,22 @@ public final class WaitScreen {
     return line;
   }
 
+  private static String left(ClusterStatus status) {
+    return Optional.ofNullable(status.search())
+        .map(now -> StatusView.progress(status, now).remaining())
+        .map(time -> ", %s left".formatted(Numbers.duration(time)))
+        .orElse("");
+  }
+
+  /** The finals are one long phase, which gets a line for each tenth. */
+  private static int tenthOfFinals(ClusterStatus status) {
+    return Optional.ofNullable(status.search())
+        .map(now -> StatusView.progress(status, now))
+        .filter(now -> now.phase() == ShownPhase.FINALS)
+        .map(now -> (int) (10 * now.fraction()))
+        .orElse(0);
+  }
+
   /** Describes the budget and the best value, which may change too often for a line each. */
   private static String reached(ClusterStatus status) {
     if (status.search() == null) {
@@ -109,6 +129,11 @@ public final class WaitScreen {
             .filter(Double::isFinite)
             .map(share -> ", %d %% of the budget".formatted((int) (100 * share)))
             .orElse("");
+    Progress progress = StatusView.progress(status, status.search());
+    if (budget.isEmpty() && progress.phase() == ShownPhase.FINALS) {
+      budget = " %d %%".formatted((int) (100 * progress.fraction()));
+    }
+
     Objectives objectives = now.objectives();
     double best = Metric.best(objectives).of(now).doubleValue();
     boolean isNoisy =

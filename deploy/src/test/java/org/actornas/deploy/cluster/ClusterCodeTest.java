@@ -10,12 +10,9 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.deploy.command.SmallSearch;
 import org.actornas.protocol.transfer.FolderArchive;
 import org.actornas.runs.RunState;
 import org.actornas.search.config.Runs;
@@ -77,18 +74,7 @@ class ClusterCodeTest {
   }
 
   private String nas(int code, String command) throws Exception {
-    Path output = Files.createTempFile(cluster.folder(), "nas", ".txt");
-    Map<String, String> variables =
-        Map.of("NAS_CORE", core.http().orElseThrow().toString(), "NAS_TOKEN", TestCluster.TOKEN);
-    Process process =
-        SmallSearch.process(output, List.of(), List.of(command.split(" ")), project, variables);
-    try {
-      assertThat(process.waitFor(2, TimeUnit.MINUTES)).as(Files.readString(output)).isTrue();
-      assertThat(process.exitValue()).as(Files.readString(output)).isEqualTo(code);
-      return Files.readString(output);
-    } finally {
-      process.destroyForcibly();
-    }
+    return TestCluster.nas(core, project, code, command);
   }
 
   private List<JsonNode> history() throws IOException {

@@ -1,5 +1,7 @@
 package org.actornas.deploy.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
@@ -13,8 +15,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +27,7 @@ import org.actornas.checkpoint.Disk;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.ClusterException;
 import org.actornas.cluster.client.Token;
+import org.actornas.deploy.command.SmallSearch;
 import org.actornas.search.TestMachine;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -222,6 +227,22 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
   /** Creates a client with the token of the cluster. */
   static ClusterClient client(NodeProcess node) {
     return client(node.http().orElseThrow(), Optional.of(TOKEN));
+  }
+
+  /** Runs a command in a user's folder, checks its exit code, and returns its output. */
+  static String nas(NodeProcess core, Path folder, int code, String command) throws Exception {
+    Path output = Files.createTempFile(folder.resolveSibling(""), "nas", ".txt");
+    Map<String, String> variables =
+        Map.of("NAS_CORE", core.http().orElseThrow().toString(), "NAS_TOKEN", TOKEN);
+    Process process =
+        SmallSearch.process(output, List.of(), List.of(command.split(" ")), folder, variables);
+    try {
+      assertThat(process.waitFor(2, TimeUnit.MINUTES)).as(Files.readString(output)).isTrue();
+      assertThat(process.exitValue()).as(Files.readString(output)).isEqualTo(code);
+      return Files.readString(output);
+    } finally {
+      process.destroyForcibly();
+    }
   }
 
   static ClusterClient client(URI http, Optional<String> token) {

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +14,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.actornas.cluster.ClusterNode;
+import org.actornas.cluster.NodeParts;
+import org.actornas.cluster.log.LogOutbox;
 import org.actornas.cluster.metrics.NodeMetrics;
 import org.actornas.deploy.cluster.ClusterSearch;
 import org.actornas.search.TestMachine;
 import org.actornas.search.config.ConfigSources;
+import org.actornas.search.kept.KeptTrials;
 import org.actornas.search.local.LocalSearch;
 import org.actornas.web.RunPages;
 import org.junit.jupiter.api.AfterEach;
@@ -224,7 +226,7 @@ class ClusterResultTest {
             "search first: stopped",
             "nas resume first --core http://127.0.0.1:" + http,
             "search second: finished",
-            "perplexity",
+            "Perplexity of the whole validation split",
             "nas fetch second --core http://127.0.0.1:" + http);
 
     assertThat(nas("resume", "first").out()).contains("first is resumed");
@@ -281,8 +283,8 @@ class ClusterResultTest {
             "node",
             ConfigFactory.empty(),
             "code",
-            new NodeMetrics(),
-            system -> new RunPages(system, runs, logs, place, InstantSource.system()).route());
+            new NodeParts(new NodeMetrics(), new LogOutbox(), new KeptTrials()),
+            system -> new RunPages(system, runs, logs, place).route());
     await().atMost(1, TimeUnit.MINUTES).until(() -> nas("status").code() == 0);
     return started;
   }

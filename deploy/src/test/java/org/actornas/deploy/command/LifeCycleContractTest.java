@@ -23,12 +23,15 @@ import org.actornas.api.SearchBuilder;
 import org.actornas.api.SearchException;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.cluster.ClusterNode;
+import org.actornas.cluster.NodeParts;
+import org.actornas.cluster.log.LogOutbox;
 import org.actornas.cluster.metrics.NodeMetrics;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.runs.SearchBook;
 import org.actornas.search.SmallRuns;
 import org.actornas.search.TestMachine;
 import org.actornas.search.config.ConfigSources;
+import org.actornas.search.kept.KeptTrials;
 import org.actornas.search.lifecycle.RunDirectory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -89,7 +92,7 @@ class LifeCycleContractTest {
             "node",
             ConfigFactory.empty(),
             "code",
-            new NodeMetrics(),
+            new NodeParts(new NodeMetrics(), new LogOutbox(), new KeptTrials()),
             system -> Directives.reject());
     await()
         .atMost(Duration.ofMinutes(1))

@@ -19,7 +19,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,12 +31,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.cluster.ClusterNode;
 import org.actornas.cluster.ExampleNode;
+import org.actornas.cluster.NodeParts;
 import org.actornas.cluster.client.CommandBody;
+import org.actornas.cluster.log.LogOutbox;
 import org.actornas.cluster.metrics.NodeMetrics;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.runs.json.JsonText;
 import org.actornas.search.TestMachine;
 import org.actornas.search.config.ConfigSources;
+import org.actornas.search.kept.KeptTrials;
 import org.actornas.web.RunPages;
 
 /**
@@ -102,11 +104,11 @@ final class HttpInterfaces {
               ConfigFactory.parseString(
                   "akka.remote.artery.advanced.shutdown-flush-timeout = 1 ms"),
               "1",
-              new NodeMetrics(),
+              new NodeParts(new NodeMetrics(), new LogOutbox(), new KeptTrials()),
               system -> {
                 actors.set(system);
                 RunPages.Place place = new RunPages.Place(runs.toString(), "1", true);
-                return new RunPages(system, runs, folder, place, InstantSource.system()).route();
+                return new RunPages(system, runs, folder, place).route();
               });
       try {
         URI example = ExampleNode.serve(actors.get(), TOKEN);

@@ -3,7 +3,6 @@ package org.actornas.deploy.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,8 +67,7 @@ class ForeignSummaryTest {
             new Plan(problem, base.strategy(), 1, base.policy()),
             Optional.empty(),
             List.of(),
-            trials,
-            Instant.EPOCH);
+            trials);
     return new Summary(
         new Summary.Run("a", 1, true, Path.of("runs/a"), Map.of()),
         result,

@@ -41,7 +41,7 @@ public final class CodeArchive {
   }
 
   /** Unpacks into a new folder. Creates no link, and gives each file the time of the archive. */
-  static void unpack(Path archive, Path into) throws IOException {
+  public static void unpack(Path archive, Path into) throws IOException {
     Path folder = Files.createDirectories(into).toAbsolutePath().normalize();
     long room = CodeVersion.MOST_BYTES;
     try (ZipFile zip = new ZipFile(archive.toFile())) {

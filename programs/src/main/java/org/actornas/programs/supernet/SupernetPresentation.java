@@ -3,7 +3,6 @@ package org.actornas.programs.supernet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -212,8 +211,7 @@ public final class SupernetPresentation implements Presentation {
                 run.plan(),
                 Optional.empty(),
                 run.epochs(warning -> {}),
-                run.history(warning -> {}),
-                Instant.EPOCH)
+                run.history(warning -> {}))
             .with(FinalsResult.read(run.folder()));
     return new SupernetReport(
         command,

@@ -18,10 +18,10 @@ import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.Presentation;
-import org.actornas.runs.RemainingTime;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.TaskSizes;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.Problem;
 import org.actornas.worker.engine.Workload;
@@ -124,13 +124,8 @@ public record SupernetProblem(
   }
 
   @Override
-  public RemainingTime.Sizes sizes() {
-    return new RemainingTime.Sizes(
-        1,
-        EVALUATION,
-        VALIDATION,
-        training.retrainMinibatches(),
-        (double) finals().map(FinalsPlan::minibatches).orElse(0L));
+  public TaskSizes sizes() {
+    return new TaskSizes(1, EVALUATION, VALIDATION, training.retrainMinibatches(), 1);
   }
 
   @Override

@@ -12,9 +12,9 @@ import org.actornas.programs.ProgramSearches;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
-import org.actornas.runs.RemainingTime;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.TaskSizes;
 import org.junit.jupiter.api.Test;
 
 class SupernetProblemTest {
@@ -56,7 +56,7 @@ class SupernetProblemTest {
 
     assertThat(finals(trained, Optional.empty()).total()).isEqualTo(300);
     assertThat(problem(trained, Optional.empty()).sizes())
-        .isEqualTo(new RemainingTime.Sizes(1, 2, 50, 500, 300));
+        .isEqualTo(new TaskSizes(1, 2, 50, 500, 1));
     assertThat(finals(ProgramSearches.of(0, true, own -> own), Optional.empty()).total())
         .isEqualTo(1000);
   }

@@ -24,6 +24,34 @@ public enum LogEvent implements Labelled {
       List.of("strategy", "epochs", "seed", "corpus", "vocabulary", "workers"),
       "A search begins. `vocabulary` is the number of words in the vocabulary. If a program"
           + " evaluates the architectures, there is no `corpus` and no `vocabulary`."),
+  SEARCH_PLANNED(
+      Level.INFO,
+      List.of(
+          "budget",
+          "epochs",
+          "minibatches",
+          "steps",
+          "buffer_from_epoch",
+          "candidates",
+          "finalists",
+          "rounds",
+          "finals_minibatches"),
+      "The controller's plan. Each epoch has `minibatches` of shared training and `steps` of the controller. Then it scores `candidates`, and trains"
+          + " `finalists` in `rounds`, the winner for `finals_minibatches`. Parts that the search lacks, or that a `budget` decides, are left out."),
+  SEARCH_PROGRESS(
+      Level.INFO,
+      List.of(
+          "phase",
+          "epoch",
+          "round",
+          "percent",
+          "best",
+          "remaining_seconds",
+          "workers",
+          "useful_workers",
+          "advice"),
+      "The controller logs this after each epoch, when a later phase or a round of the finals begins, after the number of `workers` has changed, and"
+          + " at least once a minute. `percent` is that of the budget, or else of the phase. Another worker helps if `useful_workers` is above `workers`."),
   SEARCH_FINISHED(
       Level.INFO,
       List.of("perplexity", "architecture", "seconds", "reward", "choices"),
@@ -306,9 +334,12 @@ public enum LogEvent implements Labelled {
           "round",
           "rounds",
           "round_minibatches",
-          "settings"),
+          "settings",
+          "finalist",
+          "architecture"),
       "A lease of the finals is done. `candidate` is -1 for the LSTM. `minibatches` counts from the"
-          + " start of its training, and the `round` ends at `round_minibatches`. `settings` appears if the finals try several."),
+          + " start of its training, and the `round` ends at `round_minibatches`. `settings` appears if the finals try several."
+          + " `finalist` is a name that no other model of the finals has."),
   FINALIST_DIVERGED(
       Level.INFO,
       List.of("task", "candidate", "minibatches", "restarts"),
@@ -352,6 +383,10 @@ public enum LogEvent implements Labelled {
       Level.DEBUG,
       List.of("epoch", "replaced", "size"),
       "Random cells of the full memory buffer were replaced at the end of an epoch."),
+  BUFFER_UPDATED(
+      Level.INFO,
+      List.of("epoch", "stored", "replaced", "handed_out", "size"),
+      "The memory buffer's account of an epoch: the architectures that it `stored` in free places, `replaced`, and `handed_out` for the reconstruction loss."),
   WEIGHTS_PUSHED(
       Level.DEBUG,
       List.of("task", "worker", "blocks", "version"),
@@ -407,6 +442,11 @@ public enum LogEvent implements Labelled {
           + " it tried."),
   WORKER_JOINED(
       Level.INFO, List.of("worker", "device"), "A worker asked for work for the first time."),
+  WORKER_PROGRESS(
+      Level.INFO,
+      List.of("worker", "doing", "tasks", "busy", "tokens_per_second", "seconds_per_task", "loss"),
+      "What a worker is `doing`, every 30 seconds. The other values cover the time since its last such line: `tasks` are those finished, `busy` is the share"
+          + " of the time with a task on its device, and `loss` is that of the latest task. The worker's node logs it."),
   WORKER_LEFT(
       Level.INFO,
       List.of("worker", "leases_lost"),
@@ -596,6 +636,21 @@ public enum LogEvent implements Labelled {
       Level.INFO,
       List.of("search"),
       "The search yields to another search. It saves its state and waits in the queue."),
+  SEARCH_PAUSED(
+      Level.INFO, List.of("search"), "A user has paused the search. Workers finish their leases."),
+  SEARCH_CONTINUED(Level.INFO, List.of("search"), "A user has ended the pause."),
+  SEARCH_SUSPENDED(
+      Level.INFO,
+      List.of("search", "trials"),
+      "The leader's node is ending, and has saved the search. Workers keep this many `trials` running for the next leader."),
+  TRIAL_KEPT(
+      Level.INFO,
+      List.of("trial"),
+      "The search has no leader, and this node lets the trial run on."),
+  TRIAL_REJOINED(
+      Level.INFO,
+      List.of("trial"),
+      "The new leader has leased a trial to the worker that kept it running."),
   SEARCH_BROKEN(
       Level.ERROR,
       List.of("search", "reason", "retry_seconds"),

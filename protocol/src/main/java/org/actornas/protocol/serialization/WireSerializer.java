@@ -52,6 +52,7 @@ public final class WireSerializer extends SerializerWithStringManifest
           entry("C15", ControllerProtocol.Status.class),
           entry("C8", ControllerProtocol.PauseSearch.class),
           entry("C9", ControllerProtocol.ContinueSearch.class),
+          entry("C17", ControllerProtocol.ReserveTasks.class),
           entry("C10", ControllerProtocol.WithdrawRequest.class),
           entry("C11", ControllerProtocol.ReachedRung.class),
           entry("K7", WorkerProtocol.LeaseGranted.class),
@@ -78,7 +79,9 @@ public final class WireSerializer extends SerializerWithStringManifest
           entry("H19", HostProtocol.StageOfRun.class),
           entry("N1", NodeProtocol.Assigned.class),
           entry("N2", NodeProtocol.Unassigned.class),
-          entry("N3", NodeProtocol.Drain.class));
+          entry("H20", HostProtocol.StoreLog.class),
+          entry("N3", NodeProtocol.Drain.class),
+          entry("N4", NodeProtocol.KeepTrials.class));
 
   private final Map<String, WireForm> byManifest = new HashMap<>();
   private final Map<Class<?>, WireForm> byType = new HashMap<>();

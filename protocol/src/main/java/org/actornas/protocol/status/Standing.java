@@ -16,6 +16,7 @@ import org.actornas.protocol.work.Report.NamedNumber;
  * @param trainLoss the mean training loss of this epoch so far
  * @param bufferCapacity the capacity of the memory buffer; 0 if the strategy has none
  * @param metrics the current values of metrics, named like their columns in epochs.csv
+ * @param remainingSeconds the estimated time until the search ends; NaN if there is no estimate
  */
 public record Standing(
     int epoch,
@@ -26,10 +27,45 @@ public record Standing(
     double trainLoss,
     int bufferCapacity,
     Objectives objectives,
-    List<NamedNumber> metrics) {
+    List<NamedNumber> metrics,
+    double remainingSeconds) {
 
   public Standing {
     metrics = List.copyOf(metrics);
+  }
+
+  /** The progress without an estimate of the time left. */
+  public Standing(
+      int epoch,
+      int epochs,
+      String phase,
+      int done,
+      int total,
+      double trainLoss,
+      int bufferCapacity,
+      Objectives objectives,
+      List<NamedNumber> metrics) {
+    this(
+        epoch,
+        epochs,
+        phase,
+        done,
+        total,
+        trainLoss,
+        bufferCapacity,
+        objectives,
+        metrics,
+        Double.NaN);
+  }
+
+  public Standing withRemaining(double seconds) {
+    return new Standing(
+        epoch, epochs, phase, done, total, trainLoss, bufferCapacity, objectives, metrics, seconds);
+  }
+
+  /** Whether the best value is that of a finalist, and not of the shared weights. */
+  public boolean bestIsOfFinalist() {
+    return phase.equals("finals") && done > 0;
   }
 
   /**

@@ -4,10 +4,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ProtocolException;
+import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.actornas.protocol.weights.WeightsAddress;
 
 /**
@@ -15,22 +16,54 @@ import org.actornas.protocol.weights.WeightsAddress;
  * and blocks until the copy is complete.
  */
 public final class FolderCopier implements FolderShelf {
-  private final WeightsAddress leader;
   private final TransferSettings settings;
   private final String node;
+
+  /** Empty between two leaders. */
+  private Optional<WeightsAddress> leader;
 
   /**
    * @param leader the address of the {@link WeightsServer}
    * @param node the name of this node
    */
   public FolderCopier(WeightsAddress leader, TransferSettings settings, String node) {
-    this.leader = leader;
+    this.leader = Optional.of(leader);
     this.settings = settings;
     this.node = node;
   }
 
   public String node() {
     return node;
+  }
+
+  /** Returns a copier to the same leader, which changes its leader independently of this one. */
+  public synchronized FolderCopier copy() {
+    return new FolderCopier(leader.orElseThrow(), settings, node);
+  }
+
+  /** Lets all copies fail until this copier {@linkplain #follow follows} another one. */
+  public synchronized void loseLeader() {
+    leader = Optional.empty();
+  }
+
+  /** Copies to the leader of another copier from now on. */
+  public synchronized void follow(FolderCopier other) {
+    leader = other.leader;
+    notifyAll();
+  }
+
+  public synchronized boolean hasLeader() {
+    return leader.isPresent();
+  }
+
+  public synchronized void awaitLeader() throws InterruptedException {
+    while (leader.isEmpty()) {
+      wait();
+    }
+  }
+
+  private synchronized WeightsAddress leader() throws ConnectException {
+    return leader.orElseThrow(() -> new ConnectException("the search has no leader"));
   }
 
   @Override
@@ -42,8 +75,9 @@ public final class FolderCopier implements FolderShelf {
   }
 
   private static void requireEnd(InputStream answer) throws IOException {
-    if (answer.read() >= 0) {
-      throw new ProtocolException("the leader has not confirmed the copy");
+    String failure = new String(answer.readAllBytes(), StandardCharsets.UTF_8);
+    if (!failure.isEmpty()) {
+      throw new IOException(failure);
     }
   }
 
@@ -56,7 +90,16 @@ public final class FolderCopier implements FolderShelf {
 
   /** Downloads the snapshot of the search's code. */
   public byte[] code() throws IOException {
-    try (FrameChannel frames = request(LeaderRequests.CODE, new byte[0])) {
+    return download(LeaderRequests.CODE);
+  }
+
+  /** Downloads the snapshot of the search's text. */
+  public byte[] text() throws IOException {
+    return download(LeaderRequests.TEXT);
+  }
+
+  private byte[] download(byte kind) throws IOException {
+    try (FrameChannel frames = request(kind, new byte[0])) {
       return PieceStream.from(frames, () -> {}).readAllBytes();
     }
   }
@@ -88,7 +131,7 @@ public final class FolderCopier implements FolderShelf {
 
   private FrameChannel request(byte kind, byte[] fields) throws IOException {
     FrameChannel frames =
-        new FrameChannel(Connection.open(leader, settings.pieceTimeout(), settings.tls()));
+        new FrameChannel(Connection.open(leader(), settings.pieceTimeout(), settings.tls()));
     try {
       frames.send(Frame.of(kind, 0, fields, List.of()));
       return frames;

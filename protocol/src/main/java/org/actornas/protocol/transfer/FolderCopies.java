@@ -9,11 +9,13 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ProtocolException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import org.actornas.protocol.work.Work;
 
@@ -26,7 +28,7 @@ import org.actornas.protocol.work.Work;
  *
  * <pre>
  * kind      fields       followed by               answer
- * 6 Save    name:UTF     the pieces of the copy    an empty piece
+ * 6 Save    name:UTF     the pieces of the copy    why it failed; nothing if it is saved
  * 7 Load    name:UTF                               the pieces of the copy; none if there is no copy
  * </pre>
  */
@@ -41,6 +43,14 @@ final class FolderCopies implements FolderShelf {
    */
   private static final Pattern NAME =
       Pattern.compile(EVALUATION + "|" + Work.TrainFromScratch.PREFIX + "[-\\d]{1,80}");
+
+  /**
+   * A program's folder may take a tenth of the free space, because its trial can do without a copy.
+   */
+  private static final int PROGRAM_SHARE = 10;
+
+  /** A finalist's state may take half. The rest is for checkpoints. */
+  private static final int STATE_SHARE = 2;
 
   private final Path folder;
 
@@ -60,14 +70,10 @@ final class FolderCopies implements FolderShelf {
     String name = new DataInputStream(new ByteArrayInputStream(request.fields())).readUTF();
     Path copy = file(name);
     if (request.kind() == SAVE) {
-      replace(
+      save(
           copy,
-          file ->
-              write(
-                  PieceStream.from(frames, () -> {}),
-                  file,
-                  Files.getFileStore(folder).getUsableSpace()));
-      PieceStream.end(frames);
+          name.startsWith(Work.TrainFromScratch.PREFIX) ? STATE_SHARE : PROGRAM_SHARE,
+          frames);
     } else {
       OutputStream pieces = PieceStream.to(frames);
       if (Files.exists(copy)) {
@@ -76,6 +82,22 @@ final class FolderCopies implements FolderShelf {
       // no try-with-resources, because closing marks the copy as complete even after a failure
       pieces.close();
     }
+  }
+
+  /** A failure reaches the worker only if its whole copy is read first. */
+  private void save(Path copy, int share, FrameChannel frames) throws IOException {
+    InputStream pieces = PieceStream.from(frames, () -> {});
+    String failure = "";
+    try {
+      replace(
+          copy, file -> write(pieces, file, Files.getFileStore(folder).getUsableSpace(), share));
+    } catch (NoRoomException e) {
+      pieces.transferTo(OutputStream.nullOutputStream());
+      failure = String.valueOf(e.getMessage());
+    }
+    OutputStream answer = PieceStream.to(frames);
+    answer.write(failure.getBytes(StandardCharsets.UTF_8));
+    answer.close();
   }
 
   private Path file(String name) throws ProtocolException {
@@ -129,24 +151,36 @@ final class FolderCopies implements FolderShelf {
   }
 
   /**
-   * Writes a copy. The copy may use at most a tenth of the free space, so that the disk has room
-   * for checkpoints.
+   * Writes a copy.
    *
    * @param free the free space of the disk, in bytes
+   * @param share the copy may take one of this many parts of it
    */
-  static void write(InputStream copy, Path file, long free) throws IOException {
-    long room = free / 10;
+  static void write(InputStream copy, Path file, long free, int share) throws IOException {
+    long room = free / share;
     try (OutputStream out = Files.newOutputStream(file)) {
       byte[] bytes = new byte[1 << 16];
       for (int count = copy.read(bytes); count >= 0; count = copy.read(bytes)) {
         room -= count;
         if (room < 0) {
-          throw new ProtocolException(
-              "the copy of a program's folder needs more than a tenth of the %,d free bytes in %s"
-                  .formatted(free, file.getParent()));
+          throw new NoRoomException(
+              String.format(
+                  Locale.ROOT,
+                  "the core node's disk is nearly full: the copy needs more than %d %% of the %,d free bytes in %s",
+                  100 / share,
+                  free,
+                  file.getParent()));
         }
         out.write(bytes, 0, count);
       }
+    }
+  }
+
+  private static final class NoRoomException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    NoRoomException(String message) {
+      super(message);
     }
   }
 }

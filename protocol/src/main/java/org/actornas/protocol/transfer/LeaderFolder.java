@@ -39,6 +39,11 @@ public interface LeaderFolder {
     throw new ProtocolException("the search has no code");
   }
 
+  /** The snapshot of the search's text. */
+  default Path text() throws IOException {
+    throw new ProtocolException("the search has no text");
+  }
+
   /** Replaces the folder of an evaluation, or rejects the files. */
   default Receipt receive(Delivery delivery, Arrival files) throws IOException {
     return Receipt.NOT_LEASED;

@@ -19,22 +19,26 @@ import java.nio.file.Files;
  * 12 Code                                          the snapshot
  * 13 Deliver   name:UTF node:UTF bytes:int64       a receipt; or nothing, which asks for the files
  *                                                  and is followed by a receipt
+ * 16 Text                                          the snapshot of the text
  * </pre>
  */
 final class LeaderRequests {
   static final byte CODE = 12;
   static final byte DELIVER = 13;
+  static final byte TEXT = 16;
 
   private LeaderRequests() {}
 
   static boolean isRequest(Frame.Head message) {
-    return message.kind() == CODE || message.kind() == DELIVER;
+    return message.kind() == CODE || message.kind() == TEXT || message.kind() == DELIVER;
   }
 
   static void answer(Frame.Head request, FrameChannel frames, LeaderFolder run) throws IOException {
     OutputStream answer = PieceStream.to(frames);
     if (request.kind() == CODE) {
       Files.copy(run.code(), answer);
+    } else if (request.kind() == TEXT) {
+      Files.copy(run.text(), answer);
     } else {
       LeaderFolder.Receipt receipt =
           run.receive(

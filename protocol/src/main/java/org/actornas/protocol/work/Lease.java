@@ -16,7 +16,7 @@ import java.time.Duration;
 public record Lease(
     LeaseId id, Duration timeout, Work work, long policyVersion, long weightsVersion) {
   /**
-   * The most bytes that a lease can use for its architectures. Akka limits messages to 256 KiB, of
+   * The most bytes that a lease can use for its architectures. A lease has at most 256 KiB, of
    * which 4 KiB are reserved for the rest of the lease.
    */
   public static final long MAX_BYTES = (256L << 10) - 4096;

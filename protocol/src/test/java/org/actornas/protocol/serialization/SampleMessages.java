@@ -23,6 +23,7 @@ import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.WeightsAddress;
+import org.actornas.protocol.work.Claim;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
@@ -257,7 +258,11 @@ final class SampleMessages {
             "nas.run.seed = 3",
             ref(refs, "controller"),
             new WeightsAddress("10.0.0.7", 40123, "0f1e"),
-            "run-1"));
+            "run-1"),
+        new NodeProtocol.KeepTrials(),
+        new ControllerProtocol.ReserveTasks(List.of(new Claim(7, "worker-1"))),
+        new HostProtocol.StoreLog(
+            "worker", List.of(new HostProtocol.LogLine("lstm", "{}")), ref(refs, "node")));
   }
 
   // deserialization does not check the message type of an actor reference either

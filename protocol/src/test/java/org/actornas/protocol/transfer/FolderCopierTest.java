@@ -160,11 +160,12 @@ class FolderCopierTest {
   @Test
   void a_copy_may_use_a_tenth_of_the_free_space() throws IOException {
     Path file = dir.resolve("17.zip");
-    FolderCopies.write(new ByteArrayInputStream(new byte[10]), file, 100);
+    FolderCopies.write(new ByteArrayInputStream(new byte[10]), file, 100, 10);
 
     assertThat(file).hasSize(10);
-    assertThatThrownBy(() -> FolderCopies.write(new ByteArrayInputStream(new byte[11]), file, 100))
-        .hasMessageContaining("more than a tenth of the 100 free bytes");
+    assertThatThrownBy(
+            () -> FolderCopies.write(new ByteArrayInputStream(new byte[11]), file, 100, 10))
+        .hasMessageContaining("more than 10 % of the 100 free bytes");
   }
 
   @Test

@@ -94,6 +94,11 @@ public final class CorpusFolder {
     }
   }
 
+  /** Lists the files that {@link #load} reads, in their order. */
+  public static List<Path> files(Path path) {
+    return SplitFiles.of(path);
+  }
+
   /**
    * Checks that the files of a corpus exist and are readable. Does not read the files.
    *

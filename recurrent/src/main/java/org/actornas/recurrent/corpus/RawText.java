@@ -52,6 +52,14 @@ public final class RawText {
         name, folder.texts(), folder.omissions(), SplitFiles.joinedSplits(path).or(folder::doubt));
   }
 
+  /** Lists the files that {@link #read} takes its text from, in their order. */
+  public static List<Path> files(Path path, String field) {
+    requireExists(path);
+    return Files.isDirectory(path) && !SplitFiles.areIn(path)
+        ? TextFolder.read(path, field).files().stream().map(path::resolve).toList()
+        : SplitFiles.of(path);
+  }
+
   /**
    * Checks a path without reading it.
    *

@@ -48,6 +48,7 @@ final class TextFolder {
   private final Path root;
   private final String field;
   private final List<byte[]> texts = new ArrayList<>();
+  private final List<Path> files = new ArrayList<>();
   private final Set<String> hashes = new HashSet<>();
   private final Map<Omission, List<Path>> leftOut = new EnumMap<>(Omission.class);
   private Optional<String> doubt = Optional.empty();
@@ -89,6 +90,11 @@ final class TextFolder {
           .with(folder.doubt);
     }
     return folder;
+  }
+
+  /** The files that were read, relative to the folder. */
+  List<Path> files() {
+    return files;
   }
 
   /** The text of each file, as UTF-8. */
@@ -204,6 +210,7 @@ final class TextFolder {
     bytes += text.length;
     RawFile.requireRoom(root, bytes);
     texts.add(text);
+    files.add(root.relativize(file));
     Optional<String> misread = Misreadings.ofRawFile(file, text);
     misreading = misreading.or(() -> misread);
     misreadBytes += misread.isPresent() ? text.length : 0;

@@ -58,6 +58,12 @@ public record BudgetUse(long trials, double seconds, double share) {
                 (long) trials, NamedNumber.find(all, SECONDS), NamedNumber.find(all, SHARE)));
   }
 
+  /** The completed share of the budget, or else of the phase, from 0 to 1. */
+  public static double fraction(Standing now) {
+    double ofPhase = now.total() <= 0 ? 0 : Math.min(1, (double) now.done() / now.total());
+    return in(now).map(BudgetUse::share).filter(share -> !Double.isNaN(share)).orElse(ofPhase);
+  }
+
   public List<NamedNumber> metrics() {
     return List.of(
         new NamedNumber(TRIALS, (double) trials),

@@ -39,7 +39,8 @@ public final class ShownObjectives {
             now.trainLoss(),
             now.bufferCapacity(),
             loss,
-            now.metrics());
+            now.metrics(),
+            now.remainingSeconds());
   }
 
   /** Replaces the default objective of a program by the loss. Leaves other objectives unchanged. */

@@ -361,7 +361,13 @@ public record SearchConfig(
    * @param maxFiles the most bytes that a trial sends to the core node, besides its output
    * @param keepFiles how many of the best architectures keep their files; empty for all
    */
-  public record Shipping(boolean snapshot, String code, long maxFiles, OptionalInt keepFiles) {
+  public record Shipping(
+      boolean snapshot, String code, String text, long maxFiles, OptionalInt keepFiles) {
+    /** The snapshot of the text, if it was sent, and the text's name and hash. */
+    public CodeVersion sentText() {
+      return CodeVersion.of(text);
+    }
+
     public CodeVersion version() {
       CodeVersion submitted = CodeVersion.of(code);
       return snapshot ? submitted : new CodeVersion("", submitted.script());
@@ -423,6 +429,37 @@ public record SearchConfig(
         node.log(),
         shipping,
         node.cluster(),
+        values);
+  }
+
+  /** Returns a copy that reads the text at another place. */
+  public SearchConfig withText(Path path) {
+    return new SearchConfig(
+        run,
+        new ConfiguredCorpus(path.toString(), corpus.reading(), corpus.maxScored()),
+        writtenSpace,
+        goals,
+        startWith,
+        ownYardstick,
+        model,
+        regularization,
+        search,
+        policy,
+        evaluation,
+        scratch,
+        finals,
+        yardstick,
+        finalsChoose,
+        study,
+        workers,
+        checkpoints,
+        weights,
+        threads,
+        gpuMath,
+        precision,
+        log,
+        shipping,
+        cluster,
         values);
   }
 

@@ -339,6 +339,7 @@ final class SearchKeys {
               SearchConfig.Shipping.class,
               flag("evaluation.snapshot"),
               Key.text("run.code", "a text", any -> true),
+              Key.text("run.text", "a text", any -> true),
               size("evaluation.max-files", 0),
               Key.wholeOr("all", "evaluation.keep-files", 1, 1_000_000_000)),
           ClusterKeys.ALL,

@@ -189,8 +189,7 @@ public final class FinishedRun {
                 parts.config().plan(),
                 parts.corpusFacts(),
                 epochs(doubts),
-                trials(ended.how()),
-                Instant.EPOCH)
+                trials(ended.how()))
             .with(installWinner(ended.how(), doubts));
     // a program may raise a doubt in any trial, also in one that the result does not rest on
     boolean needsAll = problem.presentation().program().isPresent() && !result.ranksAllTrials();

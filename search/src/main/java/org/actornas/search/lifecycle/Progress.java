@@ -24,16 +24,25 @@ public record Progress(
     int workers,
     int busyWorkers,
     double tokensPerSecond) {
+  /** The progress with the controller's estimate of the time left. */
+  public static Progress of(
+      Standing standing, Duration elapsed, int workers, int busyWorkers, double tokensPerSecond) {
+    double left = standing.remainingSeconds();
+    return new Progress(
+        standing,
+        elapsed,
+        Double.isNaN(left) ? null : Duration.ofMillis(Math.round(1000 * left)),
+        workers,
+        busyWorkers,
+        tokensPerSecond);
+  }
+
   public ShownPhase phase() {
     return ShownPhase.of(Phase.labelled(standing.phase()));
   }
 
   /** The completed fraction of the budget, or else of the phase, from 0 to 1. */
   public double fraction() {
-    double share = BudgetUse.in(standing).map(BudgetUse::share).orElse(Double.NaN);
-    if (!Double.isNaN(share)) {
-      return share;
-    }
-    return standing.total() <= 0 ? 0 : Math.min(1, (double) standing.done() / standing.total());
+    return BudgetUse.fraction(standing);
   }
 }

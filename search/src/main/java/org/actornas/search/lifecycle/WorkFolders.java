@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.actornas.checkpoint.Disk;
+import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.Sha256;
 import org.actornas.programs.files.CodeFolder;
@@ -22,6 +23,7 @@ import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.transfer.FolderArchive;
 import org.actornas.protocol.transfer.FolderCopier;
+import org.actornas.runs.CodeVersion;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SearchProgram;
@@ -95,6 +97,26 @@ public final class WorkFolders {
             StartFolder.KEY,
             ConfigUtil.quoteString(project.toString()),
             command.stream().map(ConfigUtil::quoteString).toList());
+  }
+
+  /** Downloads a search's text if it was sent, and returns its place. */
+  public Optional<Path> text(SearchConfig search, String identity, FolderCopier leader)
+      throws IOException, SearchFailedException {
+    Path texts = RunFile.TEXT.in(of(identity));
+    CodeVersion sent = search.shipping().sentText();
+    Optional<Path> text = SentText.in(texts, search);
+    if (text.isPresent() && Files.notExists(text.get())) {
+      byte[] archive = leader.text();
+      if (!Sha256.brief(archive).equals(sent.snapshot())) {
+        throw new SearchFailedException(
+            SearchFailedException.Reason.FILES,
+            "the run's file text/%s.zip is damaged. Submit the search again"
+                .formatted(sent.snapshot()));
+      }
+      FileChanges.unfenced().write(sent.in(Files.createDirectories(texts)), archive);
+      SentText.unpack(texts, sent);
+    }
+    return text;
   }
 
   /** The download holds no lock, because a leader that has vanished may never answer. */
@@ -178,6 +200,7 @@ public final class WorkFolders {
   }
 
   private static void free(Path run, boolean isFinished) throws IOException {
+    Disk.deleteAny(RunFile.TEXT.in(run));
     for (Path copy : list(RunFile.CODE.in(run))) {
       CodeFolder.free(copy);
     }

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.actornas.controller.Controller;
 import org.actornas.protocol.log.LogEvent;
-import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.SearchActors;
 import org.actornas.search.config.SearchConfig;
@@ -55,14 +54,7 @@ public final class LocalSearch implements SearchRunner {
         new SearchParts(
             config, request.run().path(), request.workload(), request.java(), Optional.empty());
     SearchActors.Resources resources = LifeCycle.open(parts, request.run().path(), hostName());
-    LogEvent.SEARCH_STARTED.log(
-        LOG,
-        config.run().strategy().label(),
-        config.search().epochs(),
-        config.run().seed(),
-        parts.corpusFacts().map(CorpusFacts::name),
-        parts.corpusFacts().map(CorpusFacts::vocabulary),
-        config.workers().count());
+    parts.logStart(config.workers().count());
     CompletableFuture<Controller.Ended> result = new CompletableFuture<>();
     ProgressReport report = new ProgressReport(request.listener(), parts, request.started());
     ActorSystem<SearchGuardian.Command> system =

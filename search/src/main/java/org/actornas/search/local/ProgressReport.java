@@ -7,7 +7,6 @@ import org.actornas.protocol.ControllerProtocol.Status;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.runs.RemainingTime;
 import org.actornas.search.lifecycle.Progress;
 import org.actornas.search.lifecycle.ProgressListener;
 import org.actornas.search.problem.SearchParts;
@@ -20,7 +19,7 @@ final class ProgressReport {
   private final ProgressListener listener;
   private final SearchParts parts;
   private final long started;
-  private final RemainingTime remaining;
+
   private int workers;
   private int busyWorkers;
 
@@ -31,7 +30,6 @@ final class ProgressReport {
     this.listener = listener;
     this.parts = parts;
     this.started = started;
-    this.remaining = parts.remainingTime();
   }
 
   /** The controller has sent its status. Called several times a second. */
@@ -46,20 +44,12 @@ final class ProgressReport {
   }
 
   void epochFinished(Controller.EpochFinished finished) {
-    Progress end = progress(finished.standing());
-    remaining.epochEnded(finished.took(), end.elapsed());
-    listener.epochFinished(end);
+    listener.epochFinished(progress(finished.standing()));
   }
 
   private Progress progress(Standing now) {
     Duration elapsed = LocalSearch.since(started);
-    long tokens = parts.tokens();
-    return new Progress(
-        now,
-        elapsed,
-        remaining.estimate(now, elapsed, tokens),
-        workers,
-        busyWorkers,
-        tokens / (elapsed.toMillis() / 1000.0));
+    return Progress.of(
+        now, elapsed, workers, busyWorkers, parts.tokens() / (elapsed.toMillis() / 1000.0));
   }
 }

@@ -54,14 +54,21 @@ public final class ConsoleLine {
     return line.toString();
   }
 
-  /** Formats a log file line, omitting the keys common to all lines. */
-  public String of(JsonNode event) {
+  /**
+   * Formats a log file line, omitting the keys common to all lines.
+   *
+   * @param isOfOneSearch whether the lines around it are of the same search, but of several nodes
+   */
+  public String of(JsonNode event, boolean isOfOneSearch) {
     StringBuilder line =
         begun(
             Instant.parse(event.path("time").asText()),
             event.path("level").asText(),
             event.path("event").asText(event.path("message").asText()));
-    if (event.path("role").asText().equals(CORE) && !event.has("search")) {
+    boolean isOfCore = event.path("role").asText().equals(CORE);
+    if (isOfOneSearch && !isOfCore && !event.has("worker")) {
+      line.append(" node=").append(value(event.path("node").asText()));
+    } else if (!isOfOneSearch && isOfCore && !event.has("search")) {
       String run = event.path("run").asText(); // a core node can lead several searches
       line.append(run.isEmpty() ? "" : " run=" + run);
     }

@@ -44,7 +44,13 @@ public record RecordedLog(List<Path> files) {
       return isAtLeast(line.path("level").asText())
           && is(event, line.path("event"))
           && is(worker, line.path("worker"))
-          && is(run, line.path("run"));
+          && is(run, line.path("run"))
+          && !isChatter(line);
+    }
+
+    /** A library's lines say nothing about a search on a cluster that its own events do not say. */
+    private boolean isChatter(JsonNode line) {
+      return !run.isEmpty() && least.toInt() >= Level.INFO.toInt() && !line.has("event");
     }
 
     private static boolean is(String wanted, JsonNode value) {
@@ -74,10 +80,10 @@ public record RecordedLog(List<Path> files) {
   }
 
   /**
-   * Finds the log files of a run. A search on a cluster logs to the files of the nodes, but {@code
-   * nas train} logs to the run's own folder.
+   * Finds the log files of a run. On a cluster, its folder has the lines of all nodes from the
+   * level info on, and the nodes' own files have the rest.
    */
-  public static RecordedLog ofRun(Path run, Path nodeLogs) throws IOException {
+  public static RecordedLog ofRun(Path run, Path... nodeLogs) throws IOException {
     Stream<Path> own = Stream.of(RunFile.LOGS.in(run)).filter(logs -> !Files.isSymbolicLink(logs));
     return in(
         (Run.isSubmitted(run) ? Stream.concat(Stream.of(nodeLogs), own) : own)
@@ -94,8 +100,9 @@ public record RecordedLog(List<Path> files) {
     for (Path file : files) {
       lines.addAll(newest(file, filter, limit, after));
     }
-    lines.sort(Comparator.comparing(Line::time));
-    return List.copyOf(lines.subList(Math.max(0, lines.size() - limit), lines.size()));
+    // a line may be in the log of its node, and in that of its run
+    List<Line> sorted = lines.stream().distinct().sorted(Comparator.comparing(Line::time)).toList();
+    return sorted.subList(Math.max(0, sorted.size() - limit), sorted.size());
   }
 
   private static List<Line> newest(Path file, Filter filter, int limit, Instant after)
@@ -105,6 +112,9 @@ public record RecordedLog(List<Path> files) {
       for (Optional<String> text = log.next();
           text.isPresent() && lines.size() < limit;
           text = log.next()) {
+        if (after.equals(Instant.MIN) && !text.get().contains(filter.event())) {
+          continue; // spares the parser
+        }
         Optional<Line> line = parse(text.get());
         if (line.isPresent() && !line.get().time().isAfter(after)) {
           break;

@@ -6,24 +6,28 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
+import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.spi.FilterReply;
 import ch.qos.logback.core.util.Duration;
 import ch.qos.logback.core.util.FileSize;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.Style;
 import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
 import org.slf4j.event.KeyValuePair;
 
 /**
@@ -53,8 +57,10 @@ public final class RunLogging implements AutoCloseable {
 
   private final LoggerContext context;
   private final Path file;
+  private final LogOrigin origin;
 
-  private RunLogging(LoggerContext context, Path file) {
+  private RunLogging(LoggerContext context, Path file, LogOrigin origin) {
+    this.origin = origin;
     this.context = context;
     this.file = file;
   }
@@ -105,7 +111,7 @@ public final class RunLogging implements AutoCloseable {
     context
         .getLogger(OWN)
         .setLevel(fileLevel.isGreaterOrEqual(consoleLevel) ? consoleLevel : fileLevel);
-    return new RunLogging(context, file);
+    return new RunLogging(context, file, origin);
   }
 
   private static RollingFileAppender<ILoggingEvent> file(
@@ -145,6 +151,32 @@ public final class RunLogging implements AutoCloseable {
     own.addAppender(observer);
     if (own.getEffectiveLevel().isGreaterOrEqual(Level.DEBUG)) {
       own.setLevel(Level.DEBUG);
+    }
+  }
+
+  /**
+   * Passes on the events of runs from the level info on, each as the name of its run and its JSON.
+   */
+  public void forward(BiConsumer<String, String> receiver) {
+    JsonLines lines = new JsonLines(origin);
+    observe(
+        new UnsynchronizedAppenderBase<>() {
+          @Override
+          protected void append(ILoggingEvent event) {
+            if (event.getLevel().isGreaterOrEqual(Level.INFO)
+                && JsonLines.isInCatalogue(event)
+                && !runOf(event).isEmpty()) {
+              receiver.accept(
+                  runOf(event), new String(lines.encode(event), StandardCharsets.UTF_8).strip());
+            }
+          }
+        });
+  }
+
+  /** Lets the lines that an action logs belong to a run; to none if its name is empty. */
+  public static void of(String run, Runnable action) {
+    try (MDC.MDCCloseable named = MDC.putCloseable(RUN, run)) {
+      action.run();
     }
   }
 

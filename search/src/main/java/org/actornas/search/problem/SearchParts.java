@@ -17,6 +17,7 @@ import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.task.FinalsRules;
 import org.actornas.controller.task.Subject;
+import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.transfer.FolderCopier;
 import org.actornas.protocol.trial.Objectives;
@@ -28,7 +29,6 @@ import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.CorpusFacts;
-import org.actornas.runs.RemainingTime;
 import org.actornas.runs.plan.EntropyUse;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.runs.plan.Variants;
@@ -43,6 +43,7 @@ import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.Problem;
 import org.actornas.worker.engine.Workload;
 import org.actornas.worker.lease.WorkerSettings;
+import org.slf4j.LoggerFactory;
 
 /** Creates the parts of a search from its configuration and its {@link Workload}. */
 public final class SearchParts {
@@ -122,9 +123,16 @@ public final class SearchParts {
     return supernet().flatMap(any -> corpusFacts());
   }
 
-  /** Creates the estimate for a search that begins or is resumed now. */
-  public RemainingTime remainingTime() {
-    return RemainingTime.of(problem(), corpusFacts());
+  /** Logs that the search begins or is resumed, with this many workers. */
+  public void logStart(int workers) {
+    LogEvent.SEARCH_STARTED.log(
+        LoggerFactory.getLogger(SearchParts.class),
+        config.run().strategy().label(),
+        config.search().epochs(),
+        config.run().seed(),
+        corpusFacts().map(CorpusFacts::name),
+        corpusFacts().map(CorpusFacts::vocabulary),
+        workers);
   }
 
   /** The hash of the corpus that each worker must have; empty without a corpus. */
@@ -214,7 +222,8 @@ public final class SearchParts {
             new FinalsRules(
                 config.finals(),
                 corpusFacts().map(problem::variants).orElse(Variants.NONE),
-                config.yardstickPoint())),
+                config.yardstickPoint(),
+                corpusFacts().map(problem::sizes).orElseGet(problem::sizes))),
         new LeaseDesk.Rules(
             corpusHash(),
             config.workers().leaseTimeout(),
@@ -295,7 +304,11 @@ public final class SearchParts {
    * @param progress a counter that the engine increments as it works
    */
   public Engine engine(Device device, AtomicLong progress) {
-    return workload.engine(new Workload.Seat(config.session(device), progress, folder, copier));
+    return workload.engine(seat(device, progress));
+  }
+
+  public Workload.Seat seat(Device device, AtomicLong progress) {
+    return new Workload.Seat(config.session(device), progress, folder, copier);
   }
 
   /**

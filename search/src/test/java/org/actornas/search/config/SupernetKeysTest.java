@@ -4,17 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.programs.process.ProgramVariables;
-import org.actornas.protocol.status.Standing;
-import org.actornas.protocol.trial.Phase;
-import org.actornas.runs.RemainingTime;
 import org.actornas.search.notes.SettingNote;
 import org.actornas.search.notes.SettingNotes;
-import org.actornas.worker.engine.Problem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,21 +113,6 @@ class SupernetKeysTest {
     assertThat(alive.evaluation().keepsAlive()).isTrue();
     assertThat(alive.searchOf(""))
         .isEqualTo(config("evaluation.kind=command").settings().searchOf(""));
-  }
-
-  @Test
-  void the_remaining_time_includes_the_finals_at_the_speed_of_the_last_epoch() throws Exception {
-    Problem problem =
-        config("finals.minibatches=2800 finals.candidates=1 search.final-samples=1")
-            .settings()
-            .problem();
-    RemainingTime time = RemainingTime.of(problem, Optional.empty());
-    time.epochEnded(Duration.ofSeconds(10), Duration.ofSeconds(10));
-    Standing now =
-        new Standing(2, 2, Phase.SHARED.label(), 0, 200, 1, 0, problem.objectives(), List.of());
-
-    assertThat(time.estimate(now, Duration.ofSeconds(10), 0))
-        .isBetween(Duration.ofSeconds(110), Duration.ofSeconds(111));
   }
 
   @Test

@@ -97,7 +97,7 @@ class ProgressReportTest {
 
     assertThat(epochs).extracting(Progress::standing).containsExactly(STANDING);
     assertThat(seen).isEmpty();
-    report.status(new Status(STANDING, List.of(), "", 0, 0, false));
-    assertThat(seen.get(0).remaining()).isPositive();
+    report.status(new Status(STANDING.withRemaining(90), List.of(), "", 0, 0, false));
+    assertThat(seen.get(0).remaining()).hasSeconds(90);
   }
 }

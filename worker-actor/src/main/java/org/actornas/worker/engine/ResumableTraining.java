@@ -1,7 +1,6 @@
 package org.actornas.worker.engine;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -57,7 +56,7 @@ public record ResumableTraining(FolderShelf shelf, Path workspace, Runnable prog
       if (Thread.currentThread().isInterrupted()) {
         throw new CancellationException("the training was interrupted");
       }
-      throw new UncheckedIOException("the state of a training can't be moved: " + e, e);
+      throw new StorageException("the state of a training can't be moved: " + e, e);
     }
   }
 

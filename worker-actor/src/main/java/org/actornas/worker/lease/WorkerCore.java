@@ -39,6 +39,7 @@ import org.actornas.tensorflow.DeviceMemoryException;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.ExplainedFailureException;
 import org.actornas.worker.engine.Replica;
+import org.actornas.worker.engine.StorageException;
 import org.actornas.worker.engine.UnfitEngineException;
 import org.actornas.worker.lease.LeasedTask.Stage;
 import org.jspecify.annotations.Nullable;
@@ -128,6 +129,10 @@ public final class WorkerCore {
   /** The task that the worker is busy with. */
   public Optional<Long> currentTask() {
     return tasks.stream().findFirst().map(task -> task.lease.taskId());
+  }
+
+  public Optional<Work> currentWork() {
+    return tasks.stream().findFirst().map(task -> task.lease.work());
   }
 
   // ---- the controller
@@ -481,6 +486,8 @@ public final class WorkerCore {
       tasks.forEach(each -> giveBack(each.lease, reason, true));
       tasks.clear();
       actions.add(new WorkerAction.End(Optional.of(reason)));
+    } else if (root instanceof StorageException) {
+      fail(task, String.valueOf(root.getMessage()), null, true);
     } else if (root instanceof ExplainedFailureException) {
       fail(task, String.valueOf(root.getMessage()), null, false);
     } else {

@@ -1,0 +1,119 @@
+package org.actornas.controller.scaling;
+
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.function.IntUnaryOperator;
+import org.actornas.controller.finals.StagesLeft;
+import org.actornas.controller.task.Task;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.work.Share;
+import org.actornas.runs.plan.TaskSizes;
+
+/**
+ * Estimates how long the stages after the epochs take with the present workers. The speed of shared
+ * training stands in until a stage has finished a lease. Times are nanoseconds from a monotonic
+ * clock.
+ */
+final class ClosingTime {
+  /** Scoring has no backward pass, which takes twice as long as the forward pass. */
+  private static final int SCORING_SPEEDUP = 3;
+
+  /** The weight of a stage's earlier leases in its speed, after each further one. */
+  private static final double MEMORY = 0.7;
+
+  private final TaskSizes sizes;
+  private final WorkerSpeeds speeds;
+  private final Map<Long, Start> starts = new HashMap<>();
+  private final Map<Phase, Speed> measured = new EnumMap<>(Phase.class);
+
+  /**
+   * @param steps the steps of each worker; 1 for a whole retraining
+   */
+  private record Start(long time, double steps) {}
+
+  private record Speed(double nanos, double steps) {
+    Speed then(Speed next) {
+      return new Speed(MEMORY * nanos + next.nanos, MEMORY * steps + next.steps);
+    }
+  }
+
+  ClosingTime(TaskSizes sizes, WorkerSpeeds speeds) {
+    this.sizes = sizes;
+    this.speeds = speeds;
+  }
+
+  void leased(Task.ScratchTraining task, int parts, long now) {
+    double steps =
+        task.stage() == Phase.FINALS
+            ? Share.cost(parts) * (double) (task.until() - task.finalist().done())
+            : 1;
+    starts.put(task.id(), new Start(now, steps));
+  }
+
+  void finished(Task.ScratchTraining task, long now) {
+    Start start = starts.remove(task.id());
+    if (start != null) {
+      measured.merge(
+          task.stage(), new Speed((double) (now - start.time()), start.steps()), Speed::then);
+    }
+  }
+
+  /**
+   * Returns the estimate, or NaN if no speed is known.
+   *
+   * @param perModel the workers of each model, by the number of models
+   */
+  double nanos(StagesLeft left, int workers, IntUnaryOperator perModel, long now) {
+    double scoring =
+        left.races() == 0
+            ? 0
+            : turns(left.races(), workers)
+                * left.passes()
+                / left.races()
+                * sizes.pass()
+                * perUnit()
+                / SCORING_SPEEDUP;
+    double perRetraining = perStep(Phase.RETRAINING, sizes.retraining());
+    double perMinibatch = perStep(Phase.FINALS, sizes.finalsMinibatch());
+    double retraining =
+        left.retrainings() == 0 ? 0 : turns(left.retrainings(), workers) * perRetraining;
+    double finals =
+        left.rounds().stream()
+            .mapToDouble(
+                round -> perMinibatch * steps(round, workers, perModel.applyAsInt(round.models())))
+            .sum();
+    double perStep = left.retrainings() > 0 ? perRetraining : perMinibatch;
+    double underWay =
+        starts.values().stream()
+            .mapToDouble(start -> Math.min((double) (now - start.time()), perStep * start.steps()))
+            .average()
+            .orElse(0);
+    return Math.max(0, scoring + retraining + finals - underWay);
+  }
+
+  /** The steps of the busiest worker in a round. */
+  private static double steps(StagesLeft.Round round, int workers, int parts) {
+    LongSummaryStatistics lengths =
+        round.minibatches().stream().mapToLong(Long::longValue).summaryStatistics();
+    double inTurns =
+        turns(round.minibatches().size(), Math.max(1, workers / parts)) * lengths.getAverage();
+    return Share.cost(parts) * Math.max((double) lengths.getMax(), inTurns);
+  }
+
+  private static double turns(int tasks, int atOnce) {
+    return Math.ceil((double) tasks / atOnce);
+  }
+
+  private double perStep(Phase stage, double size) {
+    Speed speed = measured.get(stage);
+    return speed == null ? size * perUnit() : speed.nanos() / speed.steps();
+  }
+
+  private double perUnit() {
+    double training = speeds.training().usual() / sizes.minibatch();
+    double evaluating = speeds.evaluating().usual() / sizes.evaluation();
+    return training > 0 ? training : evaluating > 0 ? evaluating : Double.NaN;
+  }
+}

@@ -1,0 +1,141 @@
+package org.actornas.search.lifecycle;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.actornas.checkpoint.Disk;
+import org.actornas.checkpoint.Sha256;
+import org.actornas.programs.files.CodeArchive;
+import org.actornas.recurrent.ConfiguredCorpus;
+import org.actornas.runs.CodeVersion;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.search.text.FailureText;
+
+/**
+ * The text that travels with a search. {@code run.text} has the hash of its snapshot if there is
+ * one, and its name and the hash of its files, as a {@link CodeVersion} has them.
+ */
+public final class SentText {
+  public static final String KEY = "nas.run.text";
+
+  private final Path path;
+  private final List<Path> files;
+
+  private SentText(Path path, List<Path> files) {
+    this.path = path;
+    this.files = files;
+  }
+
+  /** Finds the files of a search's text; empty if it has none, or the bundled one. */
+  public static Optional<SentText> of(SearchConfig search) throws SearchFailedException {
+    Optional<ConfiguredCorpus> text = search.text().filter(corpus -> !corpus.isGlosses());
+    return text.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new SentText(Path.of(text.get().path()), text.get().files()));
+  }
+
+  public long bytes() {
+    return files.stream().mapToLong(file -> file.toFile().length()).sum();
+  }
+
+  public int count() {
+    return files.size();
+  }
+
+  public String name() {
+    return name(path);
+  }
+
+  private static String name(Path text) {
+    return String.valueOf(text.toAbsolutePath().normalize().getFileName());
+  }
+
+  /** Returns a ZIP file with the text's file or folder at its top. */
+  public byte[] archive() throws IOException {
+    return CodeArchive.of(path.resolveSibling(""), files);
+  }
+
+  /**
+   * Returns the value of {@link #KEY}.
+   *
+   * @param snapshot empty if the text is not sent
+   */
+  public CodeVersion version(String snapshot) throws IOException {
+    return new CodeVersion(snapshot, name() + "@" + hash());
+  }
+
+  private String hash() throws IOException {
+    MessageDigest all = Sha256.digest();
+    for (Path file : files) {
+      try (InputStream content = new DigestInputStream(Files.newInputStream(file), all)) {
+        content.transferTo(OutputStream.nullOutputStream());
+      }
+      all.update((byte) 0);
+    }
+    return Sha256.brief(all.digest());
+  }
+
+  /** Checks that this node's text is the one that the user had when submitting the search. */
+  public static void requireSame(SearchConfig search) throws SearchFailedException {
+    String submitted = search.shipping().sentText().script().replaceFirst("(?s).*@", "");
+    Optional<SentText> own = submitted.isEmpty() ? Optional.empty() : of(search);
+    try {
+      if (own.isPresent() && !own.get().hash().equals(submitted)) {
+        throw new SearchFailedException(
+            SearchFailedException.Reason.CORPUS,
+            "%s differs from the submitted text: its files have the hash %s, and yours %s. Copy your text to that place on all nodes"
+                .formatted(own.get().path.toAbsolutePath(), own.get().hash(), submitted));
+      }
+    } catch (IOException e) {
+      throw new SearchFailedException(
+          SearchFailedException.Reason.CORPUS, "the text can't be read: " + FailureText.of(e), e);
+    }
+  }
+
+  /**
+   * Returns the place of a search's text in a folder of snapshots. Empty if the node must use a
+   * copy of its own: the text was not sent, the node has {@code cluster.corpus-path}, or a resume
+   * names another text.
+   */
+  public static Optional<Path> in(Path folder, SearchConfig search) {
+    CodeVersion sent = search.shipping().sentText();
+    String name = name(Path.of(search.corpus().path()));
+    boolean applies =
+        !sent.snapshot().isEmpty()
+            && sent.script().startsWith(name + "@")
+            && search.cluster().storage().corpusPath().isEmpty();
+    return Optional.of(folder.resolve(sent.snapshot()).resolve(name)).filter(any -> applies);
+  }
+
+  /**
+   * Unpacks a snapshot that is in a folder, unless that has happened. Other nodes may do the same.
+   */
+  public static void unpack(Path folder, CodeVersion sent) throws IOException {
+    Path unpacked = folder.resolve(sent.snapshot());
+    if (Files.exists(unpacked)) {
+      return;
+    }
+    Path arriving = folder.resolve(UUID.randomUUID().toString());
+    try {
+      CodeArchive.unpack(sent.in(folder), arriving);
+      // the rules of a repository around the node's folder must not hide any of these files
+      Files.writeString(arriving.resolve(".gitignore"), "!*\n");
+      Files.move(arriving, unpacked, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      if (Files.notExists(unpacked)) {
+        throw e;
+      }
+    } finally {
+      Disk.deleteAny(arriving);
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package org.actornas.worker;
+
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.trial.NumberText;
+import org.actornas.protocol.work.Work;
+import org.slf4j.Logger;
+
+/**
+ * Sums up what a worker has done since its last line. Times are nanoseconds from a monotonic clock.
+ */
+final class WorkLog {
+  private final String worker;
+  private final Worker.Meters meters;
+  private final Set<String> done = new LinkedHashSet<>();
+  private long since;
+  private long busy;
+  private long tokens;
+  private int tasks;
+  private long taskNanos;
+  private double loss = Double.NaN;
+
+  WorkLog(String worker, Worker.Meters meters, long now) {
+    this.worker = worker;
+    this.meters = meters;
+    begin(now);
+  }
+
+  private void begin(long now) {
+    since = now;
+    busy = meters.busy().nanos(now);
+    tokens = meters.tokens();
+    done.clear();
+    tasks = 0;
+    taskNanos = 0;
+    loss = Double.NaN;
+  }
+
+  void finished(Work work, long nanos, double itsLoss) {
+    done.add(activity(work));
+    tasks++;
+    taskNanos += nanos;
+    loss = itsLoss;
+  }
+
+  boolean hasNews() {
+    return tasks > 0;
+  }
+
+  /**
+   * @param current the work of the worker's lease, if it has one
+   */
+  void log(Logger logger, Optional<Work> current, long now) {
+    double passed = (double) Math.max(1, now - since);
+    long newTokens = meters.tokens() - tokens;
+    LogEvent.WORKER_PROGRESS.log(
+        logger,
+        worker,
+        doing(current),
+        tasks,
+        Math.rint(100 * (double) (meters.busy().nanos(now) - busy) / passed) / 100,
+        Optional.of(Math.round(1e9 * (double) newTokens / passed)).filter(speed -> speed > 0),
+        Optional.of((double) taskNanos / 1e9 / tasks)
+            .filter(any -> tasks > 0 && newTokens == 0)
+            .map(NumberText::roundedToFourDigits),
+        Optional.of(loss).filter(Double::isFinite).map(NumberText::roundedToFourDigits));
+    begin(now);
+  }
+
+  private String doing(Optional<Work> current) {
+    Work work = current.orElse(null);
+    if (work instanceof Work.TrainFromScratch own && !own.isRetraining()) {
+      return "%s, minibatches %d to %d of %d%s"
+          .formatted(
+              activity(own),
+              own.from(),
+              own.until(),
+              own.total(),
+              own.share().map(share -> ", in a team of " + share.parts()).orElse(""));
+    }
+    if (work instanceof Work.Evaluate trial && meters.runsTrials()) {
+      return "runs trial " + trial.minibatch();
+    }
+    current.map(this::activity).ifPresent(done::add);
+    return done.isEmpty() ? "waits for a task" : String.join(", ", done);
+  }
+
+  private String activity(Work work) {
+    if (work instanceof Work.TrainFromScratch own) {
+      return own.isRetraining()
+          ? "trains candidates"
+          : own.yardstick() ? "trains the yardstick" : "trains a finalist";
+    }
+    if (work instanceof Work.Evaluate) {
+      return meters.runsTrials() ? "runs trials" : "evaluates";
+    }
+    return work instanceof Work.Score ? "scores candidates" : "trains shared weights";
+  }
+}
