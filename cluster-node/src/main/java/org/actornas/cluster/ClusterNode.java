@@ -261,7 +261,7 @@ public final class ClusterNode {
                         host,
                         settings.cluster().joining().leaveWhenIdle(),
                         this::end,
-                        parts.trials()::keep)))
+                        parts.trials())))
             .onFailure(SupervisorStrategy.restartWithBackoff(RESTART, LAST_RESTART, 0.1));
     ActorRef<WorkerHost.Command> workers =
         AskPattern.<SpawnProtocol.Command, ActorRef<WorkerHost.Command>>ask(

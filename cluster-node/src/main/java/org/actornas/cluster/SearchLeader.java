@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.Controller;
 import org.actornas.protocol.ControllerProtocol;
@@ -117,6 +118,9 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
   private Optional<Running> running = Optional.empty();
   private boolean isSuspending;
 
+  /** The claims that the last leader has left. */
+  private List<Claim> claims = List.of();
+
   private SearchLeader(
       ActorContext<Command> context,
       HostedSearch search,
@@ -183,7 +187,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
             getContext().messageAdapter(Controller.News.class, NewsArrived::new));
     Duration preparing = Duration.ofNanos(nanoTime.getAsLong() - started);
     running = Optional.of(new Running(opened, actors.controller(), preparing));
-    List<Claim> claims = ClaimsFile.take(opened.resources().storage().fence());
+    claims = ClaimsFile.take(opened.resources().storage().fence());
     if (!claims.isEmpty()) {
       actors.controller().tell(new ControllerProtocol.ReserveTasks(claims));
     }
@@ -226,18 +230,28 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
 
   private void leaveClaims(SubmittedRuns.Ready ready, List<WorkerStatus> workers) {
     isSuspending = false;
-    List<Claim> claims =
+    Stream<Claim> leased =
         workers.stream()
             .filter(any -> ready.parts().supernet().isEmpty())
             .flatMap(
                 worker ->
                     worker.lease().stream()
-                        .map(lease -> new Claim(lease.id().taskId(), worker.id())))
-            .toList();
+                        .map(lease -> new Claim(lease.id().taskId(), worker.id())));
+    // a worker that has not come back yet still keeps its trial
+    Stream<Claim> away =
+        claims.stream()
+            .filter(
+                claim ->
+                    workers.stream()
+                        .noneMatch(
+                            worker ->
+                                worker.id().equals(claim.worker())
+                                    && (worker.busy() || worker.tasksDone() > 0)));
     LogEvent.SEARCH_SUSPENDED.log(
         getContext().getLog(),
         search.run(),
-        ClaimsFile.leave(ready.resources().storage().fence(), claims));
+        ClaimsFile.leave(
+            ready.resources().storage().fence(), Stream.concat(away, leased).toList()));
   }
 
   private Behavior<Command> onNews(Controller.News news) throws SearchFailedException {

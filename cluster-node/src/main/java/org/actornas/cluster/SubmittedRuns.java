@@ -45,13 +45,13 @@ import org.actornas.search.config.SearchConfig;
 import org.actornas.search.kept.KeptTrials;
 import org.actornas.search.lifecycle.LifeCycle;
 import org.actornas.search.lifecycle.RunDirectory;
-import org.actornas.search.lifecycle.SentText;
 import org.actornas.search.lifecycle.WorkFolders;
 import org.actornas.search.notes.SettingNote;
 import org.actornas.search.notes.SettingNotes;
 import org.actornas.search.problem.FoundDevices;
 import org.actornas.search.problem.OutOfMemoryEnd;
 import org.actornas.search.problem.SearchParts;
+import org.actornas.search.problem.SentText;
 import org.actornas.tensorflow.NativeResources;
 import org.actornas.worker.engine.Workload;
 
@@ -214,16 +214,6 @@ final class SubmittedRuns {
 
   private static ConfigSources accepted(String config) {
     return new ConfigSources().accepted(config, ORIGIN);
-  }
-
-  /**
-   * Creates the parts of a search on this node, from its configuration and its corpus.
-   *
-   * @throws SearchFailedException if the configuration or the corpus is invalid
-   */
-  SearchParts parts(String run, String config) throws SearchFailedException {
-    SearchConfig settings = settings(run, config);
-    return new SearchParts(settings, directory(run), settings.problem().load());
   }
 
   /**

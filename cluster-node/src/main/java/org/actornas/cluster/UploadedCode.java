@@ -14,7 +14,7 @@ import org.actornas.runs.CodeVersion;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.LifeCycle;
-import org.actornas.search.lifecycle.SentText;
+import org.actornas.search.problem.SentText;
 
 /**
  * The snapshots that wait for their search. They are too large for a message, so they reach the

@@ -20,6 +20,7 @@ import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.cluster.NodeDescription;
 import org.actornas.protocol.cluster.NodeLoad;
 import org.actornas.search.WorkerCrew;
+import org.actornas.search.kept.KeptTrials;
 import org.actornas.search.logging.RunLogging;
 import org.actornas.tensorflow.NativeResources;
 
@@ -36,7 +37,7 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
    *
    * @param leaveWhenIdle the time without a task after which the node leaves; zero for never
    * @param leaveCluster a callback that runs when a drained node has no workers any more
-   * @param keepTrials lets the running trials outlive their workers
+   * @param trials those that outlive their workers
    */
   record Partners(
       NodeDescription node,
@@ -44,7 +45,7 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
       ActorRef<HostProtocol> host,
       Duration leaveWhenIdle,
       Runnable leaveCluster,
-      Runnable keepTrials) {}
+      KeptTrials trials) {}
 
   /** Creates the crew for a search. This takes seconds, because it reads the search's corpus. */
   interface CrewFactory {
@@ -153,7 +154,8 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
                     + crew.map(held -> held.prepared().tokens().getAsLong()).orElse(0L),
                 core.failure(),
                 crew.flatMap(held -> held.prepared().load().get()),
-                replyTo));
+                replyTo,
+                partners.trials().search().orElse("")));
     return tick();
   }
 
@@ -170,7 +172,7 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
         case PREPARE_CREW -> prepare(core.assigned().orElseThrow());
         case DRAIN_CREW -> crew.orElseThrow().ref().tell(new WorkerCrew.Drain());
         case STOP_CREW -> getContext().stop(crew.orElseThrow().ref());
-        case KEEP_TRIALS -> partners.keepTrials().run();
+        case KEEP_TRIALS -> partners.trials().keep();
         case RETRY_LATER ->
             timers.startSingleTimer(new Retry(), RETRY_DELAY.multipliedBy(core.retryFactor()));
         case CANCEL_RETRY -> timers.cancel(new Retry());

@@ -1,6 +1,7 @@
 package org.actornas.cluster;
 
 import akka.actor.typed.ActorRef;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -19,11 +20,15 @@ import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.cluster.NodeDescription;
 import org.actornas.protocol.cluster.NodeStatus;
 import org.actornas.protocol.status.WorkerStatus;
+import org.jspecify.annotations.Nullable;
 
 /** The nodes that offer devices to the search host, and the searches that they work on. */
 final class WorkerNodes {
   /** A node that is silent for longer than this is presumed dead. */
   private static final long MAX_SILENCE = WorkerHost.ENLIST_INTERVAL.multipliedBy(3).toNanos();
+
+  /** How long a node with kept trials waits for their search. */
+  private static final long KEEPING = Duration.ofMinutes(1).toNanos();
 
   private final Supplier<ClusterView> cluster;
   private final LongSupplier nanoTime;
@@ -47,6 +52,7 @@ final class WorkerNodes {
 
   /** A node's latest message and its assigned search. */
   private static final class Entry {
+    private final long enlisted;
     private Enlist last;
     private long nanos;
     private double tokensPerSecond;
@@ -57,6 +63,7 @@ final class WorkerNodes {
     private final Map<String, String> failures = new HashMap<>();
 
     private Entry(Enlist first, long nanos) {
+      this.enlisted = nanos;
       this.last = first;
       this.nanos = nanos;
     }
@@ -172,7 +179,9 @@ final class WorkerNodes {
         .forEach(
             entry -> {
               String address = entry.last.node().address();
-              if (namesake(entry.last.node()).isEmpty() && !entry.draining) {
+              if (namesake(entry.last.node()).isEmpty()
+                  && !entry.draining
+                  && !awaitsItsSearch(entry)) {
                 devices.put(address, entry.last.node().devices().size());
               }
               entry.search.ifPresent(search -> now.put(address, search.session()));
@@ -185,12 +194,34 @@ final class WorkerNodes {
             List.copyOf(searches.keySet()).subList(0, sharing),
             weights,
             session -> demand(session).workers(),
-            (address, session) -> failure(address, session).isEmpty());
+            (address, session) ->
+                failure(address, session).isEmpty()
+                    && keptSession(byAddress.get(address)).stream().allMatch(session::equals));
     byAddress.forEach(
         (address, entry) ->
             change(entry, Optional.ofNullable(shares.get(address)).map(searches::get)));
     announced.keySet().retainAll(searches.keySet());
     searches.values().forEach(this::announce);
+  }
+
+  /**
+   * The session of the search whose trials a node keeps running, once that search has nodes again.
+   */
+  private Optional<String> keptSession(@Nullable Entry entry) {
+    return searches.values().stream()
+        .limit(sharing)
+        .filter(search -> entry != null && search.identity().equals(entry.last.keeps()))
+        .map(NodeProtocol.Assigned::session)
+        .findAny();
+  }
+
+  /**
+   * A new host opens its searches one after another, and work for another one would end the trials.
+   */
+  private boolean awaitsItsSearch(Entry entry) {
+    return !entry.last.keeps().isEmpty()
+        && keptSession(entry).isEmpty()
+        && nanoTime.getAsLong() - entry.enlisted < KEEPING;
   }
 
   private void announce(NodeProtocol.Assigned search) {

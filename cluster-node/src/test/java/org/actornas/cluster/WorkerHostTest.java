@@ -25,6 +25,7 @@ import org.actornas.protocol.cluster.NodeDescription;
 import org.actornas.protocol.cluster.NodeLoad;
 import org.actornas.protocol.weights.WeightsAddress;
 import org.actornas.search.WorkerCrew;
+import org.actornas.search.kept.KeptTrials;
 import org.actornas.tensorflow.NativeResources;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,7 +73,7 @@ class WorkerHostTest {
                     host.ref(),
                     Duration.ZERO,
                     () -> departures.add("left"),
-                    () -> {})));
+                    new KeptTrials())));
   }
 
   @AfterEach

@@ -60,6 +60,28 @@ class WorkerNodesTest {
   }
 
   @Test
+  void a_node_with_kept_trials_waits_for_their_search_although_another_one_opens_first() {
+    NodeProtocol.Assigned own =
+        new NodeProtocol.Assigned(
+            "session-3", "own", "nas {}", SEARCH.controller(), SEARCH.weights(), "own-1");
+    nodes.assign(List.of(SEARCH), Map.of(), 2);
+    nodes.enlist(
+        new Enlist(
+            new NodeDescription("a", "a:1", List.of("cpu"), true),
+            "",
+            0,
+            "",
+            Optional.empty(),
+            a.getRef(),
+            "own-1"));
+    assertThat(a.getAllReceived()).containsExactly(new NodeProtocol.Unassigned());
+
+    nodes.assign(List.of(SEARCH, own), Map.of(), 2);
+
+    assertThat(a.getAllReceived()).containsExactly(own);
+  }
+
+  @Test
   void a_node_learns_the_search_that_it_does_not_work_on_yet() {
     enlist("a", a, "", 0);
     assertThat(a.receiveMessage()).isEqualTo(new NodeProtocol.Unassigned());

@@ -23,6 +23,7 @@ public sealed interface HostProtocol extends WireMessage {
    * @param failure why the node can't work on the search; empty if it can
    * @param load the load of the node's workers; empty if no workers run or their load is not known
    *     yet
+   * @param keeps the identity of the search whose trials the node keeps running; usually empty
    */
   record Enlist(
       NodeDescription node,
@@ -30,8 +31,20 @@ public sealed interface HostProtocol extends WireMessage {
       long tokens,
       String failure,
       Optional<NodeLoad> load,
-      ActorRef<NodeProtocol> replyTo)
-      implements HostProtocol {}
+      ActorRef<NodeProtocol> replyTo,
+      String keeps)
+      implements HostProtocol {
+    /** The message of a node that keeps no trial. */
+    public Enlist(
+        NodeDescription node,
+        String session,
+        long tokens,
+        String failure,
+        Optional<NodeLoad> load,
+        ActorRef<NodeProtocol> replyTo) {
+      this(node, session, tokens, failure, load, replyTo, "");
+    }
+  }
 
   /**
    * A user submits a search. Answered by {@link Answered} when the search is persisted.

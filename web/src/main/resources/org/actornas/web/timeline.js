@@ -58,7 +58,7 @@ function Nodes({ curves, unit, changes }) {
 function Course({ lines, looks, x, y, marks = [], fromZero, ...figure }) {
   const last = Math.max(...marks.map(mark => mark.xAxis), ...lines.map(line => line.points.at(-1)[0]));
   const markLine = {
-    symbol: 'none', data: marks, label: { position: 'insideEndTop', color: colour('soft'), fontSize: 11 }
+    symbol: 'none', data: marks, label: { position: 'insideEndBottom', color: colour('soft'), fontSize: 11 }
   };
   const draw = () => ({
     grid: GRID,

@@ -1,5 +1,6 @@
 package org.actornas.worker;
 
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -12,10 +13,13 @@ import org.slf4j.Logger;
  * Sums up what a worker has done since its last line. Times are nanoseconds from a monotonic clock.
  */
 final class WorkLog {
+  private static final Duration SHORT_WAIT = Duration.ofSeconds(2);
+
   private final String worker;
   private final Worker.Meters meters;
   private final Set<String> done = new LinkedHashSet<>();
   private long since;
+  private long lastEnd;
   private long busy;
   private long tokens;
   private int tasks;
@@ -38,10 +42,11 @@ final class WorkLog {
     loss = Double.NaN;
   }
 
-  void finished(Work work, long nanos, double itsLoss) {
+  void finished(Work work, long began, long ended, double itsLoss) {
+    lastEnd = ended;
     done.add(activity(work));
     tasks++;
-    taskNanos += nanos;
+    taskNanos += ended - began;
     loss = itsLoss;
   }
 
@@ -58,7 +63,7 @@ final class WorkLog {
     LogEvent.WORKER_PROGRESS.log(
         logger,
         worker,
-        doing(current),
+        doing(current, now - lastEnd > SHORT_WAIT.toNanos()),
         tasks,
         Math.rint(100 * (double) (meters.busy().nanos(now) - busy) / passed) / 100,
         Optional.of(Math.round(1e9 * (double) newTokens / passed)).filter(speed -> speed > 0),
@@ -69,7 +74,8 @@ final class WorkLog {
     begin(now);
   }
 
-  private String doing(Optional<Work> current) {
+  /** Short tasks take turns, so all of them are named. */
+  private String doing(Optional<Work> current, boolean isIdle) {
     Work work = current.orElse(null);
     if (work instanceof Work.TrainFromScratch own && !own.isRetraining()) {
       return "%s, minibatches %d to %d of %d%s"
@@ -84,7 +90,9 @@ final class WorkLog {
       return "runs trial " + trial.minibatch();
     }
     current.map(this::activity).ifPresent(done::add);
-    return done.isEmpty() ? "waits for a task" : String.join(", ", done);
+    return done.isEmpty() || (work == null && isIdle)
+        ? "waits for a task"
+        : String.join(", ", done);
   }
 
   private String activity(Work work) {

@@ -269,7 +269,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         effort.tokens(),
         assists || (effort.tokens() == 0 && Double.isNaN(loss)) ? "none" : loss);
     idleSince = effort.ended();
-    workLog.finished(lease.work(), effort.ended() - effort.began(), assists ? Double.NaN : loss);
+    workLog.finished(lease.work(), effort.began(), effort.ended(), assists ? Double.NaN : loss);
   }
 
   private void logProgress() {

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.actornas.checkpoint.RunFile;
@@ -25,6 +27,9 @@ public final class RunLogs {
   /** When each search was last seen open. */
   private final Map<String, Long> open = new HashMap<>();
 
+  /** The latest lines of each node, which it sends again if it gets no answer. */
+  private final Map<String, Set<HostProtocol.LogLine>> latest = new HashMap<>();
+
   public RunLogs(Path runs, LongSupplier nanoTime) {
     this.runs = runs;
     this.nanoTime = nanoTime;
@@ -33,12 +38,16 @@ public final class RunLogs {
   public void review(List<String> openSearches) {
     long now = nanoTime.getAsLong();
     openSearches.forEach(run -> open.put(run, now));
-    open.values().removeIf(seen -> now - seen > AFTER_END.toNanos());
+    if (open.values().removeIf(seen -> now - seen > AFTER_END.toNanos())) {
+      latest.clear();
+    }
   }
 
   public void store(String node, List<HostProtocol.LogLine> lines) {
+    Set<HostProtocol.LogLine> known =
+        Objects.requireNonNullElse(latest.put(node, Set.copyOf(lines)), Set.of());
     lines.stream()
-        .filter(line -> open.containsKey(line.run()))
+        .filter(line -> open.containsKey(line.run()) && !known.contains(line))
         .collect(
             Collectors.groupingBy(
                 HostProtocol.LogLine::run,

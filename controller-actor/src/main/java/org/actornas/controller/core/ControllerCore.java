@@ -476,6 +476,10 @@ public final class ControllerCore<W> {
     return standing.withRemaining(Math.rint(remainingNanos(standing) / 1e9));
   }
 
+  private int usefulOfPresent() {
+    return Math.min(desk.workerCount(), scaling.advice().usefulWorkers());
+  }
+
   private double remainingNanos(Standing standing) {
     if (stage != Stage.SEARCHING) {
       return 0;
@@ -488,8 +492,9 @@ public final class ControllerCore<W> {
       return use.get().remaining().map(left -> 1e6 * (double) left.toMillis()).orElse(Double.NaN);
     }
     int epochs = standing.epochs() - progress.epochsDone();
-    int useful = Math.min(desk.workerCount(), scaling.advice().usefulWorkers());
-    return (epochs > 0 ? epochTime.nanos(epochs, useful) : 0) + scaling.closingNanos(now);
+
+    return (epochs > 0 ? epochTime.nanos(epochs, usefulOfPresent()) : 0)
+        + scaling.closingNanos(now);
   }
 
   /** The progress for the run's folder; empty if the search is over. */
@@ -556,7 +561,7 @@ public final class ControllerCore<W> {
       epochTime.observe(0, 0, now);
     } else {
       scaling.observe(desk.busyCount(), requests.isOpen(), now);
-      epochTime.observe(desk.workerCount(), desk.busyCount(), now);
+      epochTime.observe(usefulOfPresent(), desk.busyCount(), now);
       if (progressLog.isDue(schedule, desk.workerCount(), now)) {
         log.searchProgress(standing(), schedule.round(), desk.workerCount(), advice());
       }

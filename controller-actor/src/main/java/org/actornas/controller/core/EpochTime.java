@@ -21,7 +21,7 @@ final class EpochTime {
   /**
    * Notes the workers from now on.
    *
-   * @param present 0 while no task may be leased
+   * @param present those that are useful; 0 while no task may be leased
    */
   void observe(int present, int withLease, long now) {
     double passed = workers == 0 ? 0 : (double) (now - since);

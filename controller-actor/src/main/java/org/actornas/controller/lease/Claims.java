@@ -34,6 +34,11 @@ final class Claims {
         : !workers.containsValue(worker);
   }
 
+  /** Lets the time for the workers begin anew, unless it is over. */
+  void postpone(long now) {
+    deadline = isPending(now) ? now + PATIENCE.toNanos() : deadline;
+  }
+
   void leased(long task) {
     isAnyBack |= workers.remove(task) != null;
   }

@@ -301,6 +301,9 @@ public final class LeaseDesk<W> {
     if (closed) {
       return;
     }
+    if (paused) {
+      grants.claims.postpone(now);
+    }
     String expiry =
         "not renewed within nas.workers.lease-timeout = %s s"
             .formatted(seconds(rules.leaseTimeout()));

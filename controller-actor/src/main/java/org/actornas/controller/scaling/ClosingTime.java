@@ -25,6 +25,7 @@ final class ClosingTime {
 
   private final TaskSizes sizes;
   private final WorkerSpeeds speeds;
+  private final LeaseCosts costs;
   private final Map<Long, Start> starts = new HashMap<>();
   private final Map<Phase, Speed> measured = new EnumMap<>(Phase.class);
 
@@ -39,7 +40,8 @@ final class ClosingTime {
     }
   }
 
-  ClosingTime(TaskSizes sizes, WorkerSpeeds speeds) {
+  ClosingTime(TaskSizes sizes, WorkerSpeeds speeds, LeaseCosts costs) {
+    this.costs = costs;
     this.sizes = sizes;
     this.speeds = speeds;
   }
@@ -112,7 +114,8 @@ final class ClosingTime {
   }
 
   private double perUnit() {
-    double training = speeds.training().usual() / sizes.minibatch();
+    double training =
+        costs.usual().map(LeaseCosts.Cost::perMinibatch).orElse(0.0) / sizes.minibatch();
     double evaluating = speeds.evaluating().usual() / sizes.evaluation();
     return training > 0 ? training : evaluating > 0 ? evaluating : Double.NaN;
   }

@@ -56,7 +56,7 @@ final class ParallelTraining implements Scaling {
       TaskSizes sizes,
       SharedWeightsSchedule schedule,
       ScalingLog log) {
-    this.closing = new ClosingTime(sizes, speeds);
+    this.closing = new ClosingTime(sizes, speeds, costs);
     this.team = team;
     this.settings = settings;
     this.schedule = schedule;

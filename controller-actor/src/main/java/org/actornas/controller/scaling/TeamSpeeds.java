@@ -70,14 +70,17 @@ final class TeamSpeeds {
     if (lease == null || lease.waited.size() < 2) {
       return;
     }
-    double fastest = (double) Math.max(1, lease.training - Collections.max(lease.waited.values()));
+    double fastest = (double) (lease.training - Collections.max(lease.waited.values()));
+    if (fastest <= 0) {
+      return; // a worker has also reported the waiting of a lease that broke up
+    }
     lease.waited.forEach(
         (worker, waited) -> {
           double slowness = (double) (lease.training - waited) / fastest;
           if (slowness <= SLOW) {
             strikes.remove(worker);
           } else if (strikes.merge(worker, 1, Integer::sum) >= STRIKES) {
-            resting.put(worker, (int) (REST * slowness));
+            resting.put(worker, (int) (REST * Math.min(slowness, REST)));
           }
         });
   }

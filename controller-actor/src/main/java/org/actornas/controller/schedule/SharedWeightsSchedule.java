@@ -471,8 +471,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   }
 
   private EpochSummary summary() {
-    return progress.summary(
-        training.tally(), finals.leader().filter(any -> phase() == Phase.FINALS).or(this::best));
+    return progress.summary(training.tally(), finals.leader().or(this::best));
   }
 
   @Override

@@ -20,6 +20,9 @@ import org.actornas.search.logging.RecordedLog;
 final class LogTail {
   private static final Duration OVERLAP = Duration.ofSeconds(30);
 
+  /** The polls in which nodes find their cluster again. */
+  private static final int CATCHING_UP = 120;
+
   private final int delay;
   private final NavigableMap<Instant, List<RecordedLog.Line>> waiting = new TreeMap<>();
 
@@ -28,6 +31,8 @@ final class LogTail {
 
   private Instant newest;
   private int polls;
+  private Instant held = Instant.EPOCH;
+  private int heldUntil;
 
   /**
    * @param known the lines of the last {@link #OVERLAP} that are shown already, or are not wanted
@@ -45,7 +50,13 @@ final class LogTail {
   }
 
   Instant since() {
-    return since(newest);
+    return polls < heldUntil ? held : since(newest);
+  }
+
+  /** Notes an outage. Afterwards, the nodes send all their lines of that time. */
+  void missed() {
+    held = since();
+    heldUntil = polls + CATCHING_UP;
   }
 
   /** Takes the lines of a poll, and returns those to show now. */

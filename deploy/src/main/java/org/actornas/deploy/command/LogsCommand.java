@@ -139,6 +139,7 @@ final class LogsCommand implements Callable<Integer> {
         print(tail.next(source.newest(Integer.MAX_VALUE, tail.since())), form);
         answers = true;
       } catch (CommandException e) {
+        tail.missed();
         print(tail.next(List.of()), form);
         if (answers) {
           spec.commandLine().getErr().println("waiting: " + e.getMessage());

@@ -17,8 +17,8 @@ import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.FittedDefaults;
-import org.actornas.search.lifecycle.SentText;
 import org.actornas.search.notes.SettingNotes;
+import org.actornas.search.problem.SentText;
 import org.actornas.search.problem.StartFolder;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -139,7 +139,7 @@ final class SubmitCommand implements Callable<Integer> {
           FittedDefaults.of(resolved, 2, err::println); // a worker each for the winner and the LSTM
     } catch (SearchFailedException e) {
       err.println(
-          "note: this machine cannot read the text, so the nodes use their own copy, and size, vocabulary and dropout are not fitted to it");
+          "note: this machine cannot read the text, so size, vocabulary and dropout are not fitted to it");
     }
     String run =
         client.submit(

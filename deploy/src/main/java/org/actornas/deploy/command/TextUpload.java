@@ -9,7 +9,7 @@ import org.actornas.cluster.client.ClusterException;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.SearchConfig;
-import org.actornas.search.lifecycle.SentText;
+import org.actornas.search.problem.SentText;
 import org.actornas.search.text.FailureText;
 
 /** Sends the text of a search to a cluster, and tells the user what the nodes will read. */
@@ -45,7 +45,9 @@ final class TextUpload {
                   search.corpus().path()));
       return text.version(snapshot).text();
     } catch (SearchFailedException e) {
-      return ""; // the nodes may have the text, or else the core node says what is wrong
+      lines.accept(
+          "note: the text is not sent, so the nodes need their own copy. " + e.getMessage());
+      return "";
     } catch (IOException e) {
       throw new CommandException(
           ExitCode.CORPUS, "the text can't be read: " + FailureText.of(e), e);

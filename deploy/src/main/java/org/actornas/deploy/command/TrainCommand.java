@@ -45,6 +45,7 @@ import org.actornas.search.logging.LogOrigin;
 import org.actornas.search.logging.RunLogging;
 import org.actornas.search.notes.SettingNotes;
 import org.actornas.search.problem.FoundDevices;
+import org.actornas.search.problem.SentText;
 import org.actornas.search.problem.StartFolder;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Style;
@@ -149,7 +150,8 @@ final class TrainCommand implements Callable<Integer> {
         run == null
             ? config.sources().withoutFinals().continuingNamedRun()
             : config.sourcesOver(RunDirectory.config(run));
-    ResolvedConfig wanted = sources.resolve();
+    ResolvedConfig wanted =
+        run == null ? sources.resolve() : SentText.orOfRun(sources.resolve(), run);
     String given = String.valueOf(isBest() ? run : architecture);
     boolean isSupernet = SupernetTraining.appliesTo(wanted.settings(), given);
     config.requireUnit(isSupernet);

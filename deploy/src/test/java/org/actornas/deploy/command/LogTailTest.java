@@ -28,6 +28,15 @@ class LogTailTest {
   }
 
   @Test
+  void the_lines_of_an_outage_are_read_although_newer_ones_came_first() {
+    LogTail tail = new LogTail(lines(100), 0);
+    tail.missed();
+
+    assertThat(tail.next(lines(500))).isEqualTo(lines(500));
+    assertThat(tail.since()).isBefore(Instant.ofEpochSecond(100));
+  }
+
+  @Test
   void a_line_that_is_older_than_those_shown_still_appears_once() {
     LogTail tail = new LogTail(lines(100), 0);
 

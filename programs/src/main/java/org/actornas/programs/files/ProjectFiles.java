@@ -46,6 +46,9 @@ public final class ProjectFiles {
   private static final Set<String> ENVIRONMENTS = Set.of("node_modules", "site-packages");
   private static final Set<String> RUNS = Set.of("wandb", "mlruns", "lightning_logs");
 
+  /** A folder with only these files must arrive empty, so that it leads to the node's own. */
+  private static final Set<String> OF_GIT = Set.of(".gitkeep", ".keep", ".gitignore");
+
   private final Path project;
   private final Predicate<Path> isSecret;
   private final List<Path> taken = new ArrayList<>();
@@ -97,7 +100,11 @@ public final class ProjectFiles {
    */
   private void visit(Path folder, GitView git, String untracked) throws IOException {
     List<Path> entries = new ArrayList<>(Disk.list(folder));
-    entries.removeIf(path -> !git.tracks(path) && (isHidden(path) || untracked.equals(HIDDEN)));
+    entries.removeIf(
+        path ->
+            git.tracks(path)
+                ? OF_GIT.contains(name(path))
+                : isHidden(path) || untracked.equals(HIDDEN));
     Map<String, Long> counts =
         entries.stream()
             .filter(path -> !isSource(path))

@@ -100,8 +100,7 @@ final class SupernetTrainee implements Trainee {
     blocks.putAll(model.dump());
     Map<BlockName, float[]> weights = new HashMap<>(blocks);
     weights.keySet().removeIf(model.description()::isState);
-    return new JointWeights(
-        worker, weights, model.description()::columnsOf, JointWeights.Momentum.NONE);
+    return new JointWeights(worker, weights, model.description()::columnsOf, 0);
   }
 
   /** Returns one of this worker's steps. Workers that share a work take minibatches in turns. */

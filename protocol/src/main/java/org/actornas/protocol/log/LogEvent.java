@@ -37,7 +37,7 @@ public enum LogEvent implements Labelled {
           "rounds",
           "finals_minibatches"),
       "The controller's plan. Each epoch has `minibatches` of shared training and `steps` of the controller. Then it scores `candidates`, and trains"
-          + " `finalists` in `rounds`, the winner for `finals_minibatches`. Parts that the search lacks, or that a `budget` decides, are left out."),
+          + " at most `finalists` in `rounds`, the winner for `finals_minibatches`. Parts that the search lacks, or that a `budget` decides, are left out."),
   SEARCH_PROGRESS(
       Level.INFO,
       List.of(

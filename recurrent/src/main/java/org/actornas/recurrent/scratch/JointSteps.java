@@ -21,8 +21,6 @@ import org.actornas.worker.engine.JointWeights;
  * training.
  */
 final class JointSteps {
-  /** Averaged steps of AdamW have so little noise that the team can take longer ones. */
-  private static final JointWeights.Momentum WITH_ADAM = new JointWeights.Momentum(0.7f, 0.6f);
 
   private final Share share;
   private final CellModel model;
@@ -40,7 +38,7 @@ final class JointSteps {
       Work.TrainFromScratch work,
       CellModel model,
       long from,
-      boolean usesAdam,
+      float momentum,
       Engine.Listener worker) {
     this.share = work.share().orElseThrow();
     this.model = model;
@@ -56,7 +54,7 @@ final class JointSteps {
               int[] shape = Objects.requireNonNull(shapes.get(name.text()));
               return shape[shape.length - 1];
             },
-            usesAdam ? WITH_ADAM : JointWeights.Momentum.NONE);
+            momentum);
   }
 
   private static Map<BlockName, float[]> blocks(WeightSet weights) {

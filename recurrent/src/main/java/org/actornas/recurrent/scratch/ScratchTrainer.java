@@ -168,7 +168,11 @@ public final class ScratchTrainer implements AutoCloseable {
   public void join(Work.TrainFromScratch work, Engine.Listener worker) {
     joint =
         new JointSteps(
-            work, model, progress.steps().taken(), settings.descent().adamW().isPresent(), worker);
+            work,
+            model,
+            progress.steps().taken(),
+            settings.descent().adamW().map(AdamRecipe::teamMomentum).orElse(0f),
+            worker);
     if (work.assists()) { // the saved state belongs to another place in the text
       carry = new float[carry.length];
     }

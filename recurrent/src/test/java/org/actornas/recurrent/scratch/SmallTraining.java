@@ -62,7 +62,7 @@ public final class SmallTraining {
         new ScratchSettings.Sizes(0, 0, 4, 6, 600, true),
         0.3f,
         Regularization.none(1, 0.5f),
-        new ScratchSettings.Descent(0.02f, new AdamRecipe(0.1f, 5)),
+        new ScratchSettings.Descent(0.02f, new AdamRecipe(0.1f, 5, 0.6f)),
         new ScratchSettings.Limits(3, 0, Optional.empty()),
         3,
         7);

@@ -99,7 +99,8 @@ final class ScratchKeys {
                   record(
                       AdamRecipe.class,
                       real("from-scratch.adamw.weight-decay", Range.NOT_NEGATIVE),
-                      whole("from-scratch.adamw.warm-up", 0)))
+                      whole("from-scratch.adamw.warm-up", 0),
+                      real("from-scratch.adamw.team-momentum", Range.BELOW_ONE)))
               .as(Descents::chosen),
           record(
               ScratchSettings.Limits.class,

@@ -27,6 +27,7 @@ import org.actornas.runs.CodeVersion;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SearchProgram;
+import org.actornas.search.problem.SentText;
 import org.actornas.search.problem.StartFolder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

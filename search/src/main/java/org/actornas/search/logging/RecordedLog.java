@@ -48,9 +48,12 @@ public record RecordedLog(List<Path> files) {
           && !isChatter(line);
     }
 
-    /** A library's lines say nothing about a search on a cluster that its own events do not say. */
+    /** The events of a search on a cluster already say what the warnings of libraries say. */
     private boolean isChatter(JsonNode line) {
-      return !run.isEmpty() && least.toInt() >= Level.INFO.toInt() && !line.has("event");
+      return !run.isEmpty()
+          && least.toInt() >= Level.INFO.toInt()
+          && !line.has("event")
+          && !line.path("level").asText().equals("error");
     }
 
     private static boolean is(String wanted, JsonNode value) {

@@ -100,7 +100,7 @@ public final class StartFolder {
         notes.accept("note: %s has moved to %s".formatted(key, moved.get()));
       }
     }
-    return next;
+    return SentText.orOfRun(next, run);
   }
 
   /**

@@ -19,28 +19,20 @@ public final class JointWeights {
   private final Engine.Listener worker;
   private final ToIntFunction<BlockName> columns;
   private final Map<BlockName, float[]> common;
-  private final Momentum rule;
+  private final float momentum;
   private final Map<BlockName, float[]> velocities = new HashMap<>();
-
-  /**
-   * Nesterov momentum on the mean deltas g of a lease: {@code v = decay v + g}, and then {@code w
-   * += rate (g + decay v)}.
-   */
-  public record Momentum(float rate, float decay) {
-    /** Adds each mean as it is. */
-    public static final Momentum NONE = new Momentum(1, 0);
-  }
 
   /**
    * @param start the weights with which all workers begin. The arrays do not change
    * @param columns returns the length of a block's rows
+   * @param momentum Nesterov's, on the mean deltas of one lease. The rate falls by half of it
    */
   public JointWeights(
       Engine.Listener worker,
       Map<BlockName, float[]> start,
       ToIntFunction<BlockName> columns,
-      Momentum rule) {
-    this.rule = rule;
+      float momentum) {
+    this.momentum = momentum;
     this.worker = worker;
     this.columns = columns;
     this.common = new HashMap<>(start);
@@ -71,7 +63,7 @@ public final class JointWeights {
 
   private float[] step(float[] before, BlockDelta mean) {
     float[] next = new float[before.length];
-    if (rule.equals(Momentum.NONE)) { // a large model has no room for velocities
+    if (momentum == 0) { // a large model has no room for velocities
       for (int i = 0; i < next.length; i++) {
         next[i] = before[i] + Bfloat16.at(mean.values(), i);
       }
@@ -80,8 +72,8 @@ public final class JointWeights {
     float[] velocity = velocities.computeIfAbsent(mean.name(), any -> new float[before.length]);
     for (int i = 0; i < next.length; i++) {
       float delta = Bfloat16.at(mean.values(), i);
-      velocity[i] = rule.decay() * velocity[i] + delta;
-      next[i] = before[i] + rule.rate() * (delta + rule.decay() * velocity[i]);
+      velocity[i] = momentum * velocity[i] + delta;
+      next[i] = before[i] + (1 - momentum / 2) * (delta + momentum * velocity[i]);
     }
     return next;
   }

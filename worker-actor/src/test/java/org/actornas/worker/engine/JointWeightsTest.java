@@ -15,9 +15,9 @@ class JointWeightsTest {
 
   private final List<List<BlockDelta>> sent = new ArrayList<>();
   private List<BlockDelta> mean = List.of(delta(0.5f, -1));
-  private final JointWeights weights = joint(JointWeights.Momentum.NONE);
+  private final JointWeights weights = joint(0);
 
-  private JointWeights joint(JointWeights.Momentum rule) {
+  private JointWeights joint(float momentum) {
     return new JointWeights(
         new Engine.Listener() {
           @Override
@@ -31,7 +31,7 @@ class JointWeightsTest {
         },
         Map.of(A, new float[] {1, 1}),
         name -> 2,
-        rule);
+        momentum);
   }
 
   private static BlockDelta delta(float... values) {
@@ -50,10 +50,10 @@ class JointWeightsTest {
 
   @Test
   void momentum_lengthens_the_steps_in_one_direction() {
-    JointWeights moving = joint(new JointWeights.Momentum(0.5f, 0.5f));
+    JointWeights moving = joint(0.5f);
 
-    assertThat(moving.meet(20, Map.of(A, new float[2])).get(A)).containsExactly(1.375f, 0.25f);
-    assertThat(moving.meet(40, Map.of(A, new float[2])).get(A)).containsExactly(1.8125f, -0.625f);
+    assertThat(moving.meet(20, Map.of(A, new float[2])).get(A)).containsExactly(1.5625f, -0.125f);
+    assertThat(moving.meet(40, Map.of(A, new float[2])).get(A)).containsExactly(2.21875f, -1.4375f);
   }
 
   @Test

@@ -10,8 +10,9 @@ import org.actornas.recurrent.cell.InputGate;
  *
  * @param weightDecay the decay of the matrices, per unit of the learning rate
  * @param warmUp the number of steps in which the learning rate rises from 0
+ * @param teamMomentum the momentum on the mean changes of workers that train together
  */
-public record AdamRecipe(float weightDecay, int warmUp) {
+public record AdamRecipe(float weightDecay, int warmUp, float teamMomentum) {
   /** The width at which the learning rate applies as it is. */
   private static final float USUAL_WIDTH = 160;
 

@@ -21,7 +21,7 @@ import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.api.Test;
 
 class AdamRecipeTest {
-  private static final AdamRecipe RECIPE = new AdamRecipe(0.3f, 3);
+  private static final AdamRecipe RECIPE = new AdamRecipe(0.3f, 3, 0);
   private static final CellShape SHAPE =
       new CellShape(
           RecurrentCell.of(0, 0, 2),

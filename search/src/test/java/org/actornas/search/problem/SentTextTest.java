@@ -1,4 +1,4 @@
-package org.actornas.search.lifecycle;
+package org.actornas.search.problem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +11,7 @@ import org.actornas.checkpoint.Sha256;
 import org.actornas.runs.CodeVersion;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
+import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,12 +20,15 @@ class SentTextTest {
   @TempDir private Path dir;
 
   private SearchConfig search(Path text, String version) throws InvalidConfigException {
+    return resolved(text, version).settings();
+  }
+
+  private ResolvedConfig resolved(Path text, String version) throws InvalidConfigException {
     return new ConfigSources()
         .option("a test", "corpus.path", text.toString())
         .option("a test", "corpus.tokens", "subwords")
         .option("a test", "run.text", version)
-        .resolve()
-        .settings();
+        .resolve();
   }
 
   private Path notes() throws IOException {
@@ -53,6 +57,13 @@ class SentTextTest {
     assertThat(Disk.list(copy))
         .containsExactlyInAnyOrder(copy.resolve("a.log"), copy.resolve("b.txt"));
     SentText.requireSame(submitted.withText(copy));
+    Disk.deleteAll(notes);
+    assertThat(
+            SentText.orOfRun(resolved(notes, sent.text()), dir.resolve("node"))
+                .settings()
+                .corpus()
+                .path())
+        .isEqualTo(copy.toString());
   }
 
   @Test

@@ -1,4 +1,4 @@
-package org.actornas.search.lifecycle;
+package org.actornas.search.problem;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.actornas.checkpoint.Disk;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.Sha256;
 import org.actornas.programs.files.CodeArchive;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.SearchFailedException;
+import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.FailureText;
 
@@ -114,6 +116,18 @@ public final class SentText {
             && sent.script().startsWith(name + "@")
             && search.cluster().storage().corpusPath().isEmpty();
     return Optional.of(folder.resolve(sent.snapshot()).resolve(name)).filter(any -> applies);
+  }
+
+  /**
+   * Lets a local command read the text that a cluster has put into a run, if the submitted path is
+   * missing.
+   */
+  public static ResolvedConfig orOfRun(ResolvedConfig config, Path run) {
+    return in(RunFile.TEXT.in(run), config.settings())
+        .filter(
+            copy -> Files.exists(copy) && !Files.exists(Path.of(config.settings().corpus().path())))
+        .map(copy -> config.with("nas.corpus.path", copy.toAbsolutePath().normalize().toString()))
+        .orElse(config);
   }
 
   /**
