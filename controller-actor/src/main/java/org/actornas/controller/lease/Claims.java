@@ -39,6 +39,10 @@ final class Claims {
     deadline = isPending(now) ? now + PATIENCE.toNanos() : deadline;
   }
 
+  boolean has(String worker, long task) {
+    return worker.equals(workers.get(task));
+  }
+
   void leased(long task) {
     isAnyBack |= workers.remove(task) != null;
   }

@@ -95,6 +95,25 @@ final class Grants<W> {
         .forEach(this::overtake);
   }
 
+  /**
+   * Leases only the trials that run already, so that a paused search shows them and takes their
+   * results.
+   */
+  void makeClaimed(long now) {
+    if (claims.isPending(now)) {
+      granting = now;
+      idle()
+          .filter(
+              worker ->
+                  leases
+                      .nextFor(worker.description.id())
+                      .filter(task -> claims.has(worker.description.id(), task))
+                      .isPresent())
+          .toList()
+          .forEach(this::give);
+    }
+  }
+
   /** A task that is overdue twice is just long. */
   private LongStream due(Leases.Held held) {
     return held.id().attempt() == 1 ? placement.due(held.task()).stream() : LongStream.empty();

@@ -409,6 +409,8 @@ public final class LeaseDesk<W> {
     granting = now;
     if (!closed && !paused) {
       grants.make(now);
+    } else if (!closed) {
+      grants.makeClaimed(now);
     }
   }
 

@@ -184,7 +184,7 @@ public final class Leases {
   }
 
   /** Training tasks are leased in their order. */
-  private Optional<Long> nextFor(String worker) {
+  Optional<Long> nextFor(String worker) {
     return Stream.of(
             waitingSteps.stream(), waitingTrainingTasks.stream().limit(1), waitingOthers.stream())
         .flatMap(tasks -> tasks)

@@ -325,9 +325,7 @@ final class ParallelTraining implements Scaling {
     if (schedule.phase() == Phase.RETRAINING) {
       return Math.max(1, schedule.openTasks().size());
     }
-    return schedule.phase() == Phase.DERIVATION
-        ? Math.max(1, schedule.openTasks().size())
-        : usefulInEpoch();
+    return schedule.phase() == Phase.DERIVATION ? schedule.stagesLeft().races() : usefulInEpoch();
   }
 
   @Override

@@ -10,6 +10,7 @@ import org.actornas.controller.task.Task;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.work.Claim;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
@@ -40,6 +41,18 @@ class LeaseDeskTest {
     askAhead("a", 0, 1);
 
     assertThat(decisions).containsExactly("a does 0/1", "a does 1/1");
+  }
+
+  @Test
+  void a_paused_search_leases_only_the_trial_that_a_worker_has_kept_running() {
+    add(0, 1, 2);
+    desk.reserve(List.of(new Claim(1, "b")), NOW);
+    desk.pause();
+
+    ask("a");
+    ask("b");
+
+    assertThat(decisions).containsExactly("b does 1/1");
   }
 
   @Test

@@ -29,7 +29,7 @@ final class TextUpload {
       String snapshot = fits ? client.upload(text.archive()) : "";
       lines.accept(
           snapshot.isEmpty()
-              ? "note: the text is not sent, because %s. Each node needs the same files at %s, or at its cluster.corpus-path"
+              ? "note: the text is not sent, because %s. Each node needs the same files at %s, at that path relative to its own folder, or at its cluster.corpus-path"
                   .formatted(
                       fits
                           ? "only a core node takes it"
