@@ -78,7 +78,7 @@ enum Part {
               "2 ALTERNATING",
               "2 OVERLAPPED",
               "2 SECONDS");
-      case SCALING -> List.of("4", "5");
+      case SCALING -> List.of("4");
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
       case WORTH -> List.of(ConfiguredCorpus.GLOSSES);
       case GAINS -> List.of("2");
@@ -147,7 +147,6 @@ enum Part {
       }
       case SCALING -> ScalingProcess.measure(variant);
       case LINKS -> LinksProcess.measure(directory);
-
       case SNAPSHOT -> SnapshotCost.measure(4);
       case RANKING -> RankingProcess.measure(RankingProcess.Variant.valueOf(variant));
       case WORTH -> WorthProcess.measure(variant, directory);

@@ -92,6 +92,7 @@ class ClusterStoryTest {
       nas {
         search-space.decisions = [{ name = x, min = 1, max = 1000 }]
         evaluation { kind = command, command = "sh train.sh {x}" }
+        objectives = [{ name = loss, goal = min }]
         run { id = run, strategy = random }
       }
       """);
