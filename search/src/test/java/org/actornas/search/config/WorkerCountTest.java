@@ -77,7 +77,7 @@ class WorkerCountTest {
     Path file =
         Files.writeString(
             folder.resolve("config.conf"),
-            resolved("run.seed=1").searchText().replaceAll("momentum = .*", ""));
+            resolved("run.seed=1").searchText().replaceAll(" momentum = .*", ""));
 
     assertThat(new ConfigSources().run(file).resolve().on(4).settings().workers().count()).isOne();
     assertThat(new ConfigSources().file(file).resolve().settings().weights().momentum())
