@@ -45,6 +45,10 @@ final class CheckpointSchedule {
     requested = true;
   }
 
+  boolean isSaving() {
+    return saving;
+  }
+
   boolean isRequested() {
     return requested;
   }

@@ -87,6 +87,8 @@ public final class ControllerCore<W> {
     OVER,
     /** The final checkpoint is being written. */
     SAVING_END,
+    /** The search has failed, and an earlier checkpoint is still being written. */
+    FAILING,
     FINISHED
   }
 
@@ -369,8 +371,7 @@ public final class ControllerCore<W> {
     this.now = now;
     checkpoints.succeeded();
     if (stage == Stage.SAVING_END) {
-      stage = Stage.FINISHED;
-      actions.add(new ControllerAction.Finish<>());
+      finish();
     }
     saveEnded();
   }
@@ -387,6 +388,9 @@ public final class ControllerCore<W> {
   }
 
   private void saveEnded() {
+    if (stage == Stage.FAILING) {
+      finish();
+    }
     reviewCheckpoints();
     if (isPaused && !checkpoints.isRequested()) {
       actions.add(new ControllerAction.Rest<>());
@@ -499,9 +503,10 @@ public final class ControllerCore<W> {
 
   /** The progress for the run's folder; empty if the search is over. */
   public Optional<RunProgress> progress(long now) {
-    Standing standing = status(now).standing();
-    return Optional.of(RunProgress.of(standing, effort.lasting(clock.spent(now)).time()))
-        .filter(any -> stage == Stage.SEARCHING);
+    return stage == Stage.SEARCHING
+        ? Optional.of(
+            RunProgress.of(status(now).standing(), effort.lasting(clock.spent(now)).time()))
+        : Optional.empty();
   }
 
   /** The status with the time until now, which a long trial would otherwise leave outdated. */
@@ -659,11 +664,17 @@ public final class ControllerCore<W> {
     desk.close();
     actions.add(
         new ControllerAction.End<>(how, progress.epochsDone(), effort.lasting(clock.spent(now))));
-    if (how instanceof SearchEnd.Failed) {
-      stage = Stage.FINISHED;
-      actions.add(new ControllerAction.Finish<>());
-    } else {
+    if (!(how instanceof SearchEnd.Failed)) {
       checkpoints.request();
+    } else if (checkpoints.isSaving()) {
+      stage = Stage.FAILING; // whoever hears of the end may copy or resume the folder at once
+    } else {
+      finish();
     }
+  }
+
+  private void finish() {
+    stage = Stage.FINISHED;
+    actions.add(new ControllerAction.Finish<>());
   }
 }

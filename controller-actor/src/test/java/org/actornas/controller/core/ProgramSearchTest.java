@@ -62,6 +62,8 @@ class ProgramSearchTest {
   private ControllerCore<Integer> core = create(1);
   private double failures;
   private boolean isCluster;
+  private boolean isDiskSlow;
+  private boolean isFinished;
   private final List<Running> attempts = new ArrayList<>();
   private long now;
 
@@ -164,7 +166,11 @@ class ProgramSearchTest {
       epochs.add(record.epoch());
     } else if (action instanceof ControllerAction.Save<Integer> save) {
       saved = Optional.of(save.search());
-      core.onSaved(now);
+      if (!isDiskSlow) {
+        core.onSaved(now);
+      }
+    } else if (action instanceof ControllerAction.Finish<Integer>) {
+      isFinished = true;
     } else if (action instanceof ControllerAction.End<Integer> ended) {
       end = Optional.of(ended.how());
     }
@@ -210,6 +216,23 @@ class ProgramSearchTest {
         .hasValue(
             new SearchEnd.Failed("the program failed for each of the first 10 architectures"));
     assertThat(history).hasSize(10);
+  }
+
+  @Test
+  void a_failed_search_finishes_only_after_the_checkpoint_that_is_being_written() {
+    isDiskSlow = true;
+    core = create(1);
+    act();
+    failUntil(EPOCHS);
+    assertThat(end).containsInstanceOf(SearchEnd.Failed.class);
+    assertThat(isFinished).isFalse();
+
+    saved = Optional.empty();
+    core.onSaved(now);
+    act();
+
+    assertThat(isFinished).isTrue();
+    assertThat(saved).isEmpty();
   }
 
   @Test
