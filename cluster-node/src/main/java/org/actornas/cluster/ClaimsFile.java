@@ -9,6 +9,7 @@ import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.work.Claim;
 import org.actornas.runs.json.JsonText;
+import org.slf4j.LoggerFactory;
 
 /**
  * {@code claims.json}: tells the next leader which trials still run. Without the file, other
@@ -25,6 +26,8 @@ record ClaimsFile(List<Claim> claims) {
       }
       return claims.size();
     } catch (IOException e) {
+      LoggerFactory.getLogger(ClaimsFile.class)
+          .warn("the running trials cannot be noted, so the next leader may repeat them", e);
       return 0;
     }
   }
