@@ -7,7 +7,6 @@ is JSON. The images are Fashion-MNIST (Xiao, Rasul and Vollgraf, 2017; copyright
 """
 
 import collections
-import copy
 import dataclasses
 import gzip
 import json
@@ -24,6 +23,7 @@ from actornas._shrink.distillation import Task
 from actornas._shrink.job import Data
 from actornas._shrink.network import Network
 from actornas._shrink.preparation import Preparation
+from actornas._shrink.rebuilding import rebuild
 from torch import Tensor, nn
 from torch.nn import functional as F
 
@@ -192,13 +192,9 @@ def pruned(model: Any, problem: Problem, data: list[Rows], seed: int) -> list[An
     for bound in BOUNDS:
         variant = space.elastic.variant(space.shape(space.uniform(bound)))
         state = Network(space.elastic.program).extract(variant).state_dict()
-        students.append(student := copy.deepcopy(model))
-        for key, tensor in student.state_dict(keep_vars=True).items():
-            tensor.data, tensor.grad = state.get(key, tensor.data), None
+        students.append(student := rebuild(model, state, {"sizes": {}, "replaced": {}, "by_config": False}))
         for module in student.modules():
-            if isinstance(module, nn.LayerNorm):
-                module.normalized_shape = tuple(module.weight.shape)
-            elif isinstance(module, nn.Conv2d) and (module.kernel_size, module.stride) == ((1, 1), (2, 2)):
+            if isinstance(module, nn.Conv2d) and (module.kernel_size, module.stride) == ((1, 1), (2, 2)):
                 # The same function. With a stride and few channels, oneDNN corrupts memory.
                 module.stride = (1, 1)
                 module.register_forward_pre_hook(lambda _, inputs: inputs[0][:, :, ::2, ::2])

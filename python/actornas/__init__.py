@@ -8,7 +8,7 @@ from ._client.results import Architecture, Trials, load
 from ._runtime.randomness import rows, seed_all
 from ._runtime.trial import choices, directory, report, stopped, trials
 from ._search import search
-from ._shrink.api import shrink
+from ._shrink.api import restore, shrink
 from ._shrink.results import SmallerModel, SmallerModels
 from ._supernet.flop_counter import flops
 from ._supernet.server import supernet
@@ -25,6 +25,7 @@ __all__ = [
     "flops",
     "load",
     "report",
+    "restore",
     "rows",
     "search",
     "seed_all",

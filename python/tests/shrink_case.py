@@ -1,9 +1,12 @@
-"""A small trained model for searches with actornas.shrink."""
+"""A small trained model for searches with actornas.shrink, and the preparation of any model."""
 
 import warnings
 
 import actornas
 import torch
+from actornas._shrink.distillation import Task
+from actornas._shrink.job import Data
+from actornas._shrink.preparation import Preparation, Wishes
 from torch import nn
 from torch.nn import functional as F
 
@@ -41,3 +44,23 @@ def shrink(model, **arguments):
     with warnings.catch_warnings():
         warnings.filterwarnings("ignore", ".*slower than the original")
         return actornas.shrink(model, **usual | arguments)
+
+
+def prepare(model, loss, data, test=None, **wishes):
+    parts = {"train": data, "valid": data} | ({} if test is None else {"test": test})
+    return Preparation(model, Task(loss, None, "logits"), Data(parts, 8, None), "flops", None, 1, Wishes(**wishes))
+
+
+class Custom(nn.Module):
+    def __init__(self, forward, *layers):
+        super().__init__()
+        self.function, self.layers = forward, nn.ModuleList(layers)
+
+    def forward(self, x):
+        return self.function(x, *self.layers)
+
+
+def custom(forward, *layers, shape=(8,), **wishes):
+    torch.manual_seed(0)
+    data = torch.randn(32, *shape), torch.randint(3, (32,))
+    return prepare(Custom(forward, *layers), lambda m, batch: F.cross_entropy(m(batch[0]), batch[1]), data, **wishes)

@@ -38,7 +38,7 @@ class SlowShrinkTest(SearchCase):
         self.assertIn("also in train", " ".join(str(one.message) for one in raised))
         self.assertLessEqual(models[0].numbers["parameters_share"], 0.5)
         self.assertLess(models[0].numbers["loss"], models.original["loss"] / 2)
-        self.assertEqual(models[0].load()(**data).logits.shape, (48, 9, 20))
+        self.assertEqual(models[0].load()(data["input_ids"]).logits.shape, (48, 9, 20))
 
     def test_a_bound_on_latency_gives_a_smaller_model(self):
         model, loss, (images, labels) = shrink_models.resnet()

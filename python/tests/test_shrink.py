@@ -1,11 +1,14 @@
 """Shrinks a trained model through nas."""
 
+import pickle
 import subprocess
 import sys
 import unittest
+from unittest import mock
 
 import actornas
 import torch
+from actornas._client.launcher import call
 from search_case import SearchCase
 from shrink_case import X, Y, shrink, trained
 from torch.nn import functional as F
@@ -41,6 +44,17 @@ class ShrinkTest(SearchCase):
         self.assertGreater(models[1].numbers["flops_share"], 0.2)
         for yardstick in "uniform pruning", "fewer blocks":
             self.assertEqual(str(models).count(yardstick), 2, models)
+        restored = actornas.restore(models.folder, trained(), bound=0.2)
+        self.assertIs(type(restored), type(model))
+        torch.testing.assert_close(restored(X), models[0].load()(X), rtol=0, atol=0)
+        self.assertRaisesRegex(actornas.ConfigurationError, "0.2, 0.5", actornas.restore, models.folder, model)
+        shown = call("show", str(models.folder)).stdout
+        self.assertRegex(shown, r"supernet +actornas.shrink\n(?s:.*)within 0.2, .* \(\d+%\)")
+        self.assertRegex(shown, rf"\n0 +32 +{models[1].load()[0].out_features} +{restored[0].out_features}\n")
+        with self.assertWarnsRegex(UserWarning, "actornas.restore"):
+            graph = pickle.loads(pickle.dumps(models))[0].load()
+        torch.testing.assert_close(graph.eval()(X), restored(X))
+        self.assertRaisesRegex(RuntimeError, "no training mode", graph.train)
         alone = subprocess.run(
             [sys.executable, "-I", "-c", LOAD, models[0].path], capture_output=True, text=True, check=True
         )
@@ -57,9 +71,14 @@ class ArgumentsTest(unittest.TestCase):
             "between 0 and 1": {"flops": [50]},
             "such as": {"flops": 0.5, "time": "soon"},
             "function of the model and a batch": {"flops": 0.5, "loss": torch.nn.CrossEntropyLoss()},
+            "no module of the model.*'1.3'": {"flops": 0.5, "keep": ["1.33"]},
+            "multiple_of is 0": {"flops": 0.5, "multiple_of": 0},
+            "mode is 'training'": {"flops": 0.5, "mode": "training"},
             "cannot be met.* of the parameters": {"parameters": 0.001},
             "cannot be met.* of the latency": {"latency": 0.001},
         }.items():
             with self.subTest(message), self.assertRaisesRegex(actornas.ConfigurationError, message):
                 shrink(model, **arguments)
+        with mock.patch("torch.__version__", type(torch.__version__)("2.6.0")):
+            self.assertRaisesRegex(actornas.ConfigurationError, "2.6.0.* or newer", shrink, model, flops=0.5)
         self.assertRaisesRegex(actornas.ConfigurationError, r"model.float\(\)", shrink, model.half(), flops=0.5)

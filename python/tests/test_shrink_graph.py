@@ -7,35 +7,14 @@ import actornas
 import shrink_models
 import torch
 from actornas._shrink import export
-from actornas._shrink.distillation import Task, Teacher, main_output
+from actornas._shrink.distillation import Teacher, main_output
 from actornas._shrink.elastic import Shape
-from actornas._shrink.job import Data
 from actornas._shrink.network import Network
-from actornas._shrink.preparation import Preparation
 from actornas._shrink.tracing import Call
+from shrink_case import Custom, custom, prepare
 from shrink_models import classify
 from torch import nn
 from torch.utils._pytree import tree_leaves
-
-
-def prepare(model, loss, data, measure="flops"):
-    return Preparation(
-        model, Task(loss, None, "logits"), Data({"train": data, "valid": data}, 8, None), measure, None, 1
-    )
-
-
-class Custom(nn.Module):
-    def __init__(self, forward, *layers):
-        super().__init__()
-        self.function, self.layers = forward, nn.ModuleList(layers)
-
-    def forward(self, x):
-        return self.function(x, *self.layers)
-
-
-def custom(forward, *layers, shape=(8,)):
-    torch.manual_seed(0)
-    return prepare(Custom(forward, *layers), classify, (torch.randn(32, *shape), torch.randint(3, (32,))))
 
 
 class LibraryModelsTest(unittest.TestCase):
@@ -53,7 +32,7 @@ class LibraryModelsTest(unittest.TestCase):
 
         shape = space.shape(space.uniform(0.3, blocks[:1]))
         small = Network(program).extract(elastic.variant(shape))
-        expected = tree_leaves(small(*call.args, **call.kwargs))[0]
+        expected = main_output(tree_leaves(small(*call.args, **call.kwargs)))
         with tempfile.TemporaryDirectory() as folder:
             export.save(small, program, call, folder + "/model.pt2")
             loaded = export.load(folder + "/model.pt2", program.output_form, program.attributes, "cpu").eval()
@@ -61,7 +40,7 @@ class LibraryModelsTest(unittest.TestCase):
             prepared.original, *call.args, **call.kwargs
         )
         self.assertAlmostEqual(share, space.share(shape))
-        self.assertTrue(0.25 < share <= 0.3, share)
+        self.assertTrue(0.15 < share <= 0.3, share)
         self.assertEqual(sum(one.numel() for one in loaded.parameters()), elastic.cost("parameters", shape))
         for rows in 1, 5:
             fewer = call.each(lambda one, rows=rows: one[:rows])
@@ -81,16 +60,14 @@ class LibraryModelsTest(unittest.TestCase):
 
     def test_vit(self):
         layers = [f"encoder.layers.encoder_layer_{n}" for n in (0, 1)]
-        blocks = [f"{layer}.{part}" for layer in layers for part in ("self_attention", "mlp")]
-        prepared, _ = self.check(shrink_models.vit, {"conv_proj": 32, layers[1] + ".mlp.0": 128}, blocks)
-        self.assertIn(blocks[0], prepared.whole())
+        groups = {"conv_proj": 32, layers[0] + ".self_attention": 2, layers[1] + ".mlp.0": 128}
+        self.check(shrink_models.vit, groups, [*(f"{layer}.mlp" for layer in layers), *layers])
 
     def test_llama(self):
-        blocks = [f"model.layers.{n}.{part}" for n in (0, 1) for part in ("self_attn", "mlp")]
         groups = {"model.embed_tokens": 32, "model.layers.0.self_attn.q_proj": 2, "model.layers.1.mlp.gate_proj": 96}
-        _, loaded = self.check(shrink_models.llama, groups, blocks)
+        _, loaded = self.check(shrink_models.llama, groups, ["model.layers.1"])
         longer = torch.ones(2, 15, dtype=torch.long)
-        self.assertEqual(loaded(input_ids=longer, attention_mask=longer).logits.shape, (2, 15, 20))
+        self.assertEqual(loaded(input_ids=longer, attention_mask=longer, labels=longer).logits.shape, (2, 15, 20))
 
 
 class GroupsTest(unittest.TestCase):

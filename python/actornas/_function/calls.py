@@ -31,6 +31,10 @@ class Calls:
         self._reads_prints = bool(keys.get("evaluation.step-pattern") or (goals and goals[0].get("pattern")))
         self._has_patterns = self._reads_prints or any(one.get("pattern") for one in wanted)
 
+    def environment(self, given: Mapping[str, str]) -> dict[str, str]:
+        """Returns the variables of a fresh process, from those that nas has set."""
+        return dict(given)
+
     def run(self, out: TextIO, err: TextIO) -> int:
         """Returns the exit code that a program would have."""
         Current.streams, Current.decode, Current.holds = (out, err), self._declared.decode, not self._reads_prints

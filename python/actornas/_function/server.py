@@ -126,7 +126,7 @@ class FunctionServer:
             with contextlib.suppress(OSError):
                 os.setpgid(pid, pid)  # the fork does so too, because either process may run first
         else:
-            relay.process = fresh.start(relay.variables, *relay.streams)
+            relay.process = fresh.start(self._calls.environment(relay.variables), *relay.streams)
             pid = relay.process.pid
         self._children[pid] = relay
         relay.tell("fork", pid)

@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+import dataclasses
+import functools
 import numbers
+import os
 import re
 from collections.abc import Callable, Mapping, Sequence
 from datetime import timedelta
+from pathlib import Path
 from time import monotonic
 from typing import Any
 
@@ -13,6 +17,7 @@ from .._client import configuration
 from .._client.launcher import ConfigurationError, find
 from .results import SmallerModels
 
+_LEAST_PYTORCH = "2.7"
 _SECONDS = {"s": 1, "m": 60, "h": 3600, "d": 86400}
 
 
@@ -31,6 +36,9 @@ def shrink(
     batch_size: int = 64,
     collate: Callable[[list[Any]], Any] | None = None,
     latency_batch_size: int | None = None,
+    keep: Any = (),
+    multiple_of: int | None = None,
+    mode: str | None = None,
     distill: str | None = "logits",
     learning_rate: float | None = None,
     minibatches: int = 1000,
@@ -58,6 +66,9 @@ def shrink(
         batch_size: The rows of a minibatch. A DataLoader has its own, and its own collate function.
         collate: Turns a list of rows into a batch.
         latency_batch_size: The rows with which latency is measured. The default is a minibatch.
+        keep: The modules that stay whole, or their names, as in `["head"]`.
+        multiple_of: The number of which each narrowed width is a multiple.
+        mode: The mode in which `loss` is meant: `"train"` or `"eval"`. The default is `"eval"` if `loss` works in it.
         distill: What the first output of the model is: `"logits"`, or `"values"` such as those of a regression.
             With None, the smaller models learn from `loss` alone.
         learning_rate: The rate of AdamW. By default, short trainings choose it.
@@ -84,27 +95,64 @@ def shrink(
                 "as in loss=lambda model, batch: F.cross_entropy(model(batch[0]), batch[1])"
             )
     positive = {"batch_size": batch_size, "latency_batch_size": latency_batch_size, "minibatches": minibatches}
-    for key, count in positive.items():
+    for key, count in (positive | {"multiple_of": multiple_of}).items():
         if count is not None and not (isinstance(count, int) and count > 0):
             raise ConfigurationError(f"{key} is {count!r}. It must be an integer of at least 1.")
     if learning_rate is not None and not learning_rate > 0:
         raise ConfigurationError(f"learning_rate is {learning_rate!r}. It must be above 0, or None.")
     if distill not in ("logits", "values", None):
         raise ConfigurationError(f'distill is {distill!r}. It must be "logits", "values" or None.')
+    if mode not in ("train", "eval", None):
+        raise ConfigurationError(f'mode is {mode!r}. It must be "train", "eval" or None.')
     find()
+    _require_pytorch()
 
     from .distillation import Task
     from .job import Data
-    from .preparation import Preparation
-    from .search import Shrinking, own_generators
+    from .preparation import Preparation, Wishes
+    from .search import Shrinking, own_generators, stored_decisions
 
     given = {"workers.count": workers, "run.strategy": strategy, "run.seed": seed, "run.id": name}
     keys = {} if deadline else {"finals.minibatches": minibatches}
     keys |= configuration.flat(settings or {}) | {key: value for key, value in given.items() if value is not None}
     data = Data({"train": train, "valid": valid, **({} if test is None else {"test": test})}, batch_size, collate)
+    wishes = Wishes(bounds, list(keep) if isinstance(keep, (list, tuple, set)) else [keep], multiple_of, mode)
+    prepare = functools.partial(
+        Preparation, model, Task(loss, evaluate, distill), data, measure, latency_batch_size, seed
+    )
+    stored = stored_decisions(keys, cluster)
     with own_generators():
-        prepared = Preparation(model, Task(loss, evaluate, distill), data, measure, latency_batch_size, seed)
+        prepared = prepare(wishes)
+        if stored and stored != set(prepared.job.space.decisions(bounds)):
+            basic = prepare(dataclasses.replace(wishes, basic=True))
+            prepared = basic if stored == set(basic.job.space.decisions(bounds)) else prepared
         return Shrinking(prepared, bounds, learning_rate, quiet).run(keys, deadline, cluster)
+
+
+def restore(run: str | os.PathLike[str], model: Any, *, bound: float | None = None, device: Any = "cpu") -> Any:
+    """Returns a smaller model of a finished shrink(), as its `load()` does.
+
+    Args:
+        run: The run's folder, or the `path` of one model.
+        model: A module that is built like the original. It needs no trained weights, and stays unchanged.
+        bound: The bound of the model, if the run has several.
+        device: The device of the result.
+
+    Raises:
+        ConfigurationError: The run has no such model, or `model` differs from the original.
+    """
+    from . import restoring
+
+    return restoring.restore(Path(run), model, bound, device)
+
+
+def _require_pytorch() -> None:
+    import torch
+
+    if torch.__version__ < _LEAST_PYTORCH:
+        raise ConfigurationError(
+            f"PyTorch has the version {torch.__version__}. shrink needs {_LEAST_PYTORCH} or newer."
+        )
 
 
 def _bounds(given: Mapping[str, Any]) -> tuple[str, list[float]]:

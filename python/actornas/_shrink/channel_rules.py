@@ -10,7 +10,7 @@ from typing import Any
 import torch
 
 from .dimensions import Dim
-from .tracing import BATCH_NORM, Step
+from .tracing import BATCH_NORM, RECURRENT, Step
 
 Dims = list[Dim]
 
@@ -24,6 +24,8 @@ _REDUCTIONS = {"mean", "sum", "amax", "amin", "var", "std", "logsumexp", "linalg
 _ALONG_ONE = {"softmax", "log_softmax", "_softmax", "_log_softmax", "cumsum", "slice", "narrow", "select", "unbind"}
 _SPLITS = {"split", "split_with_sizes"}
 _RESHAPES = {"reshape", "flatten", "unflatten", "squeeze", "unsqueeze"}
+_FILLED = {"zeros", "ones", "full", "empty", "new_zeros", "new_ones", "new_full", "new_empty"}
+_CELLS = {"lstm_cell", "gru_cell", "rnn_tanh_cell", "rnn_relu_cell"}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -39,10 +41,12 @@ class Effects:
 
     Attributes:
         summed: the dimensions over which it adds products. Its FLOPs grow with them, and with its result.
+        matrices: the weights among which its FLOPs are divided instead, in proportion to their sizes.
         sizes: the arguments that name sizes, each with the dimension of its value, or of each of its entries.
     """
 
     summed: Dims = dataclasses.field(default_factory=list)
+    matrices: list[Dims] = dataclasses.field(default_factory=list)
     sizes: dict[str, Dim | Dims] = dataclasses.field(default_factory=dict)
 
 
@@ -61,9 +65,13 @@ def _operation(step: Step) -> Any:
     return getattr(getattr(getattr(torch.ops, space), name), overload)
 
 
-def apply(step: Step, args: list[Any], kwargs: dict[str, Any], result: Any) -> Effects:
-    """Unifies the dimensions of a step. Its tensors are given as Traced. What it does not understand stays whole."""
-    rule = _Rule(step, args, kwargs, result)
+def apply(step: Step, args: list[Any], kwargs: dict[str, Any], result: Any, basic: bool) -> Effects:
+    """Unifies the dimensions of a step. Its tensors are given as Traced. What it does not understand stays whole.
+
+    Args:
+        basic: whether to apply only the rules of the first search space, which stored runs may have.
+    """
+    rule = (_Rule if basic else _FullRule)(step, args, kwargs, result)
     try:
         rule.find()()
     except _Unknown:
@@ -234,7 +242,7 @@ class _Rule:
             raise _Unknown
         while before:
             # Within a run of dimensions that are merged or split, only the outermost can shrink.
-            first, second = before.pop(0), after.pop(0)
+            first, second = self._outermost(before, after)
             sizes = [first.size, second.size]
             while sizes[0] != sizes[1]:
                 side = sizes.index(min(sizes))
@@ -251,6 +259,9 @@ class _Rule:
         elif self._step.kind == "unflatten":
             start = self._named["dim"] % len(self.x)
             self.effects.sizes = {"sizes": self.y[start : start + len(self._named["sizes"])]}
+
+    def _outermost(self, before: Dims, after: Dims) -> tuple[Dim, Dim]:
+        return before.pop(0), after.pop(0)
 
     def _rule_expand(self) -> None:
         _broadcast(self.x, self.y)
@@ -330,3 +341,73 @@ class _Rule:
         else:
             self.lock(pieces)
         self.x[place].unify(Dim(self.x[place].size, [(piece, 1) for piece in pieces if piece.size]))
+
+
+def _repeated(dim: Dim, count: int) -> Dim:
+    """Returns a dimension that has some copies of another one, one after the other."""
+    return Dim(count * dim.size, [(dim, 1)] * count)
+
+
+class _FullRule(_Rule):
+    """Adds the rules that the first search space lacks."""
+
+    def find(self) -> Callable[[], None]:
+        if self._step.target in RECURRENT:
+            return self._recurrent
+        if isinstance(self._step.target, str) and self._step.target.startswith("aten."):
+            if self._step.kind in _CELLS:
+                return self._cell
+            if self._step.kind in _FILLED:
+                return lambda: self.effects.sizes.update(size=self.y)
+        return super().find()
+
+    def _recurrent(self) -> None:
+        named, (output, *states) = self._named, _tensors(self._result)
+        weights = [tensor.dims for tensor in named["params"]]
+        count, directions = 4 if named["has_biases"] else 2, 2 if named["bidirectional"] else 1
+        if len(weights) != count * directions * named["num_layers"]:  # it has projections
+            raise _Unknown
+        units = weights[1][1]
+        for layer, start in enumerate(range(0, len(weights), count)):
+            inputs = self.x[-1] if layer < directions else _repeated(units, directions)
+            self._gates(inputs, units, weights[start : start + count])
+        _unify([*self.x[:-1], _repeated(units, directions)], output.dims)
+        for state in *_tensors(named["hx"]), *states:
+            state.dims[-1].unify(units)
+            self.lock(state.dims[:-1])
+        self.lock(self.x[:-1])
+
+    def _cell(self) -> None:
+        weights = [tensor.dims for tensor in _tensors([self._named[one] for one in ("w_ih", "w_hh", "b_ih", "b_hh")])]
+        self._gates(self.x[-1], weights[1][1], weights)
+        for state in _tensors([self._named["hx"], self._result]):
+            _unify(state.dims, [*self.x[:-1], weights[1][1]])
+
+    def _gates(self, inputs: Dim, units: Dim, weights: list[Dims]) -> None:
+        """Unifies the matrices for the input and for the state, and then any biases."""
+        _unify([inputs, units], [weights[0][1], weights[1][1]])
+        for dims in weights:
+            dims[0].unify(_repeated(units, dims[0].size // units.size))
+        self.effects.matrices += weights[:2]
+
+    def _rule_pixel_shuffle(self) -> None:
+        many, few = sorted((self.x[-3], self.y[-3]), key=lambda dim: -dim.size)
+        many.unify(Dim(many.size, [(few, many.size // few.size)]))
+        _unify(self.x[:-3], self.y)
+        for dim in *self.x[-2:], *self.y[-2:]:
+            dim.lock()
+
+    _rule_pixel_unshuffle = _rule_pixel_shuffle
+
+    def _rule__weight_norm(self) -> None:
+        self._pointwise()
+
+    def _outermost(self, before: Dims, after: Dims) -> tuple[Dim, Dim]:
+        """Queries, keys and values of one layer, as in view(rows, places, 3, heads, -1), lose the same heads."""
+        if len(before) == 1 and len(after) == 3 and after[0].size <= 3:
+            count = after.pop(0)
+            self.lock([count])
+            part = Dim(before[0].size // count.size)
+            before.pop().unify(_repeated(part, count.size))
+            return part, after.pop(0)
+        return super()._outermost(before, after)

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
 import torch
+from torch.utils import _pytree as pytree
 
 from .._client.launcher import ConfigurationError
+from .copies import without_fast_path
 from .distillation import Part
 from .elastic import Elastic, Shape
 from .network import Network
@@ -21,7 +23,7 @@ def require_same(elastic: Elastic, examples: list[tuple[Call, list[Any]]]) -> No
     """Checks the whole program against the model's outputs for some calls."""
     for call, expected in examples:
         try:
-            is_same = _agree(_run(elastic, elastic.program, elastic.full(), call), expected)
+            is_same = agree(_run(elastic, elastic.program, elastic.full(), call), expected)
         except Exception as error:
             raise ConfigurationError(
                 f"The traced model fails on a batch of another size, with {error!r:.200}. "
@@ -34,34 +36,54 @@ def require_same(elastic: Elastic, examples: list[tuple[Call, list[Any]]]) -> No
             )
 
 
-def sort(
+def require_same_sizes(elastic: Elastic, model: Any, samples: Mapping[str, Call]) -> None:
+    """Checks the whole program on batches of other sizes, each with its description."""
+    for name, call in samples.items():
+        try:
+            require_same(elastic, [(call, outputs(model, call))])
+        except ConfigurationError as error:
+            raise ConfigurationError(
+                f"The traced model differs from the model on a batch of {name}. Its code must take sizes from "
+                "tensor.shape, without int() or a loop over them. Otherwise pad or crop all batches to one size."
+            ) from error
+
+
+def orders(
     elastic: Elastic, loss: Callable[[Any, Any], Any], batches: Iterable[Any], example: tuple[Call, list[Any]]
-) -> None:
-    """Puts the most important channels first. A group whose order or width turns out to matter stays whole."""
+) -> dict[str, list[int]]:
+    """Returns the channels of each group by importance. A group whose order or width matters stays whole."""
     call, expected = example
     scores = _importance(elastic, loss, batches, call.tensors()[0].device)
-    orders = {group: score.argsort(descending=True, stable=True).tolist() for group, score in scores.items()}
+    found = {group: score.argsort(descending=True, stable=True).tolist() for group, score in scores.items()}
 
     def works(groups: list[str]) -> bool:
-        program = elastic.reordered({group: orders[group] for group in groups})
+        program = elastic.reordered({group: found[group] for group in groups})
         halved = Shape({**elastic.groups, **{group: (elastic.groups[group] + 1) // 2 for group in groups}})
         try:
             narrow = _run(elastic, program, halved, call)
-            return _agree(_run(elastic, program, elastic.full(), call), expected) and all(
+            return agree(_run(elastic, program, elastic.full(), call), expected) and all(
                 one.shape == other.shape for one, other in zip(narrow, expected)
             )
         except Exception:  # noqa: BLE001 - a wrong size may raise anything
             return False
 
-    def faulty(groups: list[str]) -> list[str]:
-        if not groups or works(groups):
-            return []
-        return groups if len(groups) == 1 else faulty(groups[::2]) + faulty(groups[1::2])
-
-    for group in faulty(list(elastic.groups)):
+    for group in failing(list(elastic.groups), works):
         elastic.leave_whole(group, "a failed check of their order or width")
-    elastic.program = elastic.reordered({group: orders[group] for group in elastic.groups})
-    require_same(elastic, [example])
+    return found
+
+
+def failing(groups: list[str], works: Callable[[list[str]], bool]) -> list[str]:
+    """Returns the groups that fail a test of several at once."""
+    if not groups or works(groups):
+        return []
+    return groups if len(groups) == 1 else failing(groups[::2], works) + failing(groups[1::2], works)
+
+
+@torch.no_grad()
+def outputs(model: Any, call: Call) -> list[Any]:
+    """Returns the tensors of a module's result."""
+    with without_fast_path():
+        return [leaf for leaf in pytree.tree_leaves(model(*call.args, **call.kwargs)) if torch.is_tensor(leaf)]
 
 
 def _importance(
@@ -92,7 +114,7 @@ def _run(elastic: Elastic, program: Program, shape: Shape, call: Call) -> list[A
     return [leaf for leaf in network.run(elastic.variant(shape), call) if torch.is_tensor(leaf)]
 
 
-def _agree(found: list[Any], expected: list[Any]) -> bool:
+def agree(found: list[Any], expected: list[Any]) -> bool:
     def agrees(one: Any, other: Any) -> bool:
         if not other.is_floating_point() or not other.numel():
             return True  # a near tie may change an index
@@ -101,4 +123,5 @@ def _agree(found: list[Any], expected: list[Any]) -> bool:
         share = _ROUNDING if other.is_cpu else 10 * _ROUNDING
         return bool(torch.allclose(one, other, rtol=0, atol=share * scale + 1e-6, equal_nan=True))
 
-    return all(one.shape == other.shape and agrees(one, other) for one, other in zip(found, expected))
+    pairs = zip(found, expected)
+    return len(found) == len(expected) and all(one.shape == other.shape and agrees(one, other) for one, other in pairs)

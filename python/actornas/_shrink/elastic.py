@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import copy
 import dataclasses
 import functools
 import math
 import operator
 import os
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
 import torch
@@ -46,13 +47,17 @@ class Elastic:
     Attributes:
         groups: the full width of each group, by the name of the first layer that has it.
         whole: the layers that have channels which cannot shrink, by the reason.
+        kept: the tensors that the user wants as they are.
     """
 
-    def __init__(self, program: Program, call: Call) -> None:
+    kept: frozenset[str] = frozenset()
+
+    def __init__(self, program: Program, call: Call, basic: bool = False) -> None:
+        """With `basic`, the groups and blocks are those of the first search space, which stored runs may have."""
         self.program = program
         self.whole: dict[str, list[str]] = {}
-        dims, effects, flops = self._follow(call)
-        names = self._name_groups(dims)
+        dims, effects, flops = self._follow(call, basic)
+        names = self._name_groups(dims, basic)
         self.groups = {name: group.size for group, name in names.items()}
 
         def layout(dim: Dim) -> Layout:
@@ -71,23 +76,41 @@ class Elastic:
                 _term(name, program.tensors[name].numel(), self._layouts[name]) for name in self._parameters()
             ],
             "flops": [
-                _term(name, count, map(layout, [*getattr(dims[name], "dims", ()), *effects[name].summed]))
+                _term(name, share * count, map(layout, factors))
                 for name, count in flops.items()
                 if count
+                for share, factors in _products(dims[name], effects[name])
             ],
         }
         self._blocks: dict[str, _Block] = {}
         self._used: dict[frozenset[str], set[str]] = {}
         self._find_blocks(dims)
+        if not basic:
+            skippable: list[str] = []
+            for block in reversed(self._blocks):  # a model such as x + net(x) must keep a layer
+                skippable += [block] if self.has_weights(frozenset([*skippable, block])) else []
+            self.skip_only(skippable[::-1])
+
+    def copy(self) -> Elastic:
+        """Returns a copy whose groups and blocks may change."""
+        made = copy.copy(self)
+        made.groups, made.whole, made._blocks, made._used = *copy.deepcopy((self.groups, self.whole, self._blocks)), {}
+        return made
 
     @property
     def blocks(self) -> list[str]:
         return list(self._blocks)
 
+    @property
+    def skips(self) -> Mapping[str, _Block]:
+        return self._blocks
+
     def _parameters(self) -> list[str]:
         return [name for name in self.program.tensors if name in self.program.parameters]
 
-    def _follow(self, call: Call) -> tuple[dict[str, Any], dict[str, channel_rules.Effects], dict[str, int]]:
+    def _follow(
+        self, call: Call, basic: bool
+    ) -> tuple[dict[str, Any], dict[str, channel_rules.Effects], dict[str, int]]:
         """Runs the program once, and applies the rule of each step."""
         program = self.program
         network = Network(program).eval().to(call.tensors()[0].device)
@@ -105,7 +128,7 @@ class Elastic:
                 else:
                     kwargs = {key: substitute(one, dims.__getitem__) for key, one in step.kwargs.items()}
                     dims[step.name] = _traced(values[step.name])
-                    effects[step.name] = channel_rules.apply(step, args, kwargs, dims[step.name])
+                    effects[step.name] = channel_rules.apply(step, args, kwargs, dims[step.name], basic)
                 for name in dead:
                     del values[name]
         outputs = [name for name in names_in(program.outputs) if getattr(dims[name], "dims", ())]
@@ -114,16 +137,17 @@ class Elastic:
                 dim.lock("a further output" if name in outputs[1:] else "")
         return dims, effects, flops
 
-    def _name_groups(self, dims: Mapping[str, Any]) -> dict[Dim, str]:
+    def _name_groups(self, dims: Mapping[str, Any], basic: bool) -> dict[Dim, str]:
         read = (name for step in self.program.steps for name in step.reads())
         weights = [name for name in dict.fromkeys(read) if name in self.program.parameters and len(dims[name].dims) > 1]
         names: dict[Dim, str] = {}
         for name in weights:
+            layer = _layer(name if basic else re.sub(r"\.parametrizations(\.\w+)\.original\d*$", r"\1", name))
             for group in (group for dim in dims[name].dims for group, _ in dim.parts() if group.size > 1):
-                if group.reason and not any(_layer(name) in layers for layers in self.whole.values()):
-                    self.whole.setdefault(group.reason, []).append(_layer(name))
+                if group.reason and not any(layer in layers for layers in self.whole.values()):
+                    self.whole.setdefault(group.reason, []).append(layer)
                 elif group.reason is None and group not in names:
-                    names[group] = _unique(_layer(name), names.values())
+                    names[group] = _unique(layer, names.values())
         return names
 
     def _find_blocks(self, dims: Mapping[str, Any]) -> None:
@@ -144,7 +168,9 @@ class Elastic:
 
     def _without(self, blocks: Iterable[_Block]) -> tuple[list[Step], list[Any]]:
         """Returns the steps and the outputs, in which each block's result is its shortcut."""
-        shortcuts = {block.step: block.shortcut for block in blocks}
+        places = {step.name: place for place, step in enumerate(self.program.steps)}
+        # A layer may end with the same step as its last block. Then the longer shortcut counts.
+        shortcuts = {one.step: one.shortcut for one in sorted(blocks, key=lambda one: -places.get(one.shortcut, -1))}
 
         def source(name: str) -> Ref:
             return source(shortcuts[name]) if name in shortcuts else Ref(name)
@@ -164,6 +190,56 @@ class Elastic:
     def leave_whole(self, group: str, reason: str) -> None:
         del self.groups[group]
         self.whole.setdefault(reason, []).append(group)
+
+    def keep(self, tensors: Collection[str]) -> None:
+        """Leaves some tensors as they are: their groups stay whole, and their blocks stay."""
+        met = {group for name in tensors for group in self.groups_of(name)}
+        for group in [group for group in self.groups if group in met]:
+            self.leave_whole(group, "keep")
+        self.skip_only([block for block in self._blocks if self.tensors_of(block).isdisjoint(tensors)])
+        self.kept = frozenset(tensors)
+
+    def skip_only(self, blocks: Iterable[str]) -> None:
+        self._blocks = {name: self._blocks[name] for name in blocks}
+
+    def bypass(self, name: str, blocks: Sequence[_Block], tensors: Collection[str]) -> None:
+        """Adds a block for a whole layer. It has some blocks, and may end with a normalization of its own tensors."""
+        ends = {block.step for block in blocks}
+        *_, last = (one for one in self.program.steps if one.name in ends or any(n in tensors for n in one.reads()))
+        self._blocks[name] = _Block(last.name, blocks[0].shortcut)
+        self._used.clear()
+
+    def tensors_of(self, block: str) -> set[str]:
+        """Returns the tensors that go with a block."""
+        return self.program.tensors.keys() - self.used(frozenset([block]))
+
+    def has_weights(self, skipped: frozenset[str]) -> bool:
+        """Whether any matrix remains without some blocks, and all kept tensors do."""
+        used = self.used(skipped)
+        return self.kept <= used and any(name in used and len(self._layouts[name]) > 1 for name in self._parameters())
+
+    def groups_of(self, tensor: str) -> set[str]:
+        return {group for dim in self._layouts[tensor] for group, _, _ in dim if group in self.groups}
+
+    def elements(self, group: str) -> int:
+        """Returns the number of elements that a channel of a group has at least, such as the size of a head."""
+        parts = (part for dims in self._layouts.values() for dim in dims for part in dim)
+        return math.gcd(*(each for name, _, each in parts if name == group))
+
+    def sizes(self, groups: Collection[str], module: str | None) -> dict[int, Layout]:
+        """Returns the sizes that change with some groups in a module's tensors, or in all, each with its meaning."""
+        start = f"{module}." if module else ""
+        dims = [dim for name, own in self._layouts.items() if name.startswith(start) for dim in own]
+        parts = [part for dim in dims for part in dim if part[0] in groups]
+        # The keys of attention may be shared by several heads, whose number no tensor has.
+        stated = [one for own in self._sizes.values() for value in own.values() for one in _listed(value)]
+        met = {group for group, _, _ in parts}
+        meanings = [
+            *(dim for dim in [*dims, *stated] if any(group in met for group, _, _ in dim)),
+            *((part,) for part in parts),
+            *(((group, size, 1),) for group, size, _ in parts),
+        ]
+        return {length(dim, {}): dim for dim in reversed(meanings)}
 
     def full(self) -> Shape:
         return Shape(dict(self.groups))
@@ -185,9 +261,9 @@ class Elastic:
     def cost(self, measure: str, shape: Shape) -> float:
         """Returns the `parameters` of an architecture, or its `flops` for the traced batch."""
         used, widths = self.used(shape.skipped), shape.widths
-        length = functools.cache(lambda dim: _length(dim, widths))
+        cached = functools.cache(lambda dim: length(dim, widths))
         return math.fsum(
-            each * math.prod(map(length, dims)) for name, each, dims in self._terms[measure] if name in used
+            each * math.prod(map(cached, dims)) for name, each, dims in self._terms[measure] if name in used
         )
 
     def variant(self, shape: Shape) -> Variant:
@@ -206,7 +282,7 @@ class Elastic:
         def resized(value: Any, dim: Any) -> Any:
             if isinstance(dim, list):
                 return [resized(*pair) for pair in zip(value, dim)]
-            return _length(dim, widths) if value != -1 and _is_cut(dim, widths) else value
+            return length(dim, widths) if value != -1 and _is_cut(dim, widths) else value
 
         if step.name not in self._sizes:
             return step
@@ -244,10 +320,21 @@ def _traced(value: Any) -> Any:
     return [_traced(part) for part in value] if isinstance(value, (list, tuple)) else value
 
 
-def _term(name: str, whole: int, dims: Iterable[Layout]) -> tuple[str, float, list[Layout]]:
+def _listed(value: Any) -> list[Layout]:
+    return value if isinstance(value, list) else [value]
+
+
+def _products(result: Any, effects: channel_rules.Effects) -> list[tuple[float, list[Dim]]]:
+    """Divides the FLOPs of a step. Returns each share with the dimensions by which it grows."""
+    sizes = [math.prod(dim.size for dim in dims) for dims in effects.matrices]
+    shares = [(size / sum(sizes), dims) for size, dims in zip(sizes, effects.matrices)]
+    return shares or [(1, [*getattr(result, "dims", ()), *effects.summed])]
+
+
+def _term(name: str, whole: float, dims: Iterable[Layout]) -> tuple[str, float, list[Layout]]:
     """Returns a part of a cost: whose it is, its factor, and the dimensions that can shrink and by which it grows."""
     free = [dim for dim in dims if any(group is not None for group, _, _ in dim)]
-    return name, whole / math.prod(_length(dim, {}) for dim in free), free
+    return name, whole / math.prod(length(dim, {}) for dim in free), free
 
 
 def _layer(tensor: str) -> str:
@@ -259,7 +346,7 @@ def _unique(name: str, taken: Iterable[str]) -> str:
     return next(one for n in range(1, len(names) + 2) if (one := name if n == 1 else f"{name}-{n}") not in names)
 
 
-def _length(dim: Layout, widths: Mapping[str, int]) -> int:
+def length(dim: Layout, widths: Mapping[str, int]) -> int:
     return sum(widths.get(group, size) * each for group, size, each in dim)
 
 
@@ -269,7 +356,7 @@ def _is_cut(dim: Layout, widths: Mapping[str, int]) -> bool:
 
 def _kept(dim: Layout, widths: Mapping[str, int]) -> int | list[int]:
     if not _is_cut(dim[:-1], widths):
-        return _length(dim, widths)
+        return length(dim, widths)
     return _elements(dim, {group: range(widths[group]) for group, _, _ in dim if group in widths})
 
 

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
 import statistics
 import time
 import warnings
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from inspect import Parameter, Signature
+from types import MethodType
 from typing import Any
 
 import torch
@@ -15,7 +17,7 @@ from torch.export.passes import move_to_device_pass
 from torch.utils import _pytree as pytree
 
 from .network import Network
-from .tracing import Call, Program
+from .tracing import RECURRENT, Call, Program
 
 FILE = "model.pt2"
 
@@ -37,11 +39,34 @@ def save(network: Network, program: Program, call: Call, path: str) -> None:
 
     vars(forward)["__signature__"] = Signature([Parameter(name, Parameter.POSITIONAL_OR_KEYWORD) for name in names])
     vars(network.cpu())["forward"] = forward
-    with warnings.catch_warnings():
+    with warnings.catch_warnings(), _any_length():
         warnings.simplefilter("ignore")
         exported = torch.export.export(network, example.args, kwargs, dynamic_shapes=shapes, strict=False)
         exported.example_inputs = None  # they are the user's data
         torch.export.save(exported, path)
+
+
+@contextlib.contextmanager
+def _any_length() -> Iterator[None]:
+    """Gives recurrent layers a rule for their shapes. PyTorch's own unrolls them, which fixes a sequence's length."""
+
+    def shapes(inputs: Any, state: Any, *options: Any) -> tuple[Any, ...]:
+        states, is_bidirectional = state if isinstance(state, (list, tuple)) else [state], options[5]
+        output = inputs.new_empty(*inputs.shape[:-1], states[0].shape[-1] * (2 if is_bidirectional else 1))
+        return output, *map(torch.empty_like, states)
+
+    operations = [getattr(torch.ops.aten, target.split(".")[1]).input for target in RECURRENT]
+    before = [dict(one.py_kernels) for one in operations]
+    keys = torch.DispatchKey.CompositeImplicitAutograd, torch.DispatchKey.Autograd
+    try:
+        for one in operations:
+            one.py_kernels.update(dict.fromkeys(keys, shapes))
+            one._dispatch_cache.clear()
+        yield
+    finally:
+        for one, kernels in zip(operations, before):
+            one.py_kernels = kernels
+            one._dispatch_cache.clear()
 
 
 def _plain(value: Any) -> Any:
@@ -49,7 +74,8 @@ def _plain(value: Any) -> Any:
         return {key: _plain(part) for key, part in value.items()}
     if isinstance(value, (list, tuple)):
         return [*map(_plain, value)] if isinstance(value, list) else (*map(_plain, value),)
-    return value if pytree.tree_is_leaf(value) else tuple(pytree.tree_leaves(value))
+    leaves = pytree.tree_leaves(value)
+    return value if len(leaves) == 1 and leaves[0] is value else tuple(leaves)
 
 
 def load(path: str | os.PathLike[str], output_form: Any, attributes: Mapping[str, Any], device: Any) -> Any:
@@ -59,13 +85,36 @@ def load(path: str | os.PathLike[str], output_form: Any, attributes: Mapping[str
         exported = torch.export.load(os.fspath(path))
         module = (exported if str(device) == "cpu" else move_to_device_pass(exported, device)).module()
     # The graph has no modes, and PyTorch would raise an error for the usual call of eval().
-    for name in ("train", "eval"):
-        vars(module).pop(name, None)
+    vars(module).pop("eval", None)
+    vars(module).update(train=MethodType(_train, module), _apply=MethodType(_apply, module))
+    module.eval()
     module.register_forward_hook(lambda _, args, result: pytree.tree_unflatten(pytree.tree_leaves(result), output_form))
     for name, value in attributes.items():
         if not hasattr(module, name):
             setattr(module, name, value)
     return module
+
+
+def _train(graph: Any, mode: bool = True) -> Any:
+    if mode:
+        raise RuntimeError(
+            "This smaller model is a graph, which has no training mode: it has neither dropout nor the statistics of "
+            "a batch. shrink() has warned why it is no module of your class. In evaluation mode, it has gradients."
+        )
+    return torch.nn.Module.train(graph, False)
+
+
+def _apply(graph: Any, change: Callable[[Any], Any], recurse: bool = True) -> Any:
+    """Lets `to` also move the graph's constants, and the tensors that it creates."""
+    torch.nn.Module._apply(graph, change, recurse)  # type: ignore[no-untyped-call]
+    for own in (vars(module) for module in graph.modules()):
+        own.update({name: change(value) for name, value in own.items() if torch.is_tensor(value)})
+    device = next(graph.parameters()).device
+    for node in graph.graph.nodes:
+        if "device" in node.kwargs:
+            node.update_kwarg("device", device)
+    graph.recompile()
+    return graph
 
 
 @torch.no_grad()
@@ -78,6 +127,6 @@ def latencies(models: Sequence[Callable[..., Any]], call: Call, rounds: int) -> 
             start = time.perf_counter()
             model(*call.args, **call.kwargs)
             if device.type != "cpu":
-                getattr(torch, device.type).synchronize()
+                getattr(torch, device.type).synchronize(*[] if device.type == "mps" else [device])
             own.append(time.perf_counter() - start)
     return [statistics.median(own[1:]) for own in times]

@@ -7,7 +7,7 @@ import json
 import os
 import pickle
 import sys
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any, TextIO
 
@@ -22,10 +22,11 @@ from .._supernet.server import Server
 from .._supernet.split import Split, split_of
 from .._supernet.torch_tensors import bytes_of, worker_device
 from .._supernet.weights_file import FILE, write_weights
-from . import distillation, export
+from . import blueprints, distillation, export
 from .distillation import Part, Task, Teacher
 from .elastic import Shape
 from .network import Network, Variant
+from .results import CONSTANTS, LAYERS
 from .search_space import SIZE, Space
 from .tracing import Call
 
@@ -34,6 +35,7 @@ BOUND = "bound"
 # Batches for the statistics of batch normalization: few in a trial, and more where the numbers are reported.
 _IN_TRIALS, _IN_RESULTS = 1, 16
 _LATENCY_ROUNDS = 7
+_VISIBLE = "CUDA_VISIBLE_DEVICES"
 
 
 @dataclasses.dataclass
@@ -57,6 +59,10 @@ class Job:
         timed: the call whose latency is bounded, if it is.
         device: replaces the worker's device.
         rate_size: the size that the learning rate suits. None if it is the user's, and so the same for all.
+        blueprint: how the user's module changes. None if the results are only graphs.
+        original: the original's numbers and the shapes of its tensors, for layers.json.
+        layers: the tensor and the dimension that have the width of each layer.
+        rows: the rows of `example`.
     """
 
     space: Space
@@ -69,10 +75,45 @@ class Job:
     learning_rate: float = 0.0
     rate_size: float | None = None
     latency_offset: float = 0.0
+    blueprint: blueprints.Blueprint | None = None
+    original: Mapping[str, Any] | None = None
+    layers: Mapping[str, tuple[str, int]] | None = None
+    rows: int = 1
 
     @property
     def share_name(self) -> str:
         return f"{'latency' if self.timed else self.space.measure}_share"
+
+    def write(self, network: Network, choices: Choices, folder: str) -> Network:
+        """Writes the files from which an architecture's module is built. Returns its own network."""
+        shape = self.space.shape(choices)
+        variant = self.space.elastic.variant(shape)
+        small = network.extract(variant)
+        tensors, state = {name: small.tensor(name) for name in variant.cuts}, small.state_dict()
+        write_weights(os.path.join(folder, FILE), state, bytes_of)
+        if constants := {name: tensor for name, tensor in tensors.items() if name not in state}:
+            write_weights(os.path.join(folder, CONSTANTS), constants, bytes_of)
+        layers = {SIZE: choices[SIZE], **self._description(shape, tensors)}
+        Path(folder, LAYERS).write_text(json.dumps(layers, indent=2) + "\n", encoding="utf-8")
+        return small
+
+    def _description(self, shape: Shape, tensors: Mapping[str, Any]) -> dict[str, Any]:
+        elastic = self.space.elastic
+        widths = {group: shape.widths[group] for group in elastic.groups_in(shape.skipped)}
+        described: dict[str, Any] = {"widths": widths, "skipped": sorted(shape.skipped)}
+        if self.original and self.layers:
+            untraced = self.original["numbers"]["parameters"] - elastic.cost("parameters", elastic.full())
+            described |= {
+                "bounds": list(self.bounds),
+                "flops": elastic.cost("flops", shape) / self.rows,
+                "parameters": round(elastic.cost("parameters", shape) + untraced),
+                "layers": {
+                    layer: [own[name].shape[dim] if name in own else 0 for own in (elastic.program.tensors, tensors)]
+                    for layer, (name, dim) in self.layers.items()
+                },
+                "original": self.original,
+            }
+        return described | ({"module": blueprints.recipe(self.blueprint, shape)} if self.blueprint else {})
 
     def serve(self) -> None:
         with Channel("supernet") as channel:
@@ -148,12 +189,7 @@ class _Server(Server):
         return self._shares[key]
 
     def _save(self, network: Network, choices: Choices, folder: str) -> Any:
-        program, (shape, variant) = self._elastic.program, self._meaning(choices)
-        small = network.extract(variant)
-        write_weights(os.path.join(folder, FILE), small.state_dict(), bytes_of)
-        widths = {group: shape.widths[group] for group in self._elastic.groups_in(shape.skipped)}
-        layers = {SIZE: choices[SIZE], "widths": widths, "skipped": sorted(shape.skipped)}
-        Path(folder, "layers.json").write_text(json.dumps(layers, indent=2) + "\n", encoding="utf-8")
+        program, small = self._elastic.program, self._job.write(network, choices, folder)
         path = os.path.join(folder, export.FILE)
         export.save(small, program, self._job.example, path)
         return export.load(path, program.output_form, program.attributes, self._device)
@@ -171,6 +207,13 @@ class JobCalls(Calls):
     def __init__(self, job: Job, notes: Notes) -> None:
         super().__init__(job.task.loss, {}, DeclaredChoices(), notes)
         self._job = job
+        self._visible = {name: os.environ[name] for name in [_VISIBLE] if name in os.environ}
+
+    def environment(self, given: Mapping[str, str]) -> dict[str, str]:
+        """Workers that share the model's GPU must see it, although nas has given them the CPU."""
+        if self._job.device is None or self._job.device.type == "cpu":
+            return dict(given)
+        return {name: value for name, value in given.items() if name != _VISIBLE} | self._visible
 
     def run(self, out: TextIO, err: TextIO) -> int:
         try:

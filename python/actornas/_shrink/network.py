@@ -10,7 +10,7 @@ from typing import Any
 import torch
 from torch.utils import _pytree as pytree
 
-from .tracing import BATCH_NORM, Call, Program, Step, names_in, substitute
+from .tracing import BATCH_NORM, RECURRENT, Call, Program, Step, names_in, substitute
 
 
 @dataclasses.dataclass(frozen=True)
@@ -86,7 +86,7 @@ class Network(torch.nn.Module):
         if not torch.compiler.is_compiling() and call.form() != self._program.form:
             raise ValueError(f"The model is called as {call.form()}, but was traced as {self._program.form}.")
         values = dict(zip(self._program.inputs, call.tensors()))
-        values.update(self._cut(variant))
+        values.update(self.cut(variant))
         for step, dead in zip(variant.steps, variant.last_uses):
             values[step.name] = self.apply_step(step, values, fast)
             for name in dead:
@@ -102,12 +102,17 @@ class Network(torch.nn.Module):
             return torch.nn.functional.batch_norm(inputs, mean, variance, weight, bias, has_statistics, 0.1, epsilon)
         if fast and step.target == "aten.conv2d.default" and args[0].dim() == 4 and args[0].is_cpu:
             args[:2] = _laid_out(*args[:4])
+        if step.target in RECURRENT:
+            args[2] = [weight.contiguous() for weight in args[2]]
+            if torch.is_grad_enabled() and not torch.compiler.is_compiling():
+                args[5:7] = 0.0, True  # no dropout, but training mode, without which cuDNN has no gradient
         kwargs = {key: substitute(one, values.__getitem__) for key, one in step.kwargs.items()}
         if "device" in kwargs:
             kwargs["device"] = next(self.parameters()).device
         return _function(step.target)(*args, **kwargs)
 
-    def _cut(self, variant: Variant) -> Iterator[tuple[str, Any]]:
+    def cut(self, variant: Variant) -> Iterator[tuple[str, Any]]:
+        """Yields the variant's part of each tensor, by name."""
         for name, cuts in variant.cuts.items():
             tensor = self.tensor(name)
             for dim, kept in cuts:
@@ -120,7 +125,7 @@ class Network(torch.nn.Module):
     def extract(self, variant: Variant) -> Network:
         """Returns a network in evaluation mode that has copies of only the variant's parts."""
         program = dataclasses.replace(
-            self._program, tensors=dict(self._cut(variant)), steps=variant.steps, outputs=variant.outputs
+            self._program, tensors=dict(self.cut(variant)), steps=variant.steps, outputs=variant.outputs
         )
         return Network(program).eval()
 

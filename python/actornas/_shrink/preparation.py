@@ -2,82 +2,254 @@
 
 from __future__ import annotations
 
-import copy
+import contextlib
+import dataclasses
 import functools
 import math
 import os
 import tempfile
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
 from time import monotonic
 from typing import Any
 
 import torch
-from torch.utils import _pytree as pytree
 
 from .._client.launcher import ConfigurationError
 from .._supernet.recipe import Choices
 from .._supernet.torch_tensors import to_device
-from . import channel_sorting, distillation, export
+from . import (
+    attention,
+    blueprints,
+    channel_sorting,
+    distillation,
+    export,
+    expressible,
+    layers,
+    modes,
+)
+from .blueprints import Blueprint
+from .channel_sorting import outputs
+from .copies import (
+    copy_of,
+    on_cpu,
+    tensors_in,
+    unwrapped,
+    without_fast_path,
+    working_copy,
+)
 from .distillation import Part, Task, Teacher
 from .elastic import Elastic, Shape
+from .expressible import Subject
 from .job import Data, Job, latency_share
 from .network import Network
+from .rebuilding import member, rebuild
 from .search_space import Space
-from .tracing import Call, call_of, trace, working_copy
+from .tracing import Call, call_of, calls_of, trace
 
 UNIFORM, SHALLOW = "uniform pruning", "fewer blocks"
 # The sizes among which a bound on latency is sought, as shares of the FLOPs.
 SIZES = [float(f"{0.88**power:.2g}") for power in range(40, 0, -1)]
 _IMPORTANCE_BATCHES = 12
+_SAMPLES = 4
 _PROBE_STEPS = 25
 _RATES = [1e-5, 3e-5, 1e-4, 3e-4, 1e-3, 3e-3, 1e-2, 3e-2]
 # Measured times vary, so a yardstick aims below its bound.
 _LATENCY_MARGIN = 0.93
 
 
+@dataclasses.dataclass(frozen=True)
+class Wishes:
+    """The user's arguments that shape the search space.
+
+    Attributes:
+        basic: whether the space must be the first one, which a stored run has.
+    """
+
+    bounds: Sequence[float] = ()
+    keep: Sequence[Any] = ()
+    multiple_of: int | None = None
+    mode: str | None = None
+    basic: bool = False
+
+
 class Preparation:
     """Traces and sorts a model.
 
     Attributes:
-        original: a copy of the model in evaluation mode.
+        pristine: a copy of the model on the CPU.
+        original: a copy on the model's device that runs as the traced model does.
+        quality: its numbers on all validation and test data.
         timed: the call with which latency is measured.
+        distinctions: what else tells this call from others that have the same decisions.
+        obstacle: why the results are only graphs, if they are.
     """
 
-    def __init__(self, model: Any, task: Task, data: Data, measure: str, latency_rows: int | None, seed: int) -> None:
-        self.device = _device_of(model)
-        self.original = working_copy(model)
+    def __init__(
+        self,
+        model: Any,
+        task: Task,
+        data: Data,
+        measure: str,
+        latency_rows: int | None,
+        seed: int,
+        wishes: Wishes | None = None,
+    ) -> None:
+        self.device = layers.device_of(model)
+        self.pristine = copy_of(unwrapped(model), lambda tensor: tensor.to("cpu", copy=True))
         self.splits = data.splits()
-        self._task, self._data, self._seed = task, data, seed
+        self._task, self._data, self._seed, self._wishes = task, data, seed, wishes or Wishes()
+        self._kept = layers.paths_of(unwrapped(model), self._wishes.keep)
+        [batch] = self._batches("valid", [0])
+        self._training = modes.training_classes(
+            self.pristine, lambda copy: task.loss(copy, batch), self.device, self._wishes.mode
+        )
+        self.distinctions = [*["train"] * bool(self._training), *filter(None, [self._wishes.multiple_of])]
+        self.original = self.as_traced(self.pristine, self.device)
+        try:
+            self._prepare(measure, latency_rows)
+        except ConfigurationError as error:
+            if not self._training:
+                raise
+            raise ConfigurationError(f"loss needs training mode, so shrink runs the model in it. {error}") from error
+
+    def _prepare(self, measure: str, latency_rows: int | None) -> None:
+        task, data = self._task, self._data
         batches = [*self._batches("train", range(2)), *self._batches("valid", [0])]
         calls = [call_of(self.original, task.loss, batch) for batch in [*batches, self._rows(2), self._rows(3)]]
-        if len({call.form() for call in calls}) > 1:
-            raise ConfigurationError(f"loss calls the model in several ways: {sorted({one.form() for one in calls})}.")
+        self.quality, samples = self._measure()
+        if len(forms := {call.form() for call in [*calls, *samples.values()]}) > 1:
+            raise ConfigurationError(f"loss calls the model in several ways: {sorted(forms)}.")
+        rows = len(self.splits["train"].rows_of(self._seed, 0, data.batch_size))
         self.timed = call_of(self.original, task.loss, self._rows(latency_rows)) if latency_rows else calls[0]
-        self.timed_rows = latency_rows or len(self.splits["train"].rows_of(seed, 0, data.batch_size))
-        on_cpu = self.original if self.device.type == "cpu" else copy.deepcopy(self.original).cpu()
-        began = monotonic()
+        self.timed_rows = latency_rows or rows
         # torch.export fixes each size that is 1.
-        example = calls[0] if len(self.splits["train"].rows_of(seed, 0, data.batch_size)) > 1 else calls[4]
-        elastic = Elastic(trace(on_cpu, [example, *calls]), example)
-        self.tracing_seconds = monotonic() - began
-        examples = [(call, self._output(call)) for call in (calls[2], calls[4])]
+        example, rows = (calls[0], rows) if rows > 1 else (calls[4], 3)
+        elastic = self._trace(example, [*calls, *samples.values()])
+        examples = [(call, outputs(self.original, call)) for call in (calls[2], calls[4])]
         channel_sorting.require_same(elastic, examples)
+        channel_sorting.require_same_sizes(elastic, self.original, samples)
         self._require_usable(elastic, batches[2])
-        channel_sorting.sort(elastic, task.loss, self._batches("train", range(_IMPORTANCE_BATCHES)), examples[0])
+        elastic.keep([name for name in elastic.program.tensors if self._is_kept(name)])
+        important = self._batches("train", range(_IMPORTANCE_BATCHES))
+        orders = channel_sorting.orders(elastic, task.loss, important, examples[0])
+        self._space, blueprint = self._restricted(self._free_space(elastic, measure), calls[3].each(torch.Tensor.cpu))
+        elastic = self._space.elastic
+        elastic.program = elastic.reordered({group: orders[group] for group in elastic.groups})
+        channel_sorting.require_same(elastic, examples[:1])
         self._network = Network(elastic.program).to(self.device)
-        counted = "flops" if measure == "latency" else measure
-        parameters = sum(one.numel() for one in self.original.parameters())
-        total = parameters if counted == "parameters" else elastic.cost(counted, elastic.full())
-        if not total:
-            raise ConfigurationError("The model has no matrix products or convolutions. Bound its parameters instead.")
-        self._space = Space(elastic, counted, total, [])
         self._space.dispensable = sorted(elastic.blocks, key=self._harm)
         on_host = functools.partial(Call.each, change=torch.Tensor.cpu)
-        self.job = Job(
-            self._space, task, data, on_host(example), on_host(self.timed) if measure == "latency" else None, None
-        )
-        if self.job.timed:
-            self.job.latency_offset = self._latency_offset()
+        timed = on_host(self.timed) if measure == "latency" else None
+        self.job = Job(self._space, task, data, on_host(example), timed, None, blueprint=blueprint, rows=rows)
+        self._describe()
+        self._try_result(samples)
+
+    def as_traced(self, module: Any, device: Any = None) -> Any:
+        """Returns a copy of a module that runs as the traced model does. Without a device, it is on the CPU."""
+        copy = working_copy(module, self._training, device or "cpu")
+        return copy if device or self.device.type == "cpu" else on_cpu(copy)
+
+    def _as_used(self, module: Any) -> Any:
+        return copy_of(module) if self.device.type == "cpu" else on_cpu(copy_of(module))
+
+    @torch.no_grad()
+    def _measure(self) -> tuple[dict[str, float], dict[str, Call]]:
+        """Returns the original's numbers on all validation and test data, and some calls that have different sizes."""
+        began = monotonic()
+        numbers: dict[str, float] = {}
+        samples: dict[str, Call] = {}
+        for name in ("valid", "test") if "test" in self.splits else ("valid",):
+            split, own = self.splits[name], {}
+            for rows, count in split.whole(0, 2 * self._data.batch_size):
+                batch = to_device(rows, self.device)
+                with calls_of(self.original) as calls:
+                    measured = self._task.numbers(self.original, batch)
+                for key, value in measured.items():
+                    column = key if name == "valid" else f"test_{key}"
+                    numbers[column] = numbers.get(column, 0.0) + value * count / split.size
+                own[f"{name} with the sizes {[list(one.shape) for one in calls[0].tensors()]}"] = calls[0]
+                if len(own) > _SAMPLES:
+                    del own[list(own)[-2]]  # the last batch stays, because it may have a single row
+            samples |= own
+        self.measuring_seconds = monotonic() - began
+        return numbers, samples
+
+    def _trace(self, example: Call, calls: list[Call]) -> Elastic:
+        began, copy = monotonic(), self.as_traced(self.pristine)
+        with contextlib.nullcontext() if self._wishes.basic else attention.traceable(copy), without_fast_path():
+            program = trace(copy, [example, *calls])
+        elastic = Elastic(program, example, self._wishes.basic)
+        self.tracing_seconds = monotonic() - began
+        return elastic
+
+    def _is_kept(self, tensor: str) -> bool:
+        own = member(self.pristine, tensor)  # a tied tensor has only one name in the trace
+        return any(own is one for path in self._kept for one in tensors_in(member(self.pristine, path)))
+
+    def _free_space(self, elastic: Elastic, measure: str) -> Space:
+        counted = "flops" if measure == "latency" else measure
+        traced = elastic.cost(counted, elastic.full())
+        total = sum(one.numel() for one in self.pristine.parameters()) if counted == "parameters" else traced
+        if not total:
+            raise ConfigurationError("The model has no matrix products or convolutions. Bound its parameters instead.")
+        return Space(elastic, counted, total, [], multiple_of=self._wishes.multiple_of)
+
+    def _restricted(self, free: Space, call: Call) -> tuple[Space, Blueprint | None]:
+        """Returns the space of the user's own modules if they can meet the bounds, and otherwise that of graphs."""
+        self.obstacle = None
+        if self._wishes.basic:
+            return free, None
+        found = expressible.restrict(free, Subject(self.pristine, call, self.as_traced, self._as_used))
+        if isinstance(found, str):
+            self.obstacle = found
+            return free, None
+        space, blueprint = found
+        # A module keeps the layers that loss does not use.
+        space.fixed = space.total - free.elastic.cost(free.measure, free.elastic.full())
+        least, least_graph = (one.share(one.narrowest(one.elastic.blocks)) for one in (space, free))
+        if least > min(self._wishes.bounds, default=1) >= least_graph:
+            self.obstacle = f"the smallest such module has a share of {least:.3g}. {_whole(space.elastic)}".rstrip(". ")
+            return free, None
+        return space, blueprint
+
+    def _describe(self) -> None:
+        """Gives the job what layers.json says about the original."""
+        program, job = self._space.elastic.program, self.job
+        costs = {
+            "flops": self._space.elastic.cost("flops", self._space.elastic.full()) / job.rows,
+            "parameters": sum(one.numel() for one in self.pristine.parameters()),
+        }
+        shapes = {name: list(one.shape) for name, one in self.pristine.named_parameters() if name in program.tensors}
+        finite = {name: value for name, value in self.quality.items() if math.isfinite(value)}
+        job.original = {"numbers": finite | costs, "shapes": shapes}
+        job.layers = dict(layers.widths(self.pristine, program.tensors))
+
+    def _try_result(self, samples: Mapping[str, Call]) -> None:
+        """Saves a smaller model and runs its file on each size of batch, as the end of the search will."""
+        job, elastic = self.job, self._space.elastic
+        shape = self._space.shape(self._space.uniform(0.25))
+        small = self._network.extract(elastic.variant(shape))
+        doing = "be saved"
+        try:
+            with tempfile.TemporaryDirectory() as folder, torch.no_grad():
+                path = os.path.join(folder, export.FILE)
+                export.save(small, elastic.program, job.example, path)
+                result = export.load(path, elastic.program.output_form, elastic.program.attributes, self.device)
+                for name, call in samples.items():
+                    doing = f"read a batch of {name}"
+                    result(*call.args, **call.kwargs)
+        except Exception as error:
+            raise ConfigurationError(
+                f"A smaller model cannot {doing}: PyTorch {torch.__version__} raises {error!r:.300}. "
+                "If the trace has fixed a size, pad or crop all batches to it."
+            ) from error
+        if job.timed:  # trials measure the graph, step by step
+            if job.blueprint:
+                tensors = {name: small.tensor(name) for name in elastic.variant(shape).cuts}
+                module = rebuild(self.pristine, tensors, blueprints.recipe(job.blueprint, shape))
+                result = self.as_traced(module, self.device)
+            part, original = export.latencies([result, self.original], self.timed, 15)
+            job.latency_offset = part / original - self._share(shape)
 
     def _batches(self, name: str, steps: Iterable[int]) -> Iterable[Any]:
         batches = self.splits[name].minibatches(self._seed, steps, self._data.batch_size)
@@ -87,15 +259,9 @@ class Preparation:
         numbers = self.splits["train"].numbers()
         return to_device(self.splits["train"].take([numbers[row % len(numbers)] for row in range(count)]), self.device)
 
-    @torch.no_grad()
-    def _output(self, call: Call) -> list[Any]:
-        leaves = pytree.tree_leaves(self.original(*call.args, **call.kwargs))
-        return [leaf for leaf in leaves if torch.is_tensor(leaf)]
-
     def _require_usable(self, elastic: Elastic, batch: Any) -> None:
         network = Network(elastic.program).eval().to(self.device)
         with torch.no_grad():
-            self._task.numbers(self.original, batch)  # the user's own mistakes keep their tracebacks
             try:
                 self._task.numbers(Part(network, elastic.variant(elastic.full())), batch)
             except Exception as error:
@@ -150,24 +316,8 @@ class Preparation:
         variant = self._space.elastic.variant(shape)
         return latency_share(self._network.eval(), variant, self.timed) + self.job.latency_offset
 
-    def _latency_offset(self) -> float:
-        """Returns by how much the share of a saved model, beside the user's own, exceeds the one that trials measure."""
-        program, shape = self._space.elastic.program, self._space.shape(self._space.uniform(0.25))
-        small = self._network.extract(self._space.elastic.variant(shape))
-        with tempfile.TemporaryDirectory() as folder:
-            path = os.path.join(folder, export.FILE)
-            export.save(small, program, self.job.example, path)
-            saved = export.load(path, program.output_form, program.attributes, self.device)
-        part, original = export.latencies([saved, self.original], self.timed, 15)
-        return part / original - self._share(shape)
-
     def whole(self) -> str:
-        """Lists the layers that have channels which cannot shrink."""
-        return " ".join(
-            f"Because of {reason}, channels stay whole in {', '.join(layers[:4])}"
-            + (f" and {len(layers) - 4} more layers." if len(layers) > 4 else ".")
-            for reason, layers in self._space.elastic.whole.items()
-        )
+        return _whole(self._space.elastic)
 
     def learning_rate(self, choices: Choices) -> float:
         """Returns the rate that suits a short training. It climbs from a usual one."""
@@ -198,12 +348,10 @@ class Preparation:
         return float(f"{_RATES[place] * 10 ** (offset / 2):.2g}")
 
 
-def _device_of(model: Any) -> Any:
-    if not isinstance(model, torch.nn.Module):
-        raise ConfigurationError(f"model is {model!r:.80}. It must be a trained torch.nn.Module.")
-    devices = {one.device for one in model.parameters()}
-    if len(devices) != 1:
-        raise ConfigurationError(f"The model has parameters on {len(devices)} devices. They must be on one.")
-    if types := {str(one.dtype) for one in model.parameters()} & {"torch.float16", "torch.bfloat16"}:
-        raise ConfigurationError(f"The model has {min(types)}, which is too coarse for training. Pass model.float().")
-    return devices.pop()
+def _whole(elastic: Elastic) -> str:
+    """Lists the layers that have channels which cannot shrink."""
+    return " ".join(
+        f"Because of {reason}, channels stay whole in {', '.join(layers[:4])}"
+        + (f" and {len(layers) - 4} more layers." if len(layers) > 4 else ".")
+        for reason, layers in elastic.whole.items()
+    )

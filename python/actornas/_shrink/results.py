@@ -7,6 +7,11 @@ from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
+from .._client.diagnostics import warn
+from .._client.launcher import ConfigurationError, SearchError
+
+LAYERS, CONSTANTS, LATENCY = "layers.json", "constants.safetensors", "latency.json"
+
 
 class SmallerModel:
     """A trained model within one bound.
@@ -20,10 +25,12 @@ class SmallerModel:
         skipped: the blocks that it lacks.
     """
 
+    _build: Callable[[Any], Any] | None = None
+
     def __init__(
         self, bound: float, path: Path, method: str, numbers: dict[str, float], load: Callable[..., Any]
     ) -> None:
-        layers = json.loads(path.with_name("layers.json").read_text(encoding="utf-8"))
+        layers = json.loads(path.with_name(LAYERS).read_text(encoding="utf-8"))
         self.bound = bound
         self.path = path
         self.method = method
@@ -33,8 +40,16 @@ class SmallerModel:
         self._load = load
 
     def load(self, device: Any = "cpu") -> Any:
-        """Returns a module in evaluation mode. It is called as `loss` calls the original."""
+        """Returns a new module of the original's class, in evaluation mode. If shrink() has warned, it is a graph."""
+        if self._build:
+            return self._build(device)
+        if "_build" in vars(self):
+            warn("A pickled result loads only the graph. For a module of your class, use actornas.restore.")
         return self._load(self.path, device=device)
+
+    def __getstate__(self) -> dict[str, Any]:
+        # The original model may be large, and its class may have no name to pickle.
+        return {name: None if name == "_build" else value for name, value in vars(self).items()}
 
     def __repr__(self) -> str:
         return f"<model within {self.bound:g} in {self.path}: {self.numbers}>"
@@ -73,6 +88,34 @@ class SmallerModels(list[SmallerModel]):
         widths = [max(map(len, column)) for column in zip(*rows)]
         lines = ("  ".join(cell.ljust(width) for cell, width in zip(row, widths)).rstrip() for row in rows)
         return "\n".join([*lines, *self._notes])
+
+
+def winner(entrants: list[dict[str, Any]], bounds: Iterable[float], bound: float) -> dict[str, Any]:
+    """Returns the entrant of finals.json that has won a bound, or else the next tighter one."""
+    place = sorted(bounds, reverse=True).index(bound)
+    trained = [one for one in entrants if one["folder"] and one["bracket"] >= place]
+    if not trained:
+        raise SearchError(f"No model within {bound:g} was trained to its end. Try a lower learning_rate.")
+    return min(trained, key=lambda one: int(one["bracket"]))
+
+
+def folder_of(given: Path, bound: float | None) -> Path:
+    """Returns the folder of a bound's model, from a run, its folder `best`, or a model's own folder or file."""
+    folder = given.parent if given.is_file() else given
+    best = folder / "best" if (folder / "best").is_dir() else folder
+    if not (best / LAYERS).exists():
+        raise ConfigurationError(
+            f"{given} has no smaller model. It must be a finished run of shrink(), as in runs/NAME."
+        )
+    bounds = json.loads((best / LAYERS).read_text(encoding="utf-8")).get("bounds", [])
+    if not bounds or (bound is None and (best == folder or len(bounds) == 1)):
+        return best
+    if bound is None or bound not in bounds:
+        raise ConfigurationError(f"bound is {bound}. It must be one of the bounds of {given}: {bounds}.")
+    if not (best / "finals.json").exists():
+        raise ConfigurationError(f"{given} has a single model. Leave out bound, or pass the run's folder.")
+    entrants = json.loads((best / "finals.json").read_text(encoding="utf-8"))["entrants"]
+    return best.joinpath(*Path(winner(entrants, bounds, bound)["folder"]).parts[1:])
 
 
 _COSTS = {"flops": "flops_share", "parameters": "parameters_share", "latency_ms": "latency_share"}

@@ -11,7 +11,7 @@ import random
 import sys
 import textwrap
 import threading
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from datetime import timedelta
 from pathlib import Path
 from time import monotonic
@@ -28,11 +28,15 @@ from .._client.results import Trials, load
 from .._function import pickling
 from .._function.server import COMMAND
 from .._supernet.flop_counter import flops
-from .._supernet.torch_tensors import bytes_of, to_device
-from . import export
+from .._supernet.torch_tensors import bytes_of
+from . import blueprints, export
+from .channel_sorting import agree, outputs
+from .elastic import Shape
 from .job import BOUND, JobCalls
 from .preparation import SIZES, Preparation
-from .results import SmallerModel, SmallerModels, with_shares
+from .restoring import read_module
+from .results import LATENCY, LAYERS, SmallerModel, SmallerModels, with_shares
+from .results import winner as winner_of
 from .search_space import SIZE
 
 _COMMAND = [*COMMAND[:2], 'eval "${ACTORNAS_RELAY:?only actornas.shrink can continue this search}"']
@@ -59,6 +63,16 @@ def own_generators() -> Iterator[None]:
             numpy.random.set_state(arrays)
 
 
+def stored_decisions(keys: Mapping[str, Any], cluster: str | None) -> set[str] | None:
+    """Returns the names of the decisions of the run that a call names, if it exists and has a trial."""
+    name = keys.get("run.id")
+    run = name if cluster else Path(keys.get("run.directory", "runs"), str(name)).absolute()
+    if name and (cluster or Path(str(run)).exists()):
+        with contextlib.suppress(SearchError, LookupError):
+            return set(load(str(run), cluster=cluster).best.choices)
+    return None
+
+
 class Shrinking:
     """One call of shrink(), after its preparation."""
 
@@ -70,20 +84,22 @@ class Shrinking:
         self._job.bounds = bounds
         groups, blocks = len(self._elastic.groups), len(self._elastic.blocks)
         self._say(f"Groups of channels: {groups}. Blocks that can be skipped: {blocks}. {prepared.whole()}")
-        if "labels" in self._job.example.kwargs:
-            warn(
-                "loss passes labels to the model, so the smaller ones will need them too. Compute the loss from .logits."
-            )
+        if prepared.obstacle:
+            self._warn_of_graph(prepared.obstacle)
+
+    def _warn_of_graph(self, reason: str) -> None:
+        warn(
+            f"load() will return a graph and no {type(self._prepared.pristine).__name__}, because {reason}. "
+            "A graph has no training mode and no other methods, and takes only the arguments that loss passes."
+        )
 
     def _say(self, text: str) -> None:
         if not self._quiet:
             print(textwrap.fill(text.strip(), 110, subsequent_indent="  "), file=sys.stderr, flush=True)
 
     def run(self, given: Mapping[str, Any], deadline: float | None, cluster: str | None) -> SmallerModels:
-        began = monotonic()
-        original = self._quality()
         # Each model is traced again and loaded twice, which nas does not foresee.
-        closing = len(self._bounds) * 0.6 * self._prepared.tracing_seconds + (monotonic() - began) / 2
+        closing = len(self._bounds) * 0.6 * self._prepared.tracing_seconds + self._prepared.measuring_seconds / 2
         bound = sorted(self._bounds)[(len(self._bounds) - 1) // 2]
         # No measured time may choose the rate, because a repeated call must continue with the same one.
         *_, middle = [self._job.space.uniform(bound)] if self._job.timed else self._yardsticks[bound].values()
@@ -96,7 +112,7 @@ class Shrinking:
         trials = self._search_here(keys, stem) if cluster is None else self._search_on(cluster, keys, stem)
         for doubt in trials.doubts:
             warn(doubt)
-        models = self._models(trials, original)
+        models = self._models(trials)
         if not self._quiet:
             print(models, flush=True)
         return models
@@ -136,7 +152,7 @@ class Shrinking:
             key: value for key, value in keys.items() if not key.startswith(("workers.", "start-with", "search-space"))
         }
         call = (configuration.hocon(fixed), fingerprint(job.task.loss), job.task.distill, self._given_rate, cluster)
-        digest = hashlib.sha256(repr((call, job.data.batch_size)).encode())
+        digest = hashlib.sha256(repr((call, job.data.batch_size, *self._prepared.distinctions)).encode())
         for split in self._prepared.splits.values():
             digest.update(split.fingerprint().encode())
         for tensor in self._prepared.original.parameters():
@@ -146,6 +162,8 @@ class Shrinking:
     def _search_here(self, keys: dict[str, Any], stem: str) -> Trials:
         keys = {"workers.count": "auto" if "workers.devices" in keys else 1, "evaluation.command": _COMMAND, **keys}
         device = None if "workers.devices" in keys else self._prepared.device
+        if keys["workers.count"] != 1 and self._prepared.device.type != "cpu":
+            self._require_fresh_processes()
         runs = Path(keys.get("run.directory", "runs")).absolute()
         folder = runs / str(keys.pop("run.id", None) or _search.next_name(stem, runs))
         self._say(f"Searching in {folder}, {self._recipe()}.")
@@ -157,6 +175,19 @@ class Shrinking:
             self._say("To continue, repeat the call of shrink().")
             raise
         return load(folder)
+
+    def _require_fresh_processes(self) -> None:
+        """A fork of a process that has used a GPU computes no gradient."""
+        try:
+            obstacle = None if pickling.dumps(self._job) else "loss, evaluate or the data cannot be pickled"
+        except MemoryError as error:
+            obstacle = str(error)
+        if obstacle or not pickling.HAS_CLOUDPICKLE:
+            raise ConfigurationError(
+                f"With a model on {self._prepared.device}, several workers need processes of their own, but "
+                f"{obstacle if pickling.HAS_CLOUDPICKLE else 'cloudpickle is not installed'}. "
+                "Change that, or use one worker."
+            )
 
     def _search_on(self, cluster: str, keys: dict[str, Any], stem: str) -> Trials:
         if not pickling.HAS_CLOUDPICKLE:
@@ -196,29 +227,21 @@ class Shrinking:
         finally:
             ended.set()
 
-    @torch.no_grad()
-    def _quality(self) -> dict[str, float]:
-        """Measures the original on all validation and test data."""
-        prepared = self._prepared
-        numbers: dict[str, float] = {}
-        for name in ("valid", "test") if "test" in prepared.splits else ("valid",):
-            split = prepared.splits[name]
-            for batch, count in split.whole(0, 2 * self._job.data.batch_size):
-                for key, value in self._job.task.numbers(prepared.original, to_device(batch, prepared.device)).items():
-                    own = key if name == "valid" else f"test_{key}"
-                    numbers[own] = numbers.get(own, 0.0) + value * count / split.size
-        return numbers
-
-    def _models(self, trials: Trials, quality: dict[str, float]) -> SmallerModels:
+    def _models(self, trials: Trials) -> SmallerModels:
         prepared, program = self._prepared, self._elastic.program
         best = trials.files()
         if not (best / "finals.json").exists():
             raise SearchError(f"The search in {trials.folder} has no trained model. {' '.join(trials.doubts)}")
         entrants = json.loads((best / "finals.json").read_text(encoding="utf-8"))["entrants"]
         read = functools.partial(export.load, output_form=program.output_form, attributes=program.attributes)
-        winners = [self._winner(bound, entrants) for bound in self._bounds]
+        winners = [winner_of(entrants, self._bounds, bound) for bound in self._bounds]
         paths = [best.joinpath(*Path(one["folder"]).parts[1:], export.FILE) for one in winners]
-        modules = [prepared.original, *(read(path, device=prepared.device) for path in paths)]
+        graphs = [read(path, device=prepared.device) for path in paths]
+        builders = [self._builder(path.parent, graph) for path, graph in zip(paths, graphs)]
+        modules = [
+            prepared.original,
+            *(prepared.as_traced(own("cpu"), prepared.device) if own else one for own, one in zip(builders, graphs)),
+        ]
         call = prepared.timed
         costs = [
             {
@@ -229,9 +252,14 @@ class Shrinking:
             for module, seconds in zip(modules, export.latencies(modules, call, _LATENCY_ROUNDS))
         ]
         models, notes = [], [f"FLOPs are per row. Latency is for {prepared.timed_rows} rows on {prepared.device}."]
-        for bound, winner, path, cost in zip(self._bounds, winners, paths, costs[1:]):
+        for bound, winner, path, cost, build in zip(self._bounds, winners, paths, costs[1:], builders):
             numbers = with_shares({**winner["numbers"], **cost}, costs[0])
             models.append(SmallerModel(bound, path, winner.get("name") or "searched", numbers, read))
+            if build:
+                models[-1]._build = build
+            with contextlib.suppress(OSError):  # only nas show needs it
+                times = {"rows": prepared.timed_rows, "original_ms": costs[0]["latency_ms"], "ms": cost["latency_ms"]}
+                path.with_name(LATENCY).write_text(json.dumps(times) + "\n", encoding="utf-8")
             for doubt in self._doubts(models[-1], winner["leader"]):
                 warn(f"The model for the bound {bound:g} {doubt}")
             notes += (
@@ -241,25 +269,36 @@ class Shrinking:
                 if one.get("name") and one["bracket"] == winner["bracket"] and one["minibatches"] and not one["folder"]
             )
         return SmallerModels(
-            models, with_shares({**quality, **costs[0]}, costs[0]), self._elastic.whole, trials.folder, notes
+            models, with_shares({**prepared.quality, **costs[0]}, costs[0]), self._elastic.whole, trials.folder, notes
         )
+
+    def _builder(self, folder: Path, graph: Any) -> Callable[[Any], Any] | None:
+        """Returns the function that builds a result as a module, if that module computes what its graph does."""
+        prepared = self._prepared
+        if prepared.obstacle:
+            return None
+        layers = json.loads((folder / LAYERS).read_text(encoding="utf-8"))
+        shape = Shape(layers["widths"], frozenset(layers["skipped"]))
+        recipe = layers.get("module") or blueprints.recipe(self._job.blueprint or blueprints.empty(), shape)
+        build = functools.partial(read_module, folder, prepared.pristine, recipe)
+        call = self._job.example.each(lambda one: one.to(prepared.device))
+        try:
+            if agree(outputs(prepared.as_traced(build("cpu"), prepared.device), call), outputs(graph, call)):
+                return build
+            fault = "computes something else"
+        except Exception as error:  # noqa: BLE001 - a wrong size may raise anything in the user's code
+            fault = f"fails with {error!r:.200}"
+        self._warn_of_graph(f"the module with the tensors in {folder} {fault}")
+        return None
 
     def _doubts(self, model: SmallerModel, early_loss: float | None) -> Iterator[str]:
         numbers = model.numbers
         if self._job.timed and numbers["latency_share"] > 1.05 * model.bound:
             yield f"takes {numbers['latency_share']:.0%} of the time when it is measured again. Was the machine busy?"
         elif numbers["latency_share"] > 1.2:
-            yield "is slower than the original, because an exported model has a fixed cost per call."
+            yield "is slower than the original. Each call has a fixed cost, and some widths suit the processor badly."
         if early_loss and numbers["loss"] - early_loss > 0.1 * abs(early_loss):
             yield (
                 f"ends with the loss {numbers['loss']:#.4g}, although a short training reached {early_loss:#.4g}. "
                 "It overfits, or the original is a poor teacher. Train for less, or pass distill=None."
             )
-
-    def _winner(self, bound: float, entrants: list[dict[str, Any]]) -> dict[str, Any]:
-        """Returns the model of a bound, or else that of the next tighter one."""
-        place = sorted(self._bounds, reverse=True).index(bound)
-        trained = [one for one in entrants if one["folder"] and one["bracket"] >= place]
-        if not trained:
-            raise SearchError(f"No model within {bound:g} was trained to its end. Try a lower learning_rate.")
-        return min(trained, key=lambda one: int(one["bracket"]))

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import copy
 import dataclasses
 import io
 import operator
@@ -17,12 +16,14 @@ from torch.export.graph_signature import InputKind, OutputKind
 from torch.utils import _pytree as pytree
 
 from .._client.launcher import ConfigurationError
+from .copies import identity_of
 
 BATCH_NORM = "batch_norm"
 _PLAIN = (bool, int, float, str, type(None), torch.dtype)
 # In evaluation mode, these return their first argument.
 _IDENTITIES = {"aten.clone.default", "aten.alias.default", "aten.contiguous.default", "aten.dropout.default"}
 _BATCH_NORMS = {"aten._native_batch_norm_legit_no_training.default", "aten._batch_norm_no_update.default"}
+RECURRENT = {f"aten.{kind}.input" for kind in ("lstm", "gru", "rnn_tanh", "rnn_relu")}
 # A view depends on how its tensor lies in memory, which changes with slices.
 _VIEWS = {"aten.view.default", "aten._unsafe_view.default"}
 
@@ -122,26 +123,18 @@ def needed(steps: Sequence[Step], outputs: list[Any]) -> tuple[list[Step], set[s
     return [step for step in steps if step.name in names], names
 
 
-def working_copy(model: Any) -> Any:
-    """Returns a copy in evaluation mode, without wrappers, and without the cache of a language model."""
-    while isinstance(model, (torch.nn.DataParallel, torch.nn.parallel.DistributedDataParallel)):
-        model = model.module
-    made = copy.deepcopy(getattr(model, "_orig_mod", model)).eval()
-    for module in made.modules():
-        if getattr(getattr(module, "config", None), "use_cache", False):
-            module.config.use_cache = False
-    return made
+@contextlib.contextmanager
+def calls_of(model: Any) -> Iterator[list[Call]]:
+    """Records the calls of a model."""
+    calls: list[Call] = []
+    with model.register_forward_pre_hook(lambda _, args, kwargs: calls.append(Call(args, kwargs)), with_kwargs=True):
+        yield calls
 
 
 def call_of(model: Any, function: Callable[[Any, Any], Any], batch: Any) -> Call:
     """Returns the arguments with which a user's function calls the model."""
-    calls: list[Call] = []
-    hook = model.register_forward_pre_hook(lambda _, args, kwargs: calls.append(Call(args, kwargs)), with_kwargs=True)
-    try:
-        with torch.no_grad():
-            function(model, batch)
-    finally:
-        hook.remove()
+    with calls_of(model) as calls, torch.no_grad():
+        function(model, batch)
     if not calls:
         raise ConfigurationError("loss does not call model(...). Only that call is traced, and no other method.")
     for leaf in calls[0].leaves()[0]:
@@ -242,8 +235,9 @@ def _placeholders(exported: Any) -> tuple[list[str], dict[str, Any], frozenset[s
             name = "%" + node.name
             inputs.append(name)
         elif torch.is_tensor(tensor := stored.get(spec.target)):
-            own = spec.target.removeprefix("model.") if spec.kind != InputKind.CONSTANT_TENSOR else node.name
-            name = first.setdefault((tensor.data_ptr(), tensor.shape, tensor.stride()), own)  # tied weights are one
+            is_attribute = spec.target.startswith("model.") and "lifted_tensor" not in spec.target
+            own = spec.target.removeprefix("model.") if is_attribute else node.name
+            name = first.setdefault(identity_of(tensor), own)  # tied weights are one
             tensors.setdefault(name, tensor.detach())
             if spec.kind == InputKind.PARAMETER and tensor.is_floating_point():
                 parameters.add(name)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import math
 from collections.abc import Callable, Iterator, Mapping
-from typing import Any
+from typing import Any, BinaryIO
 
 from .learner import type_name
 
@@ -48,9 +48,20 @@ def write_weights(path: str, tensors: Mapping[str, Any], bytes_of: Callable[[Any
         file.writelines(bytes_of(tensors[name]) for name in header)
 
 
+def read_types(path: str) -> dict[str, str]:
+    """Returns the element type of each tensor in a file of `write_weights`, as in `float32`."""
+    names = {code: name for name, (code, _) in _TYPES.items()}
+    with open(path, "rb") as file:
+        return {name: names[entry["dtype"]] for name, entry in _header(file).items()}
+
+
+def _header(file: BinaryIO) -> Any:
+    return json.loads(file.read(int.from_bytes(file.read(8), "little")))
+
+
 def read_weights(path: str) -> Iterator[tuple[str, list[int], bytearray]]:
     """Yields the name, the shape and the bytes of each tensor in a file of `write_weights`."""
     with open(path, "rb") as file:
-        for name, entry in json.loads(file.read(int.from_bytes(file.read(8), "little"))).items():
+        for name, entry in _header(file).items():
             start, end = entry["data_offsets"]
             yield name, entry["shape"], bytearray(file.read(end - start))

@@ -1,0 +1,110 @@
+"""Copies the user's module, and runs a copy as the analysis needs it."""
+
+from __future__ import annotations
+
+import contextlib
+import copy
+from collections.abc import Callable, Collection, Iterator
+from typing import Any
+
+import torch
+from torch.overrides import TorchFunctionMode
+from torch.utils import _pytree as pytree
+
+_DROPOUTS = {"dropout", "dropout1d", "dropout2d", "dropout3d", "alpha_dropout", "feature_alpha_dropout"}
+
+
+def unwrapped(model: Any) -> Any:
+    """Returns the user's module without DataParallel and torch.compile."""
+    while isinstance(model, (torch.nn.DataParallel, torch.nn.parallel.DistributedDataParallel)):
+        model = model.module
+    return getattr(model, "_orig_mod", model)
+
+
+def tensors_in(model: Any) -> Iterator[Any]:
+    """Yields the parameters, the buffers, and the tensors in plain attributes."""
+    return (one for module in model.modules() for one in pytree.tree_leaves(vars(module)) if torch.is_tensor(one))
+
+
+def identity_of(tensor: Any) -> Any:
+    """Returns a value that tied tensors share."""
+    return (tensor.data_ptr(), tensor.shape, tensor.stride()) if tensor.layout == torch.strided else id(tensor)
+
+
+def like(original: Any, values: Any) -> Any:
+    """Returns values as a parameter, if the original is one. A training pass changes the others, so they are copies."""
+    if isinstance(original, torch.nn.Parameter):
+        return torch.nn.Parameter(values.detach(), original.requires_grad)
+    return values.detach().clone()
+
+
+def copy_of(model: Any, values: Callable[[Any], Any] = lambda tensor: tensor) -> Any:
+    """Returns a copy in evaluation mode, in which a function gives the values of each tensor."""
+    # deepcopy itself rejects a tensor that has a gradient function, such as a stored attention map.
+    memo = {id(one): like(one, values(one.detach())) for one in tensors_in(model)}
+    with torch.no_grad():
+        return copy.deepcopy(model, memo).eval()
+
+
+def working_copy(model: Any, training: Collection[type] = (), device: Any = "cpu") -> Any:
+    """Returns a copy without the cache of a language model. On the model's device, it shares the parameters.
+
+    Args:
+        training: the classes of the modules that are in training mode, though without dropout.
+    """
+    made = copy_of(model, lambda tensor: tensor.to(device))
+    for module in made.modules():
+        module.training = type(module) in training
+        if getattr(getattr(module, "config", None), "use_cache", False):
+            module.config.use_cache = False
+    return _within(made, _NoDropout) if training else made
+
+
+def on_cpu(model: Any) -> Any:
+    """Makes a copy on the CPU ignore any other device that its code names."""
+    return _within(model, _OnCpu)
+
+
+def _within(model: Any, context: Callable[[], Any]) -> Any:
+    inner = model.forward
+
+    def forward(*args: Any, **kwargs: Any) -> Any:
+        with context():
+            return inner(*args, **kwargs)
+
+    vars(model)["forward"] = forward
+    return model
+
+
+class _NoDropout(TorchFunctionMode):
+    def __torch_function__(self, function: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
+        name, kwargs = getattr(function, "__name__", ""), dict(kwargs or {})
+        if name in _DROPOUTS:
+            return args[0]
+        if name == "scaled_dot_product_attention":
+            kwargs.pop("dropout_p", None)
+            args = (*args[:4], 0.0, *args[5:]) if len(args) > 4 else args
+        return function(*args, **kwargs)
+
+
+class _OnCpu(TorchFunctionMode):
+    def __torch_function__(self, function: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
+        name, kwargs = getattr(function, "__name__", ""), dict(kwargs or {})
+        if name == "cuda":
+            return args[0]
+        if name == "to" and len(args) > 1 and isinstance(args[1], (torch.device, str, int)):
+            args = (args[0], "cpu", *args[2:])
+        if kwargs.get("device") is not None:
+            kwargs["device"] = "cpu"
+        return function(*args, **kwargs)
+
+
+@contextlib.contextmanager
+def without_fast_path() -> Iterator[None]:
+    """Turns off the fused path of PyTorch's transformer layers, which writes zeros at padded places."""
+    before = torch.backends.mha.get_fastpath_enabled()
+    torch.backends.mha.set_fastpath_enabled(False)
+    try:
+        yield
+    finally:
+        torch.backends.mha.set_fastpath_enabled(before)

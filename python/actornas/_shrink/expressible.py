@@ -1,0 +1,328 @@
+"""Restricts a search to the architectures that a copy of the user's module can have.
+
+The trace knows which channels belong together, but not where the module's code takes its sizes from. So this file
+experiments: it builds smaller copies, and compares their outputs with those of the graph.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import functools
+import itertools
+import math
+import random
+import re
+import warnings
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from typing import Any, TypeVar
+
+import torch
+from torch import nn
+
+from .._supernet.flop_counter import flops
+from . import blueprints
+from .blueprints import Blueprint, Slot
+from .channel_sorting import agree, failing, outputs
+from .copies import copy_of
+from .elastic import Shape
+from .network import Network
+from .rebuilding import (
+    DELETED,
+    IDENTITY,
+    ZERO,
+    correct_sizes,
+    explicit,
+    is_pretrained,
+    member,
+    rebuild,
+)
+from .search_space import Space
+from .tracing import Call
+
+# Attributes that may equal a width, but never mean one.
+_NO_WIDTH = re.compile(r"^_|token|position|vocab|layers?$|layer_i|label|class|n_ctx|seq|length|window|block_size")
+_NO_WIDTH_OF_A_CONFIG = re.compile(r"head_dim|d_kv|patch|image|num_channels")
+_MOST_GUESSES = 60
+_MIXTURES = 3
+# A module with more residual blocks is a whole stack of layers.
+_BLOCKS_OF_A_LAYER = 4
+
+T = TypeVar("T")
+
+
+@dataclasses.dataclass(frozen=True)
+class Subject:
+    """The user's module on the CPU, and how it was traced.
+
+    Attributes:
+        as_traced: returns a copy of a module that runs as the traced one did.
+        as_used: returns a copy that runs as in the user's code.
+    """
+
+    model: Any
+    call: Call
+    as_traced: Callable[[Any], Any]
+    as_used: Callable[[Any], Any]
+
+
+def restrict(space: Space, subject: Subject) -> tuple[Space, Blueprint] | str:
+    """Returns a part of a space with the blueprint of its modules, or else the reason why no copy works."""
+    with torch.no_grad(), warnings.catch_warnings():
+        warnings.simplefilter("ignore")
+        experiments = _Experiments(dataclasses.replace(space, elastic=space.elastic.copy()), subject)
+        if fault := experiments.choose_way():
+            return f"a copy of it {fault}"
+        experiments.fit_widths()
+        experiments.fit_blocks()
+    return experiments.space, experiments.blueprint
+
+
+class _Experiments:
+    def __init__(self, space: Space, subject: Subject) -> None:
+        self.space, self._elastic, self._subject = space, space.elastic, subject
+        self.blueprint = blueprints.empty()
+        self._network = Network(self._elastic.program).eval()
+        # Small or zero weights would hide a wrong size, such as that of the heads in a nearly uniform attention.
+        generator = torch.Generator().manual_seed(0)
+        for matrix in (one for one in self._network.parameters() if one.dim() == 2):
+            matrix.add_(torch.randn(matrix.shape, generator=generator) / math.sqrt(matrix.shape[1]))
+        self._modes = [mode for mode in (False, True) if self._runs(subject.model, mode)]
+        self._expected: tuple[Shape, list[Any]] | None = None
+
+    def _runs(self, model: Any, training: bool) -> bool:
+        try:
+            self._call(self._subject.as_used(model).train(training))
+        except Exception:  # noqa: BLE001 - a model may need other arguments in another mode
+            return False
+        return True
+
+    def _call(self, model: Any) -> None:
+        model(*self._subject.call.args, **self._subject.call.kwargs)
+
+    def _fault(self, shape: Shape, **changes: Any) -> str | None:
+        """Builds an architecture by a changed blueprint. Returns what is wrong with the module, if anything."""
+        subject, variant = self._subject, self._elastic.variant(shape)
+        try:
+            tensors = {name: tensor.contiguous() for name, tensor in self._network.cut(variant)}
+            module = rebuild(subject.model, tensors, blueprints.recipe({**self.blueprint, **changes}, shape))
+            found = outputs(subject.as_traced(module), subject.call)
+            if self._expected is None or self._expected[0] != shape:
+                self._expected = (
+                    shape,
+                    [one for one in self._network.run(variant, subject.call) if torch.is_tensor(one)],
+                )
+            if not agree(found, self._expected[1]):
+                return "computes something else than the traced model"
+            for mode in self._modes:
+                self._call(subject.as_used(module).train(mode))
+            if shape.skipped and self._surplus(module, shape) > self._usual_surplus:
+                return "still computes a skipped block"
+        except Exception as error:  # noqa: BLE001 - a wrong size may raise anything
+            return f"fails with {error!r:.200}"
+        return None
+
+    def _surplus(self, module: Any, shape: Shape) -> float:
+        """Returns the FLOPs and parameters that a module has beyond those of its graph."""
+        call, variant = self._subject.call, self._elastic.variant(shape)
+        computed = flops(self._subject.as_traced(module), *call.args, **call.kwargs)
+        stored: float = sum(one.numel() for one in module.parameters()) - self._elastic.cost("parameters", shape)
+        return int(computed) - flops(self._network.run, variant, call) + round(stored)
+
+    @functools.cached_property
+    def _usual_surplus(self) -> float:
+        return max(0, self._surplus(self._subject.model, self._elastic.full()))
+
+    def choose_way(self) -> str | None:
+        """Prefers a model that its config describes. Returns what is wrong if not even a plain copy works."""
+        if is_pretrained(self._subject.model) and not self._fault(self._elastic.full(), by_config=True):
+            self.blueprint["by_config"] = True
+            return None
+        return self._fault(self._elastic.full())
+
+    # ---- widths
+
+    def fit_widths(self) -> None:
+        """Frees each group if it can. Otherwise it ties the group to others, or leaves it whole."""
+        groups = list(self._elastic.groups)
+        stuck = failing(groups, lambda some: not self._fault(self._narrowed([[group] for group in some])))
+        ties: list[list[str]] = []
+        for kind in _by_kind([group for group in groups if group in stuck]):
+            freed = list(itertools.takewhile(lambda group: self._finds_sizes([group]), kind))
+            rest = kind[len(freed) :]
+            if len(rest) > 1 and self._finds_sizes(rest):
+                ties.append(rest)
+                freed = kind
+            stuck = [group for group in stuck if group not in freed]
+        for cluster in self._clusters([group for group in groups if group in stuck]):
+            kinds = _by_kind(cluster)
+            parts = [cluster, *([one for one in cluster if one not in kind] for kind in kinds[:6])]
+            if tie := next((part for part in parts if len(part) > 1 and self._finds_sizes(part)), None):
+                ties.append(tie)
+                stuck = [group for group in stuck if group not in tie]
+        tied = {group for tie in ties for group in tie}
+        units = [*([group] for group in groups if group not in stuck and group not in tied), *ties]
+        units = _most(units, lambda some: not any(self._fault(self._narrowed(some, n)) for n in range(_MIXTURES)))
+        reason = "the fields of the config" if self.blueprint["by_config"] else "a size that is written into the code"
+        for group in groups:
+            if not any(group in unit for unit in units):
+                self._elastic.leave_whole(group, reason)
+        self.space = dataclasses.replace(self.space, ties=[unit for unit in units if len(unit) > 1])
+
+    def _narrowed(self, units: Iterable[Sequence[str]], seed: int | None = None) -> Shape:
+        """Narrows each of some ties to about a half, or at random."""
+        widths, generator = dict(self._elastic.groups), random.Random(seed)
+        for unit in units:
+            count, step = self.space.grid(unit)
+            steps = math.ceil(count / step)
+            # An odd number reveals what must be divisible.
+            taken = min(steps // 2 | 1, steps - 1) if seed is None else generator.randint(math.ceil(steps / 4), steps)
+            widths.update(self.space.widths(unit, min(count, max(1, taken) * step)))
+        return Shape(widths)
+
+    def _finds_sizes(self, unit: Sequence[str]) -> bool:
+        """Looks for the attributes that must change with some tied groups, and adds them to the blueprint."""
+        shape, known = self._narrowed([unit]), self.blueprint["slots"]
+        if shape == self._elastic.full():
+            return False
+        candidates = self._slots(unit)
+
+        def slots(kinds: Iterable[Any]) -> list[Slot]:
+            return [*known, *(slot for kind in kinds for slot in candidates[kind])]
+
+        # Most attributes that equal a width mean it. The others are few.
+        guesses = (wrong for count in range(3) for wrong in itertools.combinations(candidates, count))
+        for wrong in itertools.islice(guesses, _MOST_GUESSES):
+            kinds = [kind for kind in candidates if kind not in wrong]
+            if not self._fault(shape, slots=slots(kinds)):
+                for kind in list(kinds):  # what this call does not need may mean something else
+                    if not self._fault(shape, slots=slots(fewer := [one for one in kinds if one != kind])):
+                        kinds = fewer
+                self.blueprint["slots"] = slots(kinds)
+                return True
+        return False
+
+    def _slots(self, unit: Sequence[str]) -> dict[Any, list[Slot]]:
+        """Returns the attributes that equal a size of some groups, by their class and name."""
+        found: dict[Any, list[Slot]] = {}
+        for path, holder, module in self._holders:
+            sizes = self._elastic.sizes(unit, module)
+            for name, value in vars(holder).items():
+                if _NO_WIDTH.search(name) or (self.blueprint["by_config"] and _NO_WIDTH_OF_A_CONFIG.search(name)):
+                    continue
+                for place, one in enumerate(value) if isinstance(value, (list, tuple)) else [(None, value)]:
+                    if type(one) is int and one in sizes:
+                        own = value if place is None else list(value)
+                        kind = type(holder), name, place, module is None and path
+                        found.setdefault(kind, []).append((f"{path}.{name}".lstrip("."), own, place, sizes[one]))
+        return found
+
+    @functools.cached_property
+    def _holders(self) -> list[tuple[str, Any, str | None]]:
+        """The objects that may have sizes, each with its path and its module. None is a module without tensors."""
+        model = copy_of(self._subject.model)
+        if self.blueprint["by_config"]:
+            return [("config", explicit(model.config), "")]
+        found: list[tuple[str, Any, str | None]] = []
+        for path, module in model.named_modules():
+            if not correct_sizes(module, module):
+                owner = path if self._tensors(path) else None
+                if owner is not None or not type(module).__module__.startswith("torch.nn.modules.pooling"):
+                    found.append((path, module, owner))
+                found += (
+                    (f"{path}.{name}", value, owner)
+                    for name, value in vars(module).items()
+                    if hasattr(value, "__dict__") and not callable(value) and not torch.is_tensor(value)
+                )
+        return found
+
+    def _clusters(self, groups: list[str]) -> list[list[str]]:
+        """Joins the groups that are of one kind or meet in a tensor."""
+        clusters = [set(kind) for kind in _by_kind(groups)]
+        for name in self._elastic.program.tensors:
+            if met := [cluster for cluster in clusters if cluster & self._elastic.groups_of(name)]:
+                clusters = [cluster for cluster in clusters if cluster not in met] + [set().union(*met)]
+        return [[group for group in groups if group in cluster] for cluster in clusters]
+
+    # ---- blocks
+
+    def fit_blocks(self) -> None:
+        """Finds how to take out each block. If that fails, a whole layer around it may take its place."""
+        elastic, blocks = self._elastic, dict(self._elastic.skips)
+        narrow = self._narrowed(self.space.units().values()).widths
+        removals: dict[str, Mapping[str, str]] = {}
+
+        def works(skipped: Iterable[str], ways: Mapping[str, Mapping[str, str]], widths: dict[str, int]) -> bool:
+            shape = Shape(widths, frozenset(skipped))
+            return elastic.has_weights(shape.skipped) and not self._fault(shape, removals=ways)
+
+        def is_removable(name: str) -> bool:
+            if way := next((one for one in self._ways(name) if works([name], {name: one}, narrow)), None):
+                removals[name] = way
+            return bool(way)
+
+        gone = {name: elastic.tensors_of(name) for name in blocks}
+        layers: dict[str, bool] = {}
+        for name in [name for name in blocks if not is_removable(name)]:
+            for layer in self._around(gone[name]):
+                inside = [blocks[one] for one in blocks if gone[one] <= self._tensors(layer)]
+                if layer not in layers and len(inside) <= _BLOCKS_OF_A_LAYER:
+                    own = f"{layer}-layer" if layer in removals else layer
+                    elastic.bypass(own, inside, self._tensors(layer))
+                    layers[layer] = is_removable(own)
+                if layers.get(layer, True):
+                    break
+        both = narrow, elastic.groups
+        kept = _most(list(removals)[::-1], lambda some: all(works(some, removals, one) for one in both))[::-1]
+        elastic.skip_only(kept)
+        self.blueprint["removals"] = {name: removals[name] for name in kept}
+
+    @functools.cached_property
+    def _modules(self) -> dict[str, set[str]]:
+        """The traced tensors of each module that has any. Outer modules come first."""
+        found: dict[str, set[str]] = {}
+        for name in self._elastic.program.tensors:
+            parts = name.split(".")
+            for end in range(len(parts)):
+                found.setdefault(".".join(parts[:end]), set()).add(name)
+        return found
+
+    def _tensors(self, module: str) -> set[str]:
+        return self._modules.get(module, set())
+
+    def _around(self, tensors: set[str]) -> list[str]:
+        """Returns the modules that have these tensors and others, from the inside out."""
+        return [path for path, own in reversed(self._modules.items()) if path and tensors < own]
+
+    def _ways(self, block: str) -> Iterator[dict[str, str]]:
+        """Yields the ways in which a block's modules might be replaced."""
+        gone = self._elastic.tensors_of(block)
+        inside = [path for path, own in self._modules.items() if path and own <= gone]
+        outermost = [path for path in inside if not any(path.startswith(other + ".") for other in inside)]
+        if not outermost:
+            return
+        read = [name for step in self._elastic.program.steps for name in step.reads() if name in gone]
+        last = max(outermost, key=lambda path: max(map(read.index, self._tensors(path))))
+        nested = [path for path in inside if self._tensors(path) == self._tensors(last)]
+        others = {path: IDENTITY for path in outermost if path != last}
+        for how in [DELETED] if self.blueprint["by_config"] else [ZERO] if others else [IDENTITY, DELETED, ZERO]:
+            for path in reversed(nested):
+                if how != DELETED or isinstance(member(self._subject.model, path.rpartition(".")[0]), nn.ModuleList):
+                    yield {**others, path: how}
+
+
+def _by_kind(groups: Iterable[str]) -> list[list[str]]:
+    """Joins the groups that have the same role in different layers."""
+    kinds: dict[str, list[str]] = {}
+    for group in groups:
+        kinds.setdefault(re.sub(r"\d+(?=\.)", "", group), []).append(group)
+    return list(kinds.values())
+
+
+def _most(items: list[T], works: Callable[[list[T]], bool]) -> list[T]:
+    """Returns all items if they work together. Otherwise it leaves out each that fails with those before it."""
+    if not items or works(items):
+        return items
+    kept: list[T] = []
+    for item in items:
+        kept += [item] if works([*kept, item]) else []
+    return kept

@@ -1,0 +1,66 @@
+"""Finds out whether the user's loss means the same in training mode and in evaluation mode."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable
+from typing import Any
+
+import torch
+
+from .._client.diagnostics import warn
+from .._client.launcher import ConfigurationError
+from .._supernet.recipe import as_number
+from .copies import working_copy
+
+_ROUNDING = 1e-4
+
+
+def training_classes(model: Any, loss: Callable[[Any], Any], device: Any, mode: str | None) -> frozenset[type]:
+    """Returns the classes whose modules are traced in training mode. Empty stands for evaluation mode.
+
+    Args:
+        loss: the user's loss of a model, on a fixed batch.
+        mode: the user's choice, if any.
+    """
+
+    @torch.no_grad()
+    def losses(classes: frozenset[type]) -> list[float] | Exception:
+        copy = working_copy(model, classes, device)
+        try:
+            return [as_number(loss(copy), "The result of loss") for _ in range(2)]
+        except Exception as error:  # noqa: BLE001 - the user's code may raise anything in the wrong mode
+            return error
+
+    def is_unsteady(found: list[float] | Exception) -> bool:
+        return isinstance(found, list) and _differ(*found)
+
+    if mode == "eval":
+        return frozenset()
+    # The training mode of PyTorch's own layers adds only dropout and the statistics of a batch.
+    classes = frozenset(type(one) for one in model.modules() if _is_users(one))
+    evaluated, trained = losses(frozenset()), losses(classes)
+    if is_unsteady(trained):  # as with stochastic depth
+        classes = frozenset(one for one in classes if not is_unsteady(losses(frozenset([one]))))
+        trained = losses(classes)
+    if isinstance(trained, Exception):
+        if mode == "train":
+            raise ConfigurationError(f"loss fails in training mode, with {trained!r:.300}.") from trained
+        return frozenset()
+    if mode == "train" or isinstance(evaluated, Exception):
+        return classes
+    if _differ(trained[0], evaluated[0]) and not is_unsteady(evaluated):
+        warn(
+            f"Apart from dropout, loss is {trained[0]:#.4g} in training mode and {evaluated[0]:#.4g} in evaluation "
+            "mode, as when a model applies softmax only for predictions. shrink uses evaluation mode. "
+            'If loss is that of your training loop, pass mode="train". Otherwise pass mode="eval".'
+        )
+    return frozenset()
+
+
+def _is_users(module: Any) -> bool:
+    return not type(module).forward.__module__.startswith("torch.") and not hasattr(module, "running_mean")
+
+
+def _differ(one: float, other: float) -> bool:
+    return not math.isclose(one, other, rel_tol=_ROUNDING, abs_tol=1e-7) and not (math.isnan(one) and math.isnan(other))

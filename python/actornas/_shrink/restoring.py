@@ -1,0 +1,55 @@
+"""Turns the files of a smaller model into a module of the user's class."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+import torch
+
+from .._client.launcher import ConfigurationError
+from .._supernet.torch_tensors import from_bytes
+from .._supernet.weights_file import FILE, read_types, read_weights
+from .copies import copy_of, unwrapped
+from .rebuilding import member, rebuild
+from .results import CONSTANTS, LAYERS, folder_of
+
+
+def read_module(folder: Path, original: Any, recipe: Mapping[str, Any], device: Any) -> Any:
+    """Returns a module that shares nothing with the original."""
+    tensors = {}
+    for file in (str(folder / name) for name in (FILE, CONSTANTS) if (folder / name).exists()):
+        types = read_types(file)
+        for name, shape, data in read_weights(file):
+            tensors[name] = from_bytes(data, getattr(torch, types[name]), shape)
+    return copy_of(rebuild(original, tensors, recipe), lambda tensor: tensor.to(device, copy=True))
+
+
+def restore(run: Path, model: Any, bound: float | None, device: Any) -> Any:
+    if not isinstance(model, torch.nn.Module):
+        raise ConfigurationError(
+            f"model is {model!r:.80}. It must be a torch.nn.Module that is built like the original."
+        )
+    folder = folder_of(run, bound)
+    layers = json.loads((folder / LAYERS).read_text(encoding="utf-8"))
+    if "module" not in layers:
+        raise ConfigurationError(
+            f"{folder / LAYERS} does not say how to change your module. The model is only a graph, or an earlier "
+            "version of actornas wrote it. Use torch.export.load on model.pt2, or repeat the call of shrink() with "
+            "the run's name and use load()."
+        )
+    original = unwrapped(model)
+    for name, shape in layers["original"]["shapes"].items():
+        tensor = member(original, name)
+        found = list(tensor.shape) if torch.is_tensor(tensor) else None
+        if found != shape:
+            raise ConfigurationError(
+                f"model has {'no' if found is None else f'the shape {found} in'} {name}, but the original had the "
+                f"shape {shape} there. Build the model as you built the one that you passed to shrink()."
+            )
+    # The files have all tensors that loss uses. The others must have the same type.
+    is_coarse = (torch.float16, torch.bfloat16).__contains__
+    original = copy_of(original, lambda tensor: tensor.float() if is_coarse(tensor.dtype) else tensor)
+    return read_module(folder, original, layers["module"], device)

@@ -1,0 +1,208 @@
+"""Whether a smaller model is a module of the user's class that works in the user's tools."""
+
+import io
+import tempfile
+import unittest
+import warnings
+
+import actornas
+import shrink_models
+import torch
+from actornas._shrink.channel_sorting import outputs
+from actornas._shrink.network import Network
+from shrink_case import custom, prepare
+from shrink_models import classify
+from torch import nn
+from torch.nn import functional as F
+
+
+class ModuleCase(unittest.TestCase):
+    def setUp(self):
+        self.enterContext(warnings.catch_warnings())
+        warnings.filterwarnings("ignore", ".*(nested tensors|deprecated|legacy|will be removed)")
+        self.folder = self.enterContext(tempfile.TemporaryDirectory())
+
+    def smaller(self, build, size=0.4, skips=1, **wishes):
+        """Restores an architecture from its files and an untrained original, and compares it with its graph."""
+        model, loss, data = build()
+        self.prepared = prepared = prepare(model, loss, data, **wishes)
+        self.assertIsNone(prepared.obstacle)
+        space, call = prepared.job.space, prepared.timed
+        choices = space.uniform(size, space.elastic.blocks[len(space.elastic.blocks) - skips :])
+        graph = prepared.job.write(Network(space.elastic.program), choices, self.folder)
+        fresh = build()[0]
+        for tensor in fresh.state_dict().values():
+            tensor.zero_()
+
+        small = actornas.restore(self.folder, fresh)
+
+        self.assertIs(type(small), type(model))
+        self.assertFalse(small.training)
+        torch.testing.assert_close(outputs(prepared.as_traced(small), call), outputs(graph, call), rtol=1e-4, atol=1e-5)
+        share = actornas.flops(small, *call.args, **call.kwargs) / actornas.flops(model, *call.args, **call.kwargs)
+        self.assertAlmostEqual(share, space.share(space.shape(choices)))
+        self.assertLessEqual(share, size)
+        loss(small.train(), data).backward()
+        self.assertEqual([name for name, one in small.named_parameters() if one.grad is None], [])
+        return small.eval()
+
+
+class OwnClassTest(ModuleCase):
+    def test_a_convolutional_network_trains_and_is_saved_quantized_and_exported(self):
+        import onnxruntime
+
+        small, x = self.smaller(shrink_models.mobilenet), torch.randn(2, 3, 48, 40)
+        norm = small.features[0][1]
+        before = norm.running_mean.clone()
+        self.assertFalse(torch.equal(small.train()(x), small(x)))
+        self.assertFalse(torch.equal(before, norm.running_mean))
+        expected = small.eval()(x)
+
+        torch.save(small, file := io.BytesIO())
+        self.assertNotIn(b"actornas", file.getvalue())
+        torch.testing.assert_close(torch.load(io.BytesIO(file.getvalue()), weights_only=False)(x), expected)
+        quantized = torch.ao.quantization.quantize_dynamic(small, {nn.Linear})
+        self.assertIsInstance(quantized.classifier[0], torch.ao.nn.quantized.dynamic.Linear)
+        torch.onnx.export(small, (x,), self.folder + "/model.onnx", input_names=["x"], dynamo=False)
+        [found] = onnxruntime.InferenceSession(self.folder + "/model.onnx").run(None, {"x": x.numpy()})
+        torch.testing.assert_close(torch.from_numpy(found), expected, rtol=1e-3, atol=1e-4)
+
+    def test_the_attributes_that_name_sizes_change_and_an_equal_number_does_not(self):
+        for build in shrink_models.decoder, shrink_models.fused_decoder:
+            with self.subTest(build.__name__):
+                small = self.smaller(build)
+                attention = small.layers[0].attention
+
+                self.assertLess(attention.heads, 4)
+                self.assertEqual((small.words.embedding_dim, attention.window), (8 * attention.heads, 32))
+                self.assertIs(small.head.weight, small.words.weight)
+
+    def test_pytorchs_encoder_with_both_masks_loses_heads_and_a_layer(self):
+        small = self.smaller(shrink_models.causal_encoder, 0.3)
+
+        self.assertEqual(len(small.encoder.layers), 1)
+        self.assertLess(small.encoder.layers[0].self_attn.num_heads, 4)
+
+    def test_an_encoder_with_a_padding_mask_runs_on_the_fast_path_with_any_number_of_heads(self):
+        small = self.smaller(shrink_models.encoder, 0.65, skips=0)
+
+        self.assertEqual(small.encoder.layers[0].self_attn.num_heads, 3)
+        with torch.no_grad():
+            self.assertEqual(small(torch.tensor([[1, 2, 0]])).shape, (1, 3, 3))
+
+    def test_recurrent_layers_lose_units(self):
+        small = self.smaller(shrink_models.recurrent, 0.25)
+
+        self.assertLess(small.lstm.hidden_size, 32)
+        self.assertEqual((small.gru.input_size, small.gru.hidden_size), (2 * small.lstm.hidden_size, small.units))
+        self.assertEqual(small(torch.ones(1, 30, dtype=torch.long)).shape, (1, 30, 3))
+
+    def test_a_correction_with_weight_norm_and_pixel_shuffle_narrows_and_is_never_skipped(self):
+        small = self.smaller(shrink_models.upscaler)
+
+        self.assertEqual(self.prepared.job.space.elastic.blocks, [])
+        self.assertEqual(small.net[2].out_channels, 4 * small.net[5].in_channels)
+        self.assertLess(small.net[5].in_channels, 16)
+
+    def test_a_size_in_the_code_stays_whole_unless_only_a_graph_meets_the_bound(self):
+        small = self.smaller(shrink_models.lenet)
+
+        self.assertEqual(small.second.out_channels, 8)
+        self.assertEqual(self.prepared.job.space.elastic.whole, {"a size that is written into the code": ["second"]})
+        self.assertRegex(prepare(*shrink_models.lenet(), bounds=[0.11]).obstacle, "share of 0.125.* whole in second")
+
+    def test_kept_layers_stay_whole_and_the_others_have_multiples(self):
+        small = self.smaller(shrink_models.resnet, keep=["fc", "layer1"], multiple_of=48)
+
+        self.assertEqual((small.fc.in_features, small.layer1[0].conv1.out_channels), (512, 64))
+        widths = {one.out_channels for one in small.modules() if isinstance(one, nn.Conv2d)} - {64, 128, 256, 512}
+        self.assertEqual({width % 48 for width in widths}, {0})
+
+    def test_another_original_is_rejected(self):
+        self.smaller(shrink_models.lenet)
+        other = shrink_models.LeNet()
+        other.first = nn.Conv2d(3, 4, 3)
+
+        with self.assertRaisesRegex(actornas.ConfigurationError, r"\[4, 3, 3, 3\] in first.weight.*\[16, 3, 3, 3\]"):
+            actornas.restore(self.folder, other)
+
+
+class TransformersTest(ModuleCase):
+    def test_the_config_describes_the_smaller_model(self):
+        prompt = torch.tensor([[1, 2, 3]])
+        for build in shrink_models.bert, shrink_models.gpt2, shrink_models.qwen:
+            with self.subTest(build.__name__):
+                small = self.smaller(build, 0.2)
+
+                self.assertEqual(small.config.num_hidden_layers, 1)
+                self.assertLess(small.config.hidden_size, 32)
+                small.save_pretrained(self.folder + "/saved")
+                loaded = type(small).from_pretrained(self.folder + "/saved")
+                torch.testing.assert_close(loaded(prompt).logits, small(prompt).logits)
+                if small.can_generate():
+                    options = {"min_new_tokens": 4, "max_new_tokens": 4, "pad_token_id": 0}
+                    self.assertEqual(small(prompt).past_key_values.get_seq_length(), 3)
+                    self.assertEqual(
+                        small.generate(prompt, **options).tolist(),
+                        loaded.generate(prompt, use_cache=False, **options).tolist(),
+                    )
+
+
+class TwoModes(nn.Sequential):
+    def __init__(self):
+        super().__init__(nn.Linear(8, 16), nn.BatchNorm1d(16), nn.Linear(16, 3))
+
+    def forward(self, x, labels=None):
+        logits = super().forward(F.dropout(x, 0.5, self.training))
+        if labels is not None and self.training:
+            return {"classes": F.cross_entropy(logits, labels)}
+        return logits if self.training else logits.softmax(1)
+
+
+class ModesTest(ModuleCase):
+    DATA = torch.randn(32, 8), torch.randint(3, (32,))
+
+    def test_a_loss_that_works_only_in_training_mode_runs_in_it(self):
+        small = self.smaller(lambda: (TwoModes(), lambda m, batch: sum(m(*batch).values()), self.DATA))
+
+        torch.testing.assert_close(small(self.DATA[0]).sum(1), torch.ones(32))
+
+    def test_a_loss_that_differs_is_named_and_the_user_chooses(self):
+        model = TwoModes()
+        logits = nn.Sequential.forward(model.eval(), self.DATA[0])
+
+        warnings.simplefilter("error", UserWarning)
+        with self.assertRaisesRegex(UserWarning, 'in training mode and .* in evaluation mode.*mode="train"'):
+            prepare(model, classify, self.DATA)
+        for mode, output in {"train": logits, "eval": logits.softmax(1)}.items():
+            found = prepare(model, classify, self.DATA, mode=mode).quality["loss"]
+            self.assertAlmostEqual(found, F.cross_entropy(output, self.DATA[1]).item(), places=5)
+
+    def test_dropout_and_stochastic_depth_are_no_difference(self):
+        from torchvision.ops import StochasticDepth
+
+        warnings.simplefilter("error", UserWarning)
+        layers = nn.Linear(8, 16), StochasticDepth(0.5, "row"), nn.Dropout(), nn.Linear(16, 3)
+
+        self.assertEqual(custom(lambda x, *layers: nn.Sequential(*layers)(x), *layers).distinctions, [])
+
+
+class EarlyTrialTest(unittest.TestCase):
+    def test_the_file_of_a_recurrent_model_reads_sequences_of_any_length(self):
+        model, loss, data = shrink_models.recurrent()
+
+        self.assertIn("test_loss", prepare(model, loss, data, tuple(one[:, :5] for one in data)).quality)
+
+    def test_test_data_of_another_size_work_or_fail_before_the_search(self):
+        def data(size):
+            return torch.randn(16, 3, size, size), torch.randint(3, (16,))
+
+        layers = nn.Conv2d(3, 8, 3), nn.AdaptiveAvgPool2d(1), nn.Flatten(), nn.Linear(8, 3)
+        self.assertIn("test_loss", prepare(nn.Sequential(*layers), classify, data(8), data(12)).quality)
+
+        class Fixing(nn.Sequential):
+            def forward(self, x):
+                return super().forward(x if x.shape[2] == 8 else -x)
+
+        with self.assertRaisesRegex(actornas.ConfigurationError, r"batch of test with the sizes \[\[16, 3, 12, 12"):
+            prepare(Fixing(*layers), classify, data(8), data(12))
