@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ReportAdditions;
+import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Trial;
@@ -97,6 +98,11 @@ public interface Presentation {
   /** Describes the models of a run's finals; empty if they have nothing to compare. */
   default Optional<FinalsTable> finalsTable(RunSnapshot run) {
     return Optional.empty();
+  }
+
+  /** Reads the tables that say more about a run than its trials do. */
+  default List<ResultTable> leadingTables(Path run) throws IOException {
+    return List.of();
   }
 
   /** The words for what the finals do. */

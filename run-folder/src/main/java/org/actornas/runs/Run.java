@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
@@ -87,6 +88,15 @@ public final class Run {
 
   public Path folder() {
     return folder;
+  }
+
+  /** Reads the problem's own tables. */
+  public List<ResultTable> leadingTables() throws UnreadableRunException {
+    try {
+      return plan().problem().presentation().leadingTables(folder);
+    } catch (IOException e) {
+      throw new UnreadableRunException(folder, String.valueOf(e.getMessage()), e);
+    }
   }
 
   /**

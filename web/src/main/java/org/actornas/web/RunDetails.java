@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.actornas.analysis.evidence.FinalsTable;
+import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Constraint;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param best the best architecture; null before the first evaluation
  * @param trained its result after training from scratch; null if it has not been trained
  * @param finals the models of the finals; null unless they have more to show than a winner
+ * @param tables the problem's own tables, which come first
  * @param notes sentences about the results so far
  * @param facts name-value pairs that describe the run
  * @param epochFacts the names of the facts that describe an epoch
@@ -67,6 +69,7 @@ record RunDetails(
     @Nullable Best best,
     @Nullable Object trained,
     @Nullable FinalsTable finals,
+    List<ResultTable> tables,
     List<Note> notes,
     List<List<String>> facts,
     List<String> epochFacts,
@@ -251,6 +254,7 @@ record RunDetails(
         record.ranking().best().map(best -> Best.of(best, record)).orElse(null),
         trained(run, presentation),
         record.finalsTable().orElse(null),
+        run.leadingTables(),
         Note.about(record),
         Terms.pairs(facts(record)),
         List.copyOf(epochFacts(record).keySet()),

@@ -23,6 +23,7 @@ import org.actornas.runs.Run;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
+import org.actornas.runs.SmallerModelFiles;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.web.Requests.MissingException;
 import org.actornas.web.ZippedFolder.Portion;
@@ -167,12 +168,13 @@ final class RunDownloads {
   static HttpResponse record(Run run) throws IOException {
     Path folder = run.folder().toRealPath();
     List<Path> files = new ArrayList<>(RECORD.stream().map(file -> file.in(folder)).toList());
-    if (Files.isRegularFile(RunFile.POLICY.in(folder), NOFOLLOW_LINKS)) {
-      try {
+    try {
+      files.addAll(SmallerModelFiles.files(folder));
+      if (Files.isRegularFile(RunFile.POLICY.in(folder), NOFOLLOW_LINKS)) {
         files.addAll(new PolicyFile(folder).files());
-      } catch (DamagedFileException e) {
-        // only the report reads the policy, and it names the damage
       }
+    } catch (DamagedFileException e) {
+      // the reader of the copy names the damage
     }
     return zip(
         run.name() + "-record",

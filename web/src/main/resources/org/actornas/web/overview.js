@@ -7,13 +7,14 @@ import { Picture, Text } from './architecture.js';
 import { url } from './server.js';
 import { changed } from './route.js';
 import { LearningCurves, Trials } from './trials.js';
-import { Finals } from './finals.js';
+import { Finals, OwnTable } from './finals.js';
 import { Timeline } from './timeline.js';
 import { Empty } from './parts.js';
 
 /* detail: the answer of api/run */
 export function Overview({ detail, query }) {
   return html`
+    ${detail.tables.map(table => html`<${OwnTable} key=${table.name} ...${table} />`)}
     <${Progress} run=${detail} />
     ${detail.notes.length > 0 && html`
       <ul class="notes" aria-label="Verdict so far">

@@ -89,6 +89,11 @@ public interface ReportAdditions {
     return false;
   }
 
+  /** The tables that come first. */
+  default List<ResultTable> leadingTables() {
+    return List.of();
+  }
+
   /** The models of the finals; empty unless they have tried several settings. */
   default Optional<FinalsTable> finals() {
     return Optional.empty();

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.analysis.measure.StudyFindings;
 import org.actornas.analysis.report.Section.Gallery;
 import org.actornas.analysis.report.Section.Part;
@@ -91,7 +92,16 @@ public final class ReportFiles {
       sections.addAll(List.of(EpochSections.health(study), RankingSection.of(study)));
     }
     sections.add(ProvenanceSection.of(study));
+    sections.addAll(
+        0, study.best().additions().leadingTables().stream().map(ReportFiles::section).toList());
     return sections;
+  }
+
+  private static Section section(ResultTable table) {
+    return new Section(
+        table.name(),
+        table.title(),
+        List.of(new Table(table.name(), table.caption(), table.head(), table.rows())));
   }
 
   private static void write(Path file, String text) throws IOException {

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.FinalsTable;
+import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.deploy.terminal.Numbers;
 import org.actornas.deploy.terminal.RemarkLines;
 import org.actornas.deploy.terminal.ResultTables;
@@ -118,7 +119,8 @@ final class ShowCommand implements Callable<Integer> {
   }
 
   private static void showSearch(
-      RunSnapshot record, Path run, TerminalProbe probe, PrintWriter console) {
+      RunSnapshot record, Path run, TerminalProbe probe, PrintWriter console)
+      throws UnreadableRunException {
     List<List<String>> facts = new ArrayList<>(facts(record, probe.style()));
     Stream.of(
             List.of("submitter", Printable.of(Runs.at(run).submitter())),
@@ -126,6 +128,11 @@ final class ShowCommand implements Callable<Integer> {
         .filter(fact -> Run.isSubmitted(run) && !fact.get(1).isEmpty())
         .forEach(facts::add);
     TextTable.lines(facts).forEach(console::println);
+    List<ResultTable> own = Runs.at(run).leadingTables();
+    for (ResultTable table : own) {
+      console.println();
+      ResultTables.lines(table).forEach(console::println);
+    }
     ResultTables tables = new ResultTables(record, run);
     if (!record.epochs().isEmpty()) {
       console.println();
@@ -134,7 +141,7 @@ final class ShowCommand implements Callable<Integer> {
       }
       TextTable.lines(epochs(record)).forEach(console::println);
     }
-    if (record.presentation().notation().isEmpty() && !record.top().isEmpty()) {
+    if (record.presentation().notation().isEmpty() && !record.top().isEmpty() && own.isEmpty()) {
       console.println();
       tables.best().forEach(console::println);
     }
@@ -144,7 +151,7 @@ final class ShowCommand implements Callable<Integer> {
       ResultTables.finals(finals.get(), probe.style().width()).forEach(console::println);
     }
     List<String> front = tables.front();
-    if (!front.isEmpty()) {
+    if (!front.isEmpty() && own.isEmpty()) {
       console.println();
       front.forEach(console::println);
     }

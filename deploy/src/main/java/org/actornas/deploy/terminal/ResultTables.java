@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.FinalsTable;
+import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.analysis.evidence.TradeOffs;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
@@ -49,6 +50,17 @@ public final class ResultTables {
     Optional<String> title = run.best().flatMap(this::caption);
     return Stream.concat(
             title.stream(), table("best ", run.top(), run.presentation().notation()).stream())
+        .toList();
+  }
+
+  /** Returns a problem's own table, between its title and its caption. */
+  public static List<String> lines(ResultTable table) {
+    List<List<String>> rows =
+        Stream.concat(Stream.of(table.head()), table.rows().stream())
+            .map(row -> row.stream().map(Printable::of).toList())
+            .toList();
+    return Stream.of(List.of(table.title()), TextTable.lines(rows), List.of(table.caption()))
+        .flatMap(List::stream)
         .toList();
   }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ReportAdditions;
+import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
@@ -28,12 +29,14 @@ import org.actornas.runs.results.Metric;
 
 /** Shows architectures that share the weights of a user's supernet. */
 public final class SupernetPresentation implements Presentation {
+  private final boolean isShrink;
   private final String command;
   private final SupernetWords words;
   private final SupernetModels.Wishes wishes;
 
   public SupernetPresentation(String command, SupernetWords words, SupernetModels.Wishes wishes) {
-    this.command = command;
+    this.isShrink = ShrinkTables.isItsCommand(command);
+    this.command = isShrink ? ShrinkTables.NAME : command;
     this.words = words;
     this.wishes = wishes;
   }
@@ -45,6 +48,11 @@ public final class SupernetPresentation implements Presentation {
   @Override
   public Optional<FinalsTable> finalsTable(RunSnapshot run) {
     return models(run).flatMap(SupernetModels::table);
+  }
+
+  @Override
+  public List<ResultTable> leadingTables(Path run) throws IOException {
+    return isShrink ? ShrinkTables.read(run) : List.of();
   }
 
   @Override
@@ -218,7 +226,8 @@ public final class SupernetPresentation implements Presentation {
         finished.objectives().main(),
         SupernetWinner.in(finished),
         words,
-        finalsTable(finished));
+        finalsTable(finished),
+        leadingTables(run.folder()));
   }
 
   @Override

@@ -1,10 +1,12 @@
 package org.actornas.programs.supernet;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ReportAdditions;
+import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.protocol.trial.Objective;
 
 /** Adds the winner of the finals to the report on a user's supernet. */
@@ -13,7 +15,8 @@ record SupernetReport(
     Objective objective,
     Optional<SupernetWinner> winner,
     SupernetWords words,
-    Optional<FinalsTable> finals)
+    Optional<FinalsTable> finals,
+    List<ResultTable> leadingTables)
     implements ReportAdditions {
   @Override
   public Map<Passage, String> texts() {

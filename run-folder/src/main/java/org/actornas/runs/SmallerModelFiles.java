@@ -1,0 +1,71 @@
+package org.actornas.runs;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.runs.json.JsonText;
+
+/** The files that {@code actornas.shrink} writes beside each of its models. */
+public final class SmallerModelFiles {
+  private static final String LAYERS = "layers.json";
+  private static final String LATENCY = "latency.json";
+
+  private SmallerModelFiles() {}
+
+  /**
+   * The sizes of a model.
+   *
+   * @param bounds those of the whole run. Empty if the file has only the widths of the groups
+   * @param flops for one row
+   * @param layers the width of each layer in the original and in this model. 0 means skipped
+   */
+  public record Layers(
+      List<Double> bounds,
+      double flops,
+      double parameters,
+      Map<String, List<Long>> layers,
+      Original original) {}
+
+  public record Original(Map<String, Double> numbers) {}
+
+  /** The times of one call, which the caller of shrink measures after the search. */
+  public record Latency(int rows, double originalMs, double ms) {}
+
+  public record Model(FinalsResult.Entrant entrant, Layers layers, Optional<Latency> latency) {}
+
+  /** Reads the models of a run, from the largest bound. Empty if it is no finished shrink. */
+  public static List<Model> read(Path run) throws IOException {
+    List<Model> models = new ArrayList<>();
+    for (FinalsResult.Entrant entrant : trained(run)) {
+      Path folder = run.resolve(entrant.folder());
+      Optional<Layers> layers = JsonText.readFile(folder.resolve(LAYERS), Layers.class);
+      if (layers.isPresent() && entrant.bracket() < layers.get().bounds().size()) {
+        models.add(
+            new Model(
+                entrant, layers.get(), JsonText.readFile(folder.resolve(LATENCY), Latency.class)));
+      }
+    }
+    return models;
+  }
+
+  /** The files that {@link #read} needs, whether they exist or not. */
+  public static List<Path> files(Path run) throws IOException {
+    return trained(run).stream()
+        .flatMap(one -> Stream.of(LAYERS, LATENCY).map(run.resolve(one.folder())::resolve))
+        .toList();
+  }
+
+  private static List<FinalsResult.Entrant> trained(Path run) throws IOException {
+    return FinalsResult.read(run).stream()
+        .flatMap(finals -> finals.entrants().stream())
+        .filter(one -> one.folder().matches(RunFile.BEST + "(/[\\w-]+)?"))
+        .sorted(Comparator.comparingInt(FinalsResult.Entrant::bracket))
+        .toList();
+  }
+}
