@@ -70,6 +70,11 @@ def bert():
     return _language_model("BertForSequenceClassification", "BertConfig", max_position_embeddings=32, **SIZES)
 
 
+def t5():
+    sizes = {"d_model": 32, "d_kv": 8, "d_ff": 48, "num_layers": 2, "num_heads": 4, "decoder_start_token_id": 0}
+    return _language_model("T5ForConditionalGeneration", "T5Config", **sizes)
+
+
 def tagging(build):
     torch.manual_seed(0)
     tokens = torch.randint(1, 20, (48, 8)) * (torch.arange(8) < torch.randint(3, 9, (48, 1)))

@@ -14,6 +14,7 @@ from actornas._supernet.flop_counter import flops
 from cluster_case import ClusterCase
 from search_case import SearchCase
 from shrink_case import X, shrink, trained
+from test_shrink_modules import ModuleCase
 from torch.utils.data import DataLoader, TensorDataset
 
 
@@ -96,6 +97,14 @@ class SlowShrinkTest(SearchCase):
         self.assertEqual(len(list(self.folder.glob("runs/shrink-*"))), 1)
         self.assertEqual(continued[0].widths, undisturbed[0].widths)
         torch.testing.assert_close(continued[0].load()(X), undisturbed[0].load()(X), rtol=0, atol=0.05)
+
+
+class EncoderDecoderTest(ModuleCase):
+    def test_an_encoder_and_a_decoder_share_the_fields_of_their_config(self):
+        small = self.smaller(shrink_models.t5, 0.5)
+
+        self.assertEqual(small.decoder.block[0].layer[-1].DenseReluDense.wi.out_features, small.config.d_ff)
+        self.assertLess(small.config.d_ff, 48)
 
 
 class ClusterShrinkTest(ClusterCase):

@@ -4,6 +4,7 @@ import pickle
 import subprocess
 import sys
 import unittest
+import warnings
 from unittest import mock
 
 import actornas
@@ -51,8 +52,9 @@ class ShrinkTest(SearchCase):
         shown = call("show", str(models.folder)).stdout
         self.assertRegex(shown, r"supernet +actornas.shrink\n(?s:.*)within 0.2, .* \(\d+%\)")
         self.assertRegex(shown, rf"\n0 +32 +{models[1].load()[0].out_features} +{restored[0].out_features}\n")
-        with self.assertWarnsRegex(UserWarning, "actornas.restore"):
+        with warnings.catch_warnings(record=True, action="always") as raised:
             graph = pickle.loads(pickle.dumps(models))[0].load()
+        self.assertIn("actornas.restore", " ".join(str(one.message) for one in raised))
         torch.testing.assert_close(graph.eval()(X), restored(X))
         self.assertRaisesRegex(RuntimeError, "no training mode", graph.train)
         alone = subprocess.run(

@@ -10,10 +10,12 @@ import shrink_models
 import torch
 from actornas._shrink.channel_sorting import outputs
 from actornas._shrink.network import Network
-from shrink_case import custom, prepare
+from shrink_case import Custom, custom, prepare
 from shrink_models import classify
 from torch import nn
 from torch.nn import functional as F
+
+TASK = classify, (torch.randn(32, 8), torch.randint(3, (32,)))
 
 
 class ModuleCase(unittest.TestCase):
@@ -118,6 +120,34 @@ class OwnClassTest(ModuleCase):
         widths = {one.out_channels for one in small.modules() if isinstance(one, nn.Conv2d)} - {64, 128, 256, 512}
         self.assertEqual({width % 48 for width in widths}, {0})
 
+    def test_a_skipped_block_with_an_activation_in_place_still_trains(self):
+        def forward(x, first, inner, outer, last):
+            x = first(x).relu()
+            return last(x + outer(inner(x).relu_()))
+
+        def build():
+            return Custom(forward, nn.Linear(8, 16), nn.Linear(16, 16), nn.Linear(16, 16), nn.Linear(16, 3)), *TASK
+
+        self.assertNotIsInstance(self.smaller(build).layers[1], nn.Linear)
+
+    def test_a_parameter_that_training_updates_stays_as_it_was(self):
+        class Centred(nn.Sequential):
+            def forward(self, x):
+                if self.training:
+                    self[0].bias.data.add_(1)
+                return super().forward(x)
+
+        model = Centred(nn.Linear(8, 16), nn.Linear(16, 3))
+
+        torch.testing.assert_close(prepare(model, *TASK).pristine.state_dict(), model.state_dict(), rtol=0, atol=0)
+
+    def test_the_weights_of_an_unused_layer_are_missed_aloud(self):
+        def build():
+            return Custom(lambda x, a, b, _: b(a(x)), nn.Linear(8, 16), nn.Linear(16, 3), nn.Linear(2, 2)), *TASK
+
+        warnings.simplefilter("error", UserWarning)
+        self.assertRaisesRegex(UserWarning, "did not use layers.2.weight", self.smaller, build)
+
     def test_another_original_is_rejected(self):
         self.smaller(shrink_models.lenet)
         other = shrink_models.LeNet()
@@ -160,7 +190,7 @@ class TwoModes(nn.Sequential):
 
 
 class ModesTest(ModuleCase):
-    DATA = torch.randn(32, 8), torch.randint(3, (32,))
+    DATA = TASK[1]
 
     def test_a_loss_that_works_only_in_training_mode_runs_in_it(self):
         small = self.smaller(lambda: (TwoModes(), lambda m, batch: sum(m(*batch).values()), self.DATA))

@@ -133,8 +133,9 @@ def restore(run: str | os.PathLike[str], model: Any, *, bound: float | None = No
     """Returns a smaller model of a finished shrink(), as its `load()` does.
 
     Args:
-        run: The run's folder, or the `path` of one model.
-        model: A module that is built like the original. It needs no trained weights, and stays unchanged.
+        run: The run's name or folder, or the `path` of one model.
+        model: A module that is built like the original. It stays unchanged. Only layers that `loss` does not use
+            need their trained weights.
         bound: The bound of the model, if the run has several.
         device: The device of the result.
 

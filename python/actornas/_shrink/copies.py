@@ -47,12 +47,12 @@ def copy_of(model: Any, values: Callable[[Any], Any] = lambda tensor: tensor) ->
 
 
 def working_copy(model: Any, training: Collection[type] = (), device: Any = "cpu") -> Any:
-    """Returns a copy without the cache of a language model. On the model's device, it shares the parameters.
+    """Returns a copy without the cache of a language model. In evaluation mode, it may share the parameters.
 
     Args:
         training: the classes of the modules that are in training mode, though without dropout.
     """
-    made = copy_of(model, lambda tensor: tensor.to(device))
+    made = copy_of(model, lambda tensor: tensor.to(device, copy=bool(training)))  # training may change parameters
     for module in made.modules():
         module.training = type(module) in training
         if getattr(getattr(module, "config", None), "use_cache", False):

@@ -6,6 +6,7 @@ experiments: it builds smaller copies, and compares their outputs with those of 
 
 from __future__ import annotations
 
+import contextlib
 import dataclasses
 import functools
 import itertools
@@ -18,6 +19,7 @@ from typing import Any, TypeVar
 
 import torch
 from torch import nn
+from torch.utils import _pytree as pytree
 
 from .._supernet.flop_counter import flops
 from . import blueprints
@@ -25,6 +27,7 @@ from .blueprints import Blueprint, Slot
 from .channel_sorting import agree, failing, outputs
 from .copies import copy_of
 from .elastic import Shape
+from .layers import untraced
 from .network import Network
 from .rebuilding import (
     DELETED,
@@ -41,7 +44,8 @@ from .tracing import Call
 
 # Attributes that may equal a width, but never mean one.
 _NO_WIDTH = re.compile(r"^_|token|position|vocab|layers?$|layer_i|label|class|n_ctx|seq|length|window|block_size")
-_NO_WIDTH_OF_A_CONFIG = re.compile(r"head_dim|d_kv|patch|image|num_channels")
+_NO_WIDTH_OF_A_CONFIG = re.compile(r"head_dim|d_kv|relative|patch|image|num_channels")
+_WRITTEN = "a size that is written into the code"
 _MOST_GUESSES = 60
 _MIXTURES = 3
 # A module with more residual blocks is a whole stack of layers.
@@ -86,18 +90,28 @@ class _Experiments:
         generator = torch.Generator().manual_seed(0)
         for matrix in (one for one in self._network.parameters() if one.dim() == 2):
             matrix.add_(torch.randn(matrix.shape, generator=generator) / math.sqrt(matrix.shape[1]))
-        self._modes = [mode for mode in (False, True) if self._runs(subject.model, mode)]
+        self._usual_uses = self._uses()
         self._expected: tuple[Shape, list[Any]] | None = None
 
-    def _runs(self, model: Any, training: bool) -> bool:
-        try:
-            self._call(self._subject.as_used(model).train(training))
-        except Exception:  # noqa: BLE001 - a model may need other arguments in another mode
-            return False
-        return True
+    def _uses(self) -> list[Callable[[Any], None]]:
+        """Returns what a user can do with the original. It may need other arguments in another mode."""
+        possible = []
+        for use in self._predict, self._train:
+            with contextlib.suppress(Exception):
+                use(self._subject.model)
+                possible.append(use)
+        return possible
 
-    def _call(self, model: Any) -> None:
-        model(*self._subject.call.args, **self._subject.call.kwargs)
+    def _predict(self, module: Any) -> None:
+        self._subject.as_used(module)(*self._subject.call.args, **self._subject.call.kwargs)
+
+    def _train(self, module: Any) -> None:
+        call = self._subject.call
+        copy = self._subject.as_used(copy_of(module, torch.clone)).train()  # training may change parameters
+        with torch.enable_grad():
+            leaves = pytree.tree_leaves(copy(*call.args, **call.kwargs))
+            if sums := [one.sum() for one in leaves if getattr(one, "requires_grad", False)]:
+                torch.autograd.backward(sums)
 
     def _fault(self, shape: Shape, **changes: Any) -> str | None:
         """Builds an architecture by a changed blueprint. Returns what is wrong with the module, if anything."""
@@ -113,8 +127,8 @@ class _Experiments:
                 )
             if not agree(found, self._expected[1]):
                 return "computes something else than the traced model"
-            for mode in self._modes:
-                self._call(subject.as_used(module).train(mode))
+            for use in self._usual_uses:
+                use(module)
             if shape.skipped and self._surplus(module, shape) > self._usual_surplus:
                 return "still computes a skipped block"
         except Exception as error:  # noqa: BLE001 - a wrong size may raise anything
@@ -153,6 +167,12 @@ class _Experiments:
                 ties.append(rest)
                 freed = kind
             stuck = [group for group in stuck if group not in freed]
+        if self.blueprint["by_config"]:  # an encoder and a decoder may share a field
+            for size in dict.fromkeys(self._elastic.groups[group] for group in stuck):
+                equal = [group for group in groups if group in stuck and self._elastic.groups[group] == size]
+                if len(_by_kind(equal)) > 1 and self._finds_sizes(equal):
+                    ties.append(equal)
+                    stuck = [group for group in stuck if group not in equal]
         for cluster in self._clusters([group for group in groups if group in stuck]):
             kinds = _by_kind(cluster)
             parts = [cluster, *([one for one in cluster if one not in kind] for kind in kinds[:6])]
@@ -162,7 +182,8 @@ class _Experiments:
         tied = {group for tie in ties for group in tie}
         units = [*([group] for group in groups if group not in stuck and group not in tied), *ties]
         units = _most(units, lambda some: not any(self._fault(self._narrowed(some, n)) for n in range(_MIXTURES)))
-        reason = "the fields of the config" if self.blueprint["by_config"] else "a size that is written into the code"
+        reason = "a config that has one size for many layers" if self.blueprint["by_config"] else _WRITTEN
+        reason += " or an unused layer" if untraced(self._subject.model, self._elastic.program.tensors) else ""
         for group in groups:
             if not any(group in unit for unit in units):
                 self._elastic.leave_whole(group, reason)
@@ -308,6 +329,8 @@ class _Experiments:
             for path in reversed(nested):
                 if how != DELETED or isinstance(member(self._subject.model, path.rpartition(".")[0]), nn.ModuleList):
                     yield {**others, path: how}
+        if others:  # behind an identity, an activation in place would change the shortcut
+            yield {**dict.fromkeys(others, ZERO), last: ZERO}
 
 
 def _by_kind(groups: Iterable[str]) -> list[list[str]]:

@@ -10,6 +10,7 @@ import torch
 from torch import nn
 
 from .._client.launcher import ConfigurationError
+from .copies import identity_of
 from .rebuilding import member
 
 
@@ -25,6 +26,17 @@ def paths_of(model: Any, keep: Sequence[Any]) -> list[str]:
                 f"It must list modules or their names in named_modules(), such as {similar}."
             )
     return paths
+
+
+def untraced(model: Any, traced: Collection[str]) -> dict[str, Any]:
+    """Returns the parameters that loss does not use, by name."""
+    known = {identity_of(own) for name in traced if torch.is_tensor(own := member(model, name))}
+    return {name: one for name, one in model.named_parameters() if identity_of(one) not in known}
+
+
+def digest(tensor: Any) -> float:
+    """Returns a number that tells trained values from others."""
+    return float(tensor.detach().abs().nan_to_num().sum(dtype=torch.float64))
 
 
 def widths(model: Any, traced: Collection[str]) -> Iterator[tuple[str, tuple[str, int]]]:

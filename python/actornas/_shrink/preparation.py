@@ -192,7 +192,11 @@ class Preparation:
         total = sum(one.numel() for one in self.pristine.parameters()) if counted == "parameters" else traced
         if not total:
             raise ConfigurationError("The model has no matrix products or convolutions. Bound its parameters instead.")
-        return Space(elastic, counted, total, [], multiple_of=self._wishes.multiple_of)
+        space = Space(elastic, counted, total, [], multiple_of=self._wishes.multiple_of)
+        for group in list(elastic.groups) if space.multiple_of else []:
+            if len(set(space.grid([group]))) == 1:
+                elastic.leave_whole(group, "multiple_of")
+        return space
 
     def _restricted(self, free: Space, call: Call) -> tuple[Space, Blueprint | None]:
         """Returns the space of the user's own modules if they can meet the bounds, and otherwise that of graphs."""
@@ -221,7 +225,8 @@ class Preparation:
         }
         shapes = {name: list(one.shape) for name, one in self.pristine.named_parameters() if name in program.tensors}
         finite = {name: value for name, value in self.quality.items() if math.isfinite(value)}
-        job.original = {"numbers": finite | costs, "shapes": shapes}
+        unused = {name: layers.digest(one) for name, one in layers.untraced(self.pristine, program.tensors).items()}
+        job.original = {"numbers": finite | costs, "shapes": shapes, "unused": unused}
         job.layers = dict(layers.widths(self.pristine, program.tensors))
 
     def _try_result(self, samples: Mapping[str, Call]) -> None:

@@ -103,6 +103,10 @@ def _replace(model: Any, replaced: Mapping[str, str]) -> list[tuple[int, list[in
     for layers, places in deleted.items():
         for place in sorted(places, reverse=True):
             del layers[place]
+        for place, layer in enumerate(layers):
+            for part in layer.modules():
+                if type(getattr(part, "layer_idx", None)) is int:  # its place in the cache of transformers
+                    part.layer_idx = place
     return depths
 
 

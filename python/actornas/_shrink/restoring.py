@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 import json
+import math
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
 import torch
 
+from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
 from .._supernet.torch_tensors import from_bytes
 from .._supernet.weights_file import FILE, read_types, read_weights
-from .copies import copy_of, unwrapped
+from .copies import copy_of, tensors_in, unwrapped
+from .layers import digest
 from .rebuilding import member, rebuild
 from .results import CONSTANTS, LAYERS, folder_of
 
@@ -49,6 +52,16 @@ def restore(run: Path, model: Any, bound: float | None, device: Any) -> Any:
                 f"model has {'no' if found is None else f'the shape {found} in'} {name}, but the original had the "
                 f"shape {shape} there. Build the model as you built the one that you passed to shrink()."
             )
+    if any(one.is_meta for one in tensors_in(original)):
+        raise ConfigurationError("model has tensors on the device meta. Build it on the CPU.")
+    unused = ((name, member(original, name), given) for name, given in layers["original"]["unused"].items())
+    if others := [
+        name for name, own, given in unused if own is None or not math.isclose(digest(own), given, rel_tol=1e-4)
+    ]:
+        warn(
+            f"loss did not use {', '.join(others[:4])}, so the run lacks these weights, and model has other values. "
+            "If you need them, pass the trained original."
+        )
     # The files have all tensors that loss uses. The others must have the same type.
     is_coarse = (torch.float16, torch.bfloat16).__contains__
     original = copy_of(original, lambda tensor: tensor.float() if is_coarse(tensor.dtype) else tensor)

@@ -21,7 +21,7 @@ class SmallerModel:
             `latency_ms`, each with its share of the original's, as in `flops_share`.
         path: the file for `torch.export.load`.
         method: `searched`, or the name of the yardstick that has won.
-        widths: the channels that each group has kept, by the name of its first layer.
+        widths: the channels or heads that each group has kept, by the name of its first layer.
         skipped: the blocks that it lacks.
     """
 
@@ -101,6 +101,8 @@ def winner(entrants: list[dict[str, Any]], bounds: Iterable[float], bound: float
 
 def folder_of(given: Path, bound: float | None) -> Path:
     """Returns the folder of a bound's model, from a run, its folder `best`, or a model's own folder or file."""
+    if not given.exists() and not (given := "runs" / given).exists():
+        raise ConfigurationError(f"There is no run {given}. Pass the name or the folder of a run of shrink().")
     folder = given.parent if given.is_file() else given
     best = folder / "best" if (folder / "best").is_dir() else folder
     if not (best / LAYERS).exists():

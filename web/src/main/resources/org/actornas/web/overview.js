@@ -22,7 +22,7 @@ export function Overview({ detail, query }) {
       </ul>`}
     <div class="split">
       <div>
-        ${detail.finals && html`<${Finals} ...${detail.finals} />`}
+        ${detail.finals && detail.tables.length === 0 && html`<${Finals} ...${detail.finals} />`}
         ${!detail.by_program && html`<${Timeline} detail=${detail} />`}
         ${(detail.by_program || detail.objectives.length > 1) && html`
           <div class="trials">

@@ -146,7 +146,7 @@ final class ShowCommand implements Callable<Integer> {
       tables.best().forEach(console::println);
     }
     Optional<FinalsTable> finals = record.finalsTable();
-    if (finals.isPresent()) {
+    if (finals.isPresent() && own.isEmpty()) {
       console.println();
       ResultTables.finals(finals.get(), probe.style().width()).forEach(console::println);
     }

@@ -101,7 +101,7 @@ final class ShrinkTables {
     return new ResultTable(
         "widths",
         "Widths of the layers",
-        "A layer's width is the number of channels of its output.",
+        "A layer's width is the number of channels of its output. The search's decisions width.* are only factors.",
         row(
             "layer",
             Stream.concat(Stream.of("original"), models.stream().map(ShrinkTables::title))),

@@ -121,7 +121,11 @@ public final class SupernetPresentation implements Presentation {
 
   private String result(SupernetWinner winner, RunSnapshot run) {
     return winner.sentence(words)
-        + models(run).flatMap(SupernetModels::verdict).map(text -> " " + text).orElse("");
+        + models(run)
+            .filter(any -> !isShrink)
+            .flatMap(SupernetModels::verdict)
+            .map(text -> " " + text)
+            .orElse("");
   }
 
   private static long sum(RunSnapshot run, Metric count) {
