@@ -55,7 +55,7 @@ public final class Benchmarks implements Callable<Integer> {
           "Parts to measure: step, profile, controller, actors, transfer, checkpoint, idle,"
               + " scaling, snapshot, ranking, gains, race, search; links, which needs iproute2"
               + " and network namespaces; pytorch, copying and worth, which need PyTorch; subwords, which needs tokenizers; release, which needs"
-              + " --against; optuna and conditions, which need Optuna; supernet_overhead, supernet_memory,"
+              + " --against; optuna, conditions and held_out, which need Optuna; supernet_overhead, supernet_memory,"
               + " supernet_nodes, supernet_optuna and shrink, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
       EnumSet.complementOf(
@@ -68,6 +68,7 @@ public final class Benchmarks implements Callable<Integer> {
               Part.RELEASE,
               Part.OPTUNA,
               Part.CONDITIONS,
+              Part.HELD_OUT,
               Part.SUPERNET_OVERHEAD,
               Part.SUPERNET_MEMORY,
               Part.SUPERNET_NODES,
@@ -165,6 +166,7 @@ public final class Benchmarks implements Callable<Integer> {
     }
     if ((parts.contains(Part.OPTUNA)
             || parts.contains(Part.CONDITIONS)
+            || parts.contains(Part.HELD_OUT)
             || parts.contains(Part.SUPERNET_OPTUNA))
         && !Optuna.isInstalled()) {
       err.println(
@@ -188,6 +190,10 @@ public final class Benchmarks implements Callable<Integer> {
     if (parts.contains(Part.CONDITIONS)) {
       say(Part.CONDITIONS, curves.isEmpty() ? "without curves; name them with --curves" : "");
       results.addAll(ConditionsProcess.measure(curves, directory));
+    }
+    if (parts.contains(Part.HELD_OUT)) {
+      say(Part.HELD_OUT, "");
+      results.addAll(ConditionsProcess.measureHeldOut(directory));
     }
     if (parts.contains(Part.SEARCH)) {
       say(Part.SEARCH, "");

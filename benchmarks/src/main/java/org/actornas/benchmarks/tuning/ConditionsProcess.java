@@ -77,15 +77,51 @@ public final class ConditionsProcess {
     }
   }
 
-  private void failures() throws IOException {
-    mishap("a fifth of the trials fail", (z, luck) -> luck < 0.2 ? Double.NaN : 0);
-    mishap("a twentieth of the trials spike", (z, luck) -> luck < 0.05 ? 1e6 : 0);
-    mishap("a region beside the optimum fails", (z, luck) -> z[0] > 0.05 ? Double.NaN : 0);
+  /** Measures on functions that had no part in the choice of the predictor's constants. */
+  public static List<Result> measureHeldOut(Path directory) throws IOException {
+    try (Optuna optuna = new Optuna(directory)) {
+      ConditionsProcess process = new ConditionsProcess(optuna);
+      process.heldOut("Levy", TestFunctions::levy);
+      process.heldOut("Rosenbrock", TestFunctions::rosenbrock);
+      process.heldOut("Rastrigin", TestFunctions::rastrigin);
+      process.heldOut("Styblinski-Tang", TestFunctions::styblinskiTang);
+      return process.results;
+    }
   }
 
-  private void mishap(String name, ToDoubleBiFunction<double[], Double> harm) throws IOException {
+  private void heldOut(String name, ToDoubleFunction<double[]> shape) throws IOException {
     compare(
-        "Regret in a bowl if " + name,
+        "Regret in 6 dimensions: " + name,
+        List.of("100 trials"),
+        List.of(OURS, TPE, CMA),
+        SEEDS,
+        (tuner, seed) -> regrets(TestFunctions.around(seed, 6, shape), tuner, seed, Tuner.TRIALS));
+    mishap(name + " if a fifth of the trials fail", shape, ConditionsProcess::fifthFails);
+    longSearch(name, shape);
+  }
+
+  private static double fifthFails(double[] z, double luck) {
+    return luck < 0.2 ? Double.NaN : 0;
+  }
+
+  private void failures() throws IOException {
+    mishap(
+        "a bowl if a fifth of the trials fail", TestFunctions::bowl, ConditionsProcess::fifthFails);
+    mishap(
+        "a bowl if a twentieth of the trials spike",
+        TestFunctions::bowl,
+        (z, luck) -> luck < 0.05 ? 1e6 : 0);
+    mishap(
+        "a bowl if a region beside the optimum fails",
+        TestFunctions::bowl,
+        (z, luck) -> z[0] > 0.05 ? Double.NaN : 0);
+  }
+
+  private void mishap(
+      String name, ToDoubleFunction<double[]> shape, ToDoubleBiFunction<double[], Double> harm)
+      throws IOException {
+    compare(
+        "Regret in " + name,
         List.of("100 trials"),
         List.of(OURS, TPE, TPE + " without failures", CMA),
         SEEDS,
@@ -93,7 +129,7 @@ public final class ConditionsProcess {
           SplittableRandom luck = new SplittableRandom(-seed);
           return regrets(
               TestFunctions.around(
-                  seed, 6, z -> TestFunctions.bowl(z) + harm.applyAsDouble(z, luck.nextDouble())),
+                  seed, 6, z -> shape.applyAsDouble(z) + harm.applyAsDouble(z, luck.nextDouble())),
               tuner,
               seed,
               Tuner.TRIALS);

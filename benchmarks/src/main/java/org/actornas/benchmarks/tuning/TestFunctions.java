@@ -92,6 +92,39 @@ final class TestFunctions {
         * IntStream.rangeClosed(1, z.length).mapToDouble(i -> square(StatUtils.sum(z, 0, i))).sum();
   }
 
+  // The next four have their usual domains' widths, around the optimum.
+
+  static double levy(double[] z) {
+    double[] w = Arrays.stream(z).map(one -> 5 * one).toArray();
+    double last = w[w.length - 1];
+    return square(Math.sin(Math.PI * w[0]))
+        + Arrays.stream(w, 0, w.length - 1)
+            .map(one -> square(one) * (1 + 10 * square(Math.sin(Math.PI * one + 1))))
+            .sum()
+        + square(last) * (1 + square(Math.sin(2 * Math.PI * last)));
+  }
+
+  static double rosenbrock(double[] z) {
+    double[] x = Arrays.stream(z).map(one -> 1 + 4.096 * one).toArray();
+    return IntStream.range(1, x.length)
+        .mapToDouble(i -> 100 * square(x[i] - square(x[i - 1])) + square(x[i - 1] - 1))
+        .sum();
+  }
+
+  static double rastrigin(double[] z) {
+    return Arrays.stream(z)
+        .map(one -> 10.24 * one)
+        .map(x -> x * x + 10 - 10 * Math.cos(2 * Math.PI * x))
+        .sum();
+  }
+
+  static double styblinskiTang(double[] z) {
+    return Arrays.stream(z)
+        .map(one -> 10 * one - 2.903534027771178)
+        .map(x -> (square(x * x) - 16 * x * x + 5 * x) / 2 + 39.16616570377142)
+        .sum();
+  }
+
   private static TuningTask task(
       String name, ToDoubleFunction<Map<String, Object>> cost, List<Decision> decisions) {
     return new TuningTask(

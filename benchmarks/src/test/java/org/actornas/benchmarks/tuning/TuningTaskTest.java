@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,29 @@ class TuningTaskTest {
                         "x0", 0.20169, "x1", 0.150011, "x2", 0.476874, "x3", 0.275332, "x4",
                         0.311652, "x5", 0.6573))[0])
         .isBetween(-1e-9, 1e-8);
+  }
+
+  @Test
+  void the_held_out_functions_are_zero_at_the_optimum_and_have_known_values_beside_it() {
+    double[] optimum = {0, 0};
+    assertThat(
+            DoubleStream.of(
+                    TestFunctions.levy(optimum),
+                    TestFunctions.rosenbrock(optimum),
+                    TestFunctions.rastrigin(optimum),
+                    TestFunctions.styblinskiTang(optimum))
+                .map(Math::abs)
+                .max()
+                .orElseThrow())
+        .isLessThan(1e-9);
+    // at the origin of the usual coordinates, and for Rastrigin at (1, 1)
+    assertThat(TestFunctions.levy(new double[] {-0.05, -0.05})).isCloseTo(0.715844, within(1e-5));
+    assertThat(TestFunctions.rosenbrock(new double[] {-1 / 4.096, -1 / 4.096}))
+        .isCloseTo(1, within(1e-9));
+    assertThat(TestFunctions.rastrigin(new double[] {1 / 10.24, 1 / 10.24}))
+        .isCloseTo(2, within(1e-9));
+    assertThat(TestFunctions.styblinskiTang(new double[] {0.2903534, 0.2903534}))
+        .isCloseTo(78.3323, within(1e-3));
   }
 
   @Test
