@@ -232,7 +232,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
     isSuspending = false;
     Stream<Claim> leased =
         workers.stream()
-            .filter(any -> ready.parts().supernet().isEmpty())
+            .filter(any -> ready.parts().runsTrials())
             .flatMap(
                 worker ->
                     worker.lease().stream()

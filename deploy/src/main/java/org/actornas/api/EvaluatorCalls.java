@@ -46,7 +46,7 @@ final class EvaluatorCalls implements EvaluationMethod {
   public Report run(String name, String architectureJson, StepListener steps) {
     Choices choices = JavaValues.choices(architectureJson);
     Report result = attempt(name, choices, steps);
-    for (int i = 1; i < settings.attempts() && result.hasMalfunctioned(); i++) {
+    for (int i = 1; i < settings.attempts() && result.isWorthRepeating(); i++) {
       LogEvent.EVALUATION_REPEATED.log(LOG, name, result.failure());
       result = attempt(name, choices, steps);
     }
@@ -110,6 +110,7 @@ final class EvaluatorCalls implements EvaluationMethod {
           metrics.add(OptionalDouble.empty(), numbers(last));
           result = metrics.result();
         }
+        result = result.ofNormalEnd();
       } catch (Throwable failure) { // includes OutOfMemoryError
         result = Report.failed(describe(failure));
       }

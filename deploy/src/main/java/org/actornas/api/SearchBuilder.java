@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.actornas.programs.trial.TrialSettings;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.StrategyName;
@@ -214,7 +215,10 @@ public final class SearchBuilder {
         seat ->
             new EvaluatorCalls(
                 evaluator,
-                config.evaluation().program(),
+                // an evaluator has no output, so it never counts as silent
+                config.evaluation().trial().timeoutCounts() == TrialSettings.TimeoutCounts.SILENCE
+                    ? config.evaluation().program().unlimited()
+                    : config.evaluation().program(),
                 ConfiguredTrials.scoring(config),
                 seat.progress()::incrementAndGet));
   }

@@ -58,6 +58,7 @@ public final class Program implements EvaluationMethod {
 
   private boolean keepsAlive;
   private boolean isOnCluster;
+  private boolean limitsSilence;
 
   /**
    * @param placeholders the decisions that the arguments may name in braces
@@ -85,6 +86,11 @@ public final class Program implements EvaluationMethod {
    */
   public void joinCluster() {
     isOnCluster = true;
+  }
+
+  /** Lets the timeout begin anew whenever the program prints anything. */
+  public void limitOnlySilence() {
+    limitsSilence = true;
   }
 
   /** The folder in which the program evaluates an architecture. */
@@ -160,11 +166,11 @@ public final class Program implements EvaluationMethod {
 
       try {
         Report result = attempt(filled, architectureJson, own, steps, limits);
-        for (int i = 1; i < limits.attempts() && result.hasMalfunctioned(); i++) {
+        for (int i = 1; i < limits.attempts() && result.isWorthRepeating(); i++) {
           LogEvent.EVALUATION_REPEATED.log(LOG, name, result.failure());
           result = attempt(filled, architectureJson, own, steps, limits);
         }
-        if (isOnCluster && result.hasMalfunctioned()) {
+        if (isOnCluster && result.isWorthRepeating()) {
           Files.write(Files.createDirectories(own).resolve(FailedAttempt.MARK), new byte[0]);
         }
         return result;
@@ -191,6 +197,7 @@ public final class Program implements EvaluationMethod {
         new AttemptOutput(
             own, settings.maxOutput(), reading.stdout()::readLine, reading.stderr()::readLine);
     ProcessBuilder builder = filled.builder(own, json);
+    boolean isOfSilence = limitsSilence && limits.equals(settings);
     OptionalInt exitCode;
     try {
       if (isIdle.getAndSet(false) && supervisor.isAlive()) {
@@ -201,7 +208,7 @@ public final class Program implements EvaluationMethod {
         supervisor.start(builder, own, keepsAlive);
       }
       supervisor.read(output);
-      supervisor.allow(limits.timeout());
+      supervisor.allow(limits.timeout(), isOfSilence ? output::bytes : () -> 0);
       exitCode = keepsAlive ? inKeptProcess(builder, own, output, steps) : supervisor.awaitExit();
     } finally {
       if (!isIdle.get()) {
@@ -214,8 +221,10 @@ public final class Program implements EvaluationMethod {
         ? output.result(exitCode.getAsInt(), reading, filled)
         : output
             .failed(
-                "The program was killed because it ran longer than %s s, the evaluation.timeout"
-                    .formatted(limits.timeoutSeconds()))
+                "The program was killed because it %s %s s, the evaluation.timeout"
+                    .formatted(
+                        isOfSilence ? "printed nothing for" : "ran longer than",
+                        limits.timeoutSeconds()))
             .timedOut(limits.timeout());
   }
 

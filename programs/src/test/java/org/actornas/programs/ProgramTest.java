@@ -72,6 +72,28 @@ class ProgramTest {
   }
 
   @Test
+  void a_limit_on_silence_spares_a_program_that_prints_and_ends_one_that_does_not() {
+    String dots = "for i in 1 2 3 4 5 6; do printf . >&2; sleep 0.5; done; echo '{\"reward\": 1}'";
+    List<Report> reports = new ArrayList<>();
+    for (String script : List.of(dots, "sleep 60")) {
+      try (Program program =
+          Programs.of(settings(script, Duration.ofSeconds(2), 1), dir, Map.of(), () -> {})) {
+        program.limitOnlySilence();
+        reports.add(program.run("task-1", ARCHITECTURE));
+      }
+    }
+
+    assertThat(reports.get(0).failure()).isEmpty();
+    assertThat(reports.get(1).failure()).contains("printed nothing for 2 s");
+  }
+
+  @Test
+  void a_program_that_ends_normally_without_a_result_is_not_repeated() {
+    assertThat(run(settings("echo once >>count", LONG, 3)).lacksResult()).isTrue();
+    assertThat(file("count")).hasContent("once");
+  }
+
+  @Test
   void the_last_line_with_a_reward_counts() {
     Report result =
         run(
@@ -281,7 +303,7 @@ class ProgramTest {
             + "\n[The middle is missing. Only 1000 bytes are kept.]\n"
             + all.substring(all.length() - 500);
 
-    run(settings("seq 30000", LONG, 2));
+    run(settings("seq 30000; exit 1", LONG, 2));
 
     assertThat(Files.readString(file("stdout.txt")))
         .isEqualTo(kept + "\n[The program starts again.]\n" + kept);
@@ -363,7 +385,7 @@ class ProgramTest {
 
   @Test
   void the_output_of_each_attempt_is_kept() throws IOException {
-    run(settings("echo >> attempts; wc -l < attempts", LONG, 2));
+    run(settings("echo >> attempts; wc -l < attempts; exit 1", LONG, 2));
 
     assertThat(Files.readString(file("stdout.txt")))
         .isEqualToIgnoringNewLines("1[The program starts again.]2");

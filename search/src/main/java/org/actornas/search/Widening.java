@@ -155,7 +155,7 @@ public final class Widening {
     Identity identity = parts.identity();
     String saved = settings.getOrDefault(KEY, identity.implied().getOrDefault(KEY, "nothing"));
     if (!saved.equals(identity.settings().get(KEY))
-        && parts.supernet().isEmpty()
+        && parts.runsTrials()
         && Files.exists(copy(run, saved))) {
       WiderSpace wider = new WiderSpace(read(copy(run, saved)).space(), parts.config().space());
       if (wider.loss(List.of()).isEmpty()) {

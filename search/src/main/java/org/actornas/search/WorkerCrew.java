@@ -189,7 +189,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
                             progress,
                             parts.busyOf(number),
                             parts.workload()::tokens,
-                            parts.supernet().isEmpty()),
+                            parts.runsTrials()),
                         parts::blocksOf,
                         rejectionAdapter,
                         System::nanoTime)),
@@ -202,7 +202,7 @@ public final class WorkerCrew extends AbstractBehavior<WorkerCrew.Command> {
     Workload.Seat seat = parts.seat(device, parts.progressOf(number));
     return partners
         .kept()
-        .filter(any -> parts.supernet().isEmpty())
+        .filter(any -> parts.runsTrials())
         .map(kept -> kept.engine(number, parts.workload(), seat))
         .orElseGet(() -> parts.workload().engine(seat));
   }

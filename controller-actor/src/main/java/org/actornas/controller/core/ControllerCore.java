@@ -530,7 +530,7 @@ public final class ControllerCore<W> {
     checkpoints.changed();
 
     Effects effects = schedule.apply(event);
-    effects.tasks().forEach(desk::add);
+
     if (!effects.history().isEmpty()) {
 
       actions.add(
@@ -546,6 +546,15 @@ public final class ControllerCore<W> {
     }
     effects.newBest().ifPresent(best -> log.bestImproved(best, progress.objectives()));
     effects.stale().forEach(log::rewardStale);
+    effects.tasks().forEach(this::begin);
+  }
+
+  private void begin(Task task) {
+    schedule
+        .knownOutcome(task)
+        .ifPresentOrElse(
+            known -> happened(SearchEvent.ofResult(task, Trial.Origin.GIVEN, known)),
+            () -> desk.add(task));
   }
 
   /**

@@ -1,7 +1,9 @@
 package org.actornas.controller.schedule;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.actornas.controller.strategy.UntriedProposals;
 import org.actornas.controller.task.StartingPoint;
@@ -9,6 +11,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.Untried;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report;
 
 /**
  * Keeps a search from trying an architecture twice, if its settings ask for that. An architecture
@@ -19,10 +22,13 @@ final class Coverage {
   private Optional<Untried> untried;
 
   private final List<StartingPoint> startWith;
+  private final Map<Architecture, Report> results = new HashMap<>();
   private List<StartingPoint> waiting;
 
   Coverage(Optional<Distinct> settings, List<StartingPoint> startWith) {
     this.startWith = startWith;
+    startWith.forEach(
+        point -> point.result().ifPresent(one -> results.putIfAbsent(point.architecture(), one)));
     this.waiting = new ArrayList<>(startWith);
     this.settings = settings;
     this.untried = settings.map(distinct -> new Untried(distinct.space()));
@@ -31,6 +37,16 @@ final class Coverage {
   void tried(List<Architecture> architectures) {
     untried.ifPresent(left -> architectures.forEach(left::remove));
     waiting.removeIf(point -> architectures.stream().anyMatch(point::isMetBy));
+  }
+
+  /** Whether the next starting point brings its result. */
+  boolean awaitsGivenResults() {
+    return !waiting.isEmpty() && waiting.get(0).result().isPresent();
+  }
+
+  /** The result that the user already has for an architecture, if any. */
+  Optional<Report> givenResult(Architecture architecture) {
+    return Optional.ofNullable(results.get(architecture));
   }
 
   /** The architectures of the next untried starting points. */

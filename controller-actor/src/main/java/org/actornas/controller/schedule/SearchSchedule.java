@@ -64,6 +64,11 @@ public sealed interface SearchSchedule permits SharedWeightsSchedule, TrialSched
     return 0;
   }
 
+  /** Returns the outcome of a task that needs no worker, because the user has given its results. */
+  default Optional<Outcome> knownOutcome(Task task) {
+    return Optional.empty();
+  }
+
   /** Returns the failure in an outcome for which the worker may be to blame. */
   default Optional<Report> suspectFailure(Outcome outcome) {
     return Optional.empty();

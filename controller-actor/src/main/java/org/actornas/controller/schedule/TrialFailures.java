@@ -1,8 +1,10 @@
 package org.actornas.controller.schedule;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.SearchSettings;
 
@@ -17,6 +19,14 @@ final class TrialFailures {
    */
   private static final int MOST_INVALID = 200;
 
+  /**
+   * The search fails after this many trials that end normally without a result, if none has one.
+   */
+  private static final int MOST_WITHOUT_RESULT = 3;
+
+  private static final String CORRECTION =
+      "As long as no trial has a result, a resume may also change the command and the objectives, as in nas resume RUN --config FILE";
+
   private final SearchSettings settings;
 
   /** The number of policy updates before this process resumed the search. */
@@ -25,8 +35,17 @@ final class TrialFailures {
   /** The number of invalid architectures since then. */
   private long invalid;
 
+  /** The number of architectures since then whose results the user has given. */
+  private long given;
+
   private boolean hasMalfunction;
   private String lastInvalid = "";
+
+  /** Whether the program itself has given a result. Those of start-with say nothing about it. */
+  private boolean hasResult;
+
+  /** The trials of this process that ended normally without a result. */
+  private final List<Report> withoutResult = new ArrayList<>();
 
   TrialFailures(SearchSettings settings) {
     this.settings = settings;
@@ -41,6 +60,11 @@ final class TrialFailures {
   /** Counts the trials of a task. */
   void count(List<Trial> trials) {
     trials.forEach(this::note);
+    trials.stream()
+        .map(Trial::result)
+        .filter(one -> !hasResult && one.lacksResult())
+        .forEach(withoutResult::add);
+    given += trials.stream().filter(Trial::isGiven).map(Trial::architecture).distinct().count();
     invalid +=
         trials.stream()
             .filter(trial -> trial.result().isInvalid())
@@ -51,6 +75,7 @@ final class TrialFailures {
 
   private void note(Trial trial) {
     hasMalfunction |= trial.result().hasMalfunctioned();
+    hasResult |= !trial.result().hasFailed() && !trial.isGiven();
     if (trial.result().isInvalid()) {
       lastInvalid = trial.result().failure();
     }
@@ -63,19 +88,33 @@ final class TrialFailures {
    */
   Optional<SearchEnd> hopeless(long updates) {
     int perStep = settings.controller().architecturesPerStep();
-
-    if (hasMalfunction && (updates - earlierUpdates) * perStep - invalid >= HOPELESS) {
+    if (hasResult) {
+      return Optional.empty();
+    } else if (withoutResult.size() >= MOST_WITHOUT_RESULT) {
+      return Optional.of(lacksResult());
+    } else if (hasMalfunction
+        && (updates - earlierUpdates) * perStep - invalid - given >= HOPELESS) {
       return Optional.of(
           new SearchEnd.Failed(
               "the program failed for each of the first %d architectures%s"
                   .formatted(
-                      updates * perStep - invalid, invalid == 0 ? "" : " that were not invalid")));
+                      updates * perStep - invalid - given,
+                      invalid == 0 ? "" : " that were not invalid")));
     }
     boolean isEndless =
         settings.budget().replacesEpochs() && !settings.budget().has(Budget.Part.EVALUATIONS);
     return isEndless && invalid >= MOST_INVALID
         ? Optional.of(noneValid(invalid + " architectures were invalid, and none was valid"))
         : Optional.empty();
+  }
+
+  private SearchEnd lacksResult() {
+    return new SearchEnd.Failed(
+        "%d trials ended normally but without a result, and no trial has one. %s Name the program's number in objectives, or correct the program. %s"
+            .formatted(
+                withoutResult.size(),
+                withoutResult.get(withoutResult.size() - 1).failure().replaceFirst("\\.?$", "."),
+                CORRECTION));
   }
 
   private SearchEnd noneValid(String finding) {
@@ -86,9 +125,13 @@ final class TrialFailures {
 
   /** The end of a search that has nothing left to do, and no successful trial. */
   SearchEnd noSuccess() {
+    if (!withoutResult.isEmpty()) {
+      return lacksResult();
+    }
     return !hasMalfunction && !lastInvalid.isEmpty()
         ? noneValid("every architecture was invalid")
         : new SearchEnd.Failed(
-            "the program failed for every architecture. Correct it, and start a new search or resume this one with more epochs or a larger budget. Another command or other objectives need a new search");
+            "the program failed for every architecture. Correct it, and start a new search or resume this one with more epochs or a larger budget. "
+                + CORRECTION);
   }
 }

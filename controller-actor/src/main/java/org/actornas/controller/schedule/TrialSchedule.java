@@ -162,6 +162,18 @@ public final class TrialSchedule implements SearchSchedule {
     return progress.planSteps(event);
   }
 
+  @Override
+  public Optional<Outcome> knownOutcome(Task task) {
+    List<Report> known =
+        task.architectures().stream()
+            .filter(one -> !confirmations.isRival(one))
+            .flatMap(one -> coverage.givenResult(one).stream())
+            .toList();
+    return Optional.<List<Report>>of(known)
+        .filter(all -> all.size() == task.architectures().size())
+        .map(Outcome.Evaluated::of);
+  }
+
   // ---- early stopping
 
   /** A confirmation is never stopped. Confirmations do not run beside other trials. */
@@ -180,7 +192,7 @@ public final class TrialSchedule implements SearchSchedule {
   @Override
   public Optional<Report> suspectFailure(Outcome outcome) {
     return outcome instanceof Outcome.Evaluated all
-        ? all.reports().stream().filter(Report::hasMalfunctioned).findFirst()
+        ? all.reports().stream().filter(Report::isWorthRepeating).findFirst()
         : Optional.empty();
   }
 
@@ -238,7 +250,9 @@ public final class TrialSchedule implements SearchSchedule {
   @Override
   public Optional<Budget.Part> reviewBudget(Effort spent, int workers) {
     confirmations.shareAmong(workers);
-    spending.review(spent.time(), best());
+    if (!coverage.awaitsGivenResults()) { // they cost nothing, so no budget cuts them off
+      spending.review(spent.time(), best());
+    }
     if (phase() == Phase.CONTROLLER && isExhausted()) {
       if (epoch() > 1 && policy.updatesInPhase() == 0) {
         progress.dropEpoch();
@@ -287,7 +301,9 @@ public final class TrialSchedule implements SearchSchedule {
 
   @Override
   public Optional<SearchEnd> hopeless() {
-    return success().isPresent() ? Optional.empty() : failures.hopeless(policy.updatesInSearch());
+    return success().filter(best -> !best.isGiven()).isPresent()
+        ? Optional.empty()
+        : failures.hopeless(policy.updatesInSearch());
   }
 
   @Override
@@ -374,7 +390,9 @@ public final class TrialSchedule implements SearchSchedule {
     failures.restore(history, policy.updatesInSearch());
     spending.ended(history);
     spending.started(BudgetUse.trialsIn(history, coverage.repeats()) + progress.runningTrials());
-    spending.review(snapshot.effort().time(), best());
+    if (!coverage.awaitsGivenResults()) {
+      spending.review(snapshot.effort().time(), best());
+    }
     if (!progress.hasEpochsLeft() && hasAnotherEpoch()) {
       progress.beginNextEpoch(Phase.CONTROLLER);
     }

@@ -2,8 +2,10 @@ package org.actornas.controller.task;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.work.Report;
 
 /**
  * Settings that the user wants tried before any proposal of the strategy.
@@ -11,6 +13,7 @@ import org.actornas.protocol.architecture.SearchSpace;
  * @param given the JSON values that the user has written, as the architecture has them
  * @param architecture an architecture with these values
  * @param decisions how many of its first decisions the finals train
+ * @param result what the user has measured before, so that no trial need run
  * @param name what the user calls it; may be empty
  */
 public record StartingPoint(
@@ -18,7 +21,9 @@ public record StartingPoint(
     Map<String, Object> given,
     Architecture architecture,
     int decisions,
+    Optional<Report> result,
     String name) {
+
   /** The first few different architectures of some starting points. */
   public static List<Architecture> architecturesOf(List<StartingPoint> points, int most) {
     return points.stream().map(StartingPoint::architecture).distinct().limit(most).toList();
@@ -30,6 +35,8 @@ public record StartingPoint(
 
   /** Whether an architecture has all the given values. */
   public boolean isMetBy(Architecture other) {
-    return space.choicesOf(other).entrySet().containsAll(given.entrySet());
+    return result.isPresent() // then all values are given, and there may be thousands of points
+        ? architecture.equals(other)
+        : space.choicesOf(other).entrySet().containsAll(given.entrySet());
   }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -215,7 +216,8 @@ class DistinctSearchTest {
 
   private static StartingPoint point(int... levels) {
     Architecture architecture = Architecture.of(levels);
-    return new StartingPoint(SPACE, SPACE.choicesOf(architecture), architecture, SPACE.size(), "");
+    return new StartingPoint(
+        SPACE, SPACE.choicesOf(architecture), architecture, SPACE.size(), Optional.empty(), "");
   }
 
   @ParameterizedTest

@@ -405,7 +405,7 @@ class ProgramSearchTest {
     assertThat(end.orElseThrow())
         .isEqualTo(
             new SearchEnd.Failed(
-                "the program failed for every architecture. Correct it, and start a new search or resume this one with more epochs or a larger budget. Another command or other objectives need a new search"));
+                "the program failed for every architecture. Correct it, and start a new search or resume this one with more epochs or a larger budget. As long as no trial has a result, a resume may also change the command and the objectives, as in nas resume RUN --config FILE"));
   }
 
   /** Plays until nothing runs. A worker for which the test is true fails at once. */

@@ -145,6 +145,19 @@ class LifeCycleContractTest {
     assertThat(outcome.trials()).hasSize(1);
   }
 
+  @Test
+  void three_trials_without_the_number_end_a_search_and_a_resume_corrects_its_name()
+      throws Exception {
+    Outcome outcome =
+        everywhere(
+            "misnamed",
+            "misnamed",
+            Map.of("objectives", "[{name=error,goal=min}]", "budget.evaluations", "5"),
+            Map.of("objectives", "[{name=loss,goal=min}]"));
+
+    assertThat(outcome.trials()).hasSize(5).noneMatch(Tried::failed);
+  }
+
   /** The search gives up after ten trials, and its checkpoint lacks the last of them. */
   @ParameterizedTest
   @ValueSource(ints = {10, 12})
@@ -162,6 +175,7 @@ class LifeCycleContractTest {
       textBlock =
           """
           seed     | 4 | run.seed               | 8                        | nas.run.seed cannot change
+          goal     | 4 | objectives             | [{name=loss,goal=max}]   | nas.objectives cannot change
           narrower | 4 | search-space.decisions | [{name=x,min=1,max=3}]   | lacks values that x had
           complete | 2 | evaluation.timeout     | 2h                       | the run in RUN is complete:
           """)

@@ -3,6 +3,7 @@ package org.actornas.programs.command;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.actornas.protocol.work.Report;
@@ -46,6 +47,12 @@ public record ProgramSettings(
         attempts,
         maxOutput,
         new Folders(Path.of(""), WorkingDirectory.TRIAL, false));
+  }
+
+  /** Returns a copy whose timeout is never reached. */
+  public ProgramSettings unlimited() {
+    return new ProgramSettings(
+        command, ChronoUnit.CENTURIES.getDuration(), attempts, maxOutput, folders);
   }
 
   /** Returns a copy with another start folder and command. */

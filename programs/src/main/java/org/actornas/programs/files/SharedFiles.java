@@ -5,10 +5,12 @@ import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.zip.CRC32;
 import org.actornas.programs.command.DirectoryPlaceholder;
@@ -17,9 +19,10 @@ import org.actornas.programs.trial.EvaluationMethod;
 import org.actornas.protocol.work.Report;
 
 /**
- * Notices when a trial overwrites a file that another one has written. A file that is written once,
- * only grows, or keeps its content is harmless. All workers of a process share an instance, because
- * a running trial may save its own file many times.
+ * Notices when a trial overwrites a file that another one has written, or inherits a folder that
+ * the command names. Any other file that is written once, only grows, or keeps its content is
+ * harmless. All workers of a process share an instance, because a running trial may save its own
+ * file many times.
  */
 public final class SharedFiles {
   private static final int FIRST_LOOKS = 20;
@@ -32,6 +35,7 @@ public final class SharedFiles {
   private final NavigableSet<Long> running = new TreeSet<>();
   private final Map<Path, SharedPlaces.Stamp> stamps = new HashMap<>();
   private final Map<Path, Written> written = new HashMap<>();
+  private final Set<Path> atFirstEmpty = new HashSet<>();
   private long begun;
   private long succeeded;
   private boolean hasWarned;
@@ -60,6 +64,7 @@ public final class SharedFiles {
     return new EvaluationMethod() {
       @Override
       public Report run(String name, String architectureJson, StepListener steps) {
+        inherited(places).map(SharedFiles::doubtOfFolder).ifPresent(steps::doubted);
         long trial = begin(places);
         Report result;
         try {
@@ -90,8 +95,28 @@ public final class SharedFiles {
         .formatted(file.toString().replaceAll("\\p{Cc}", "?"), DirectoryPlaceholder.TEXT);
   }
 
+  private static String doubtOfFolder(Path folder) {
+    return "the command names the folder %s, which an earlier trial has filled. If the program saves its model there, the next trial may continue from it. Let each trial write to its own folder, %s. If it has data that all trials share, fill it before the search"
+        .formatted(folder.toString().replaceAll("\\p{Cc}", "?"), DirectoryPlaceholder.TEXT);
+  }
+
+  /** Returns a named folder that trials have filled, and from then on nothing. */
+  private synchronized Optional<Path> inherited(SharedPlaces places) {
+    if (atFirstEmpty.isEmpty() || begun > FIRST_LOOKS + 2L * running.size()) {
+      return Optional.empty();
+    }
+    Optional<Path> filled =
+        places.namedFolders(true).stream().filter(atFirstEmpty::contains).findFirst();
+    if (filled.isPresent()) {
+      atFirstEmpty.clear();
+      hasWarned = true; // its overwritten files have the same cause and remedy
+    }
+    return filled;
+  }
+
   private synchronized long begin(SharedPlaces places) {
     if (begun == 0) {
+      atFirstEmpty.addAll(places.namedFolders(false));
       stamps.putAll(places.files());
     }
     running.add(++begun);

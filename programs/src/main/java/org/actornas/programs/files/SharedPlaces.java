@@ -37,6 +37,7 @@ final class SharedPlaces {
               + CommandPaths.CODE.pattern());
 
   private final Set<Path> roots = new LinkedHashSet<>();
+  private final Set<Path> named = new LinkedHashSet<>();
 
   /** Changes whenever a file is written. */
   record Stamp(FileTime time, long size) {}
@@ -50,13 +51,16 @@ final class SharedPlaces {
     Path start = program.folders().start().toAbsolutePath().normalize();
     boolean runsInStart = program.folders().working() == ProgramSettings.WorkingDirectory.START;
     Path working = runsInStart ? start : evaluations.toAbsolutePath().resolve("trial");
-    program.command().stream()
-        .skip(1)
-        .flatMap(
-            word ->
-                Stream.concat(
-                    Stream.of(word.substring(word.indexOf('=') + 1)),
-                    SEPARATOR.splitAsStream(word)))
+    List<String> words =
+        program.command().stream()
+            .skip(1)
+            .flatMap(
+                word ->
+                    Stream.concat(
+                        Stream.of(word.substring(word.indexOf('=') + 1)),
+                        SEPARATOR.splitAsStream(word)))
+            .toList();
+    words.stream()
         .filter(word -> word.matches("(\\.\\.)?/\\P{Cntrl}+"))
         .map(word -> working.resolve(word).normalize())
         .filter(path -> !working.startsWith(path) || path.equals(start))
@@ -66,9 +70,21 @@ final class SharedPlaces {
     // a script may write beside its own file
     paths.script().map(script -> start.resolve(script).getParent()).ifPresent(roots::add);
     roots.removeIf(path -> SYSTEM.matcher(path.toString()).matches() || isIgnored(path));
+    named.addAll(roots);
     if (runsInStart) {
       roots.add(start);
+      words.stream()
+          .filter(word -> word.matches("\\P{Cntrl}+"))
+          .map(word -> start.resolve(word).normalize())
+          .filter(path -> !isIgnored(path))
+          .forEach(named::add);
     }
+    named.removeIf(evaluations.toAbsolutePath().normalize()::startsWith);
+  }
+
+  /** Returns the paths in the command that are folders with something in them, or that are not. */
+  List<Path> namedFolders(boolean areFilled) {
+    return named.stream().filter(path -> entries(path, 1).isEmpty() != areFilled).toList();
   }
 
   /**

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -17,6 +18,7 @@ public final class ProgramOutput implements Runnable {
   private final InputStream stream;
   private final OutputFile file;
   private final Consumer<String> lines;
+  private final AtomicLong read = new AtomicLong();
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
   /** The last bytes, if they may be the beginning of a control line. */
@@ -31,11 +33,17 @@ public final class ProgramOutput implements Runnable {
     this.lines = lines;
   }
 
+  /** The number of bytes so far. */
+  public long bytes() {
+    return read.get();
+  }
+
   @Override
   public void run() {
     byte[] bytes = new byte[CHUNK];
     try (file) {
       for (int count = stream.read(bytes); count >= 0; count = stream.read(bytes)) {
+        read.addAndGet(count);
         take(new String(bytes, 0, count, StandardCharsets.ISO_8859_1));
       }
       pass(undecided);

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +36,7 @@ public final class AttemptOutput {
   private final HeldLines logged;
   private final AtomicLong sinceNotFound = new AtomicLong(TRACEBACK);
   private final CountDownLatch unread = new CountDownLatch(2);
+  private final List<ProgramOutput> streams = new ArrayList<>();
   private volatile String lastError = "";
   private volatile String notFound = "";
 
@@ -64,7 +67,9 @@ public final class AttemptOutput {
 
   private void save(InputStream stream, String name, Executor threads, Consumer<String> lines)
       throws IOException {
-    Runnable output = new ProgramOutput(stream, new OutputFile(own.resolve(name), maxBytes), lines);
+    ProgramOutput output =
+        new ProgramOutput(stream, new OutputFile(own.resolve(name), maxBytes), lines);
+    streams.add(output);
     threads.execute(
         () -> {
           try {
@@ -80,6 +85,11 @@ public final class AttemptOutput {
     return unread.await(LAST_OUTPUT.toMillis(), TimeUnit.MILLISECONDS);
   }
 
+  /** The number of bytes that the program has printed so far. */
+  public long bytes() {
+    return streams.stream().mapToLong(ProgramOutput::bytes).sum();
+  }
+
   boolean isLoading() {
     return printed.isLoading();
   }
@@ -90,7 +100,10 @@ public final class AttemptOutput {
 
   /** Returns the result of a program that has ended the attempt by itself. */
   public Report result(int exitCode, OutputReading reading, Launch launch) {
-    Report result = exitCode == 0 ? reading.result() : Report.failed(ProgramExit.explain(exitCode));
+    Report result =
+        exitCode == 0
+            ? reading.result().ofNormalEnd()
+            : Report.failed(ProgramExit.explain(exitCode));
     return result.hasFailed()
         ? result.explained(
             result.failure()

@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.actornas.programs.command.CommandLine;
@@ -52,7 +53,10 @@ public final class Supervisor implements AutoCloseable {
       Executors.newCachedThreadPool(DaemonThreads.named("program-output"));
   private @Nullable Running running;
   private @Nullable ControlSocket socket;
+  private Duration allowed = Duration.ZERO;
   private Duration left = Duration.ZERO;
+  private LongSupplier signsOfLife = () -> 0;
+  private long lastSigns;
   private Duration leftToLoad = Duration.ZERO;
   private BooleanSupplier isLoading = () -> false;
   private boolean hasLeftNothing;
@@ -141,7 +145,21 @@ public final class Supervisor implements AutoCloseable {
 
   /** Sets how long the following calls may wait in all. */
   public void allow(Duration time) {
+    allow(time, () -> 0);
+  }
+
+  /** Sets how long the following calls may wait after the latest change of a number. */
+  public void allow(Duration time, LongSupplier signs) {
+    allowed = time;
     left = time;
+    signsOfLife = signs;
+    lastSigns = signs.getAsLong();
+  }
+
+  private void spend(Duration time) {
+    long signs = signsOfLife.getAsLong();
+    left = signs == lastSigns ? left.minus(time) : allowed;
+    lastSigns = signs;
   }
 
   public boolean isLate() {
@@ -154,7 +172,7 @@ public final class Supervisor implements AutoCloseable {
     if (isLoading.getAsBoolean() && !leftToLoad.isNegative()) {
       leftToLoad = leftToLoad.minus(time);
     } else {
-      left = left.minus(time);
+      spend(time);
     }
     if (Thread.currentThread().isInterrupted()) {
       throw new InterruptedIOException();
@@ -183,7 +201,9 @@ public final class Supervisor implements AutoCloseable {
   private boolean endsWithin(Duration time) throws InterruptedException {
     long millis = Math.min(time.toMillis(), left.toMillis());
     boolean hasEnded = running().process().waitFor(millis, TimeUnit.MILLISECONDS);
-    left = hasEnded ? left : left.minus(time);
+    if (!hasEnded) {
+      spend(time);
+    }
     return hasEnded;
   }
 

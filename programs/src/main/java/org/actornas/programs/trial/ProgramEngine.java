@@ -87,6 +87,7 @@ public final class ProgramEngine implements Engine {
     private final long startMillis = millis.getAsLong();
     private final long startNanos = nanoTime.getAsLong();
     private int last = -1;
+    private long firstStep = Long.MAX_VALUE;
 
     /** The number of rungs that the program has passed. */
     private int passed;
@@ -147,7 +148,8 @@ public final class ProgramEngine implements Engine {
 
     @Override
     public synchronized void reached(long step, Report result) {
-      watch.reached(step);
+      firstStep = Math.min(firstStep, step);
+      watch.reached(step, step == firstStep);
       passed = last + 1;
       int rung = Rungs.reached(first, step);
       // A stop at the last step saves no training. Only the first rung is the user's own choice.

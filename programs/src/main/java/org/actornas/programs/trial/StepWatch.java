@@ -65,9 +65,12 @@ public final class StepWatch {
         .map(first -> Remarks.changedUnit(name, first, unit));
   }
 
-  synchronized void reached(long step) {
+  /**
+   * Notes a step of a trial. Its first one alone may be its last, at which a stop saves nothing.
+   */
+  synchronized void reached(long step, boolean isFirst) {
     highest = Math.max(highest, step);
-    isSettled |= step >= firstRung;
+    isSettled |= step == firstRung || (step > firstRung && !isFirst);
   }
 
   /** Whether no program had gone beyond this step when the latest one succeeded. */
@@ -110,6 +113,11 @@ public final class StepWatch {
     }
     isSettled = true;
     printed(result);
+    if (highest > firstRung) {
+      return Optional.of(
+          "early stopping is on, but \"%s\" came only at the last step, %d, so nothing is stopped. Report it at each step"
+              .formatted(scoring.mainName(result.numbersByName()), highest));
+    }
     if (highest != Long.MIN_VALUE) {
       return Optional.of(
           "early stopping begins at step %d, but the program ended at step %d, so nothing is stopped. Lower evaluation.compare-from-step"

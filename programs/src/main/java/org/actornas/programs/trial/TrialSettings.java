@@ -17,7 +17,16 @@ public record TrialSettings(
     Optional<LinePattern> stepPattern,
     Score score,
     int gpus,
-    int cores) {
+    int cores,
+    TimeoutCounts timeoutCounts) {
+
+  /** The time that {@code evaluation.timeout} limits. */
+  public enum TimeoutCounts {
+    /** The whole attempt. */
+    RUN,
+    /** The time since the program's last output. */
+    SILENCE
+  }
 
   /** The step whose result counts. */
   public enum Score {

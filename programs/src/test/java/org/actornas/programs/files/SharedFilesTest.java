@@ -64,18 +64,38 @@ class SharedFilesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"START, saved", "TRIAL, OUTSIDE/saved"})
+  void a_named_folder_that_one_trial_fills_is_a_doubt_of_the_next(
+      WorkingDirectory working, String folder) throws IOException {
+    ProgramSettings settings =
+        settings(
+            working, "mkdir -p $1; touch $1/model", folder.replace("OUTSIDE", outside.toString()));
+    SharedFiles shared = new SharedFiles(settings);
+    run(shared, settings, 1);
+    assertThat(doubts).isEmpty();
+
+    run(shared, settings, 2);
+
+    assertThat(doubts)
+        .singleElement()
+        .asString()
+        .contains("/saved, which an earlier trial has filled");
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
           """
           START | mkdir -p a/b; echo $n >a/b/model  | x
           START | echo $n >new; mv new model        | x
-          TRIAL | mkdir -p "$1"; echo $n >"$1"/model | OUTSIDE/a b
+          TRIAL | echo $n >"$1"/model | OUTSIDE/a b
           TRIAL | echo $n >$1                       | ../model
           TRIAL | echo $n >${0%/*}/model            | x
           """)
   void an_overwritten_file_gets_one_doubt(WorkingDirectory working, String script, String argument)
       throws IOException {
+    Files.createFile(Files.createDirectory(outside.resolve("a b")).resolve("notes"));
     ProgramSettings settings =
         settings(working, script, argument.replace("OUTSIDE", outside.toString()));
     run(new SharedFiles(settings), settings, 3);

@@ -29,17 +29,28 @@ class StepWatchTest {
 
   @Test
   void a_program_that_ends_before_the_first_comparison_gets_a_warning() {
-    watch.reached(2);
+    watch.reached(2, true);
 
     assertThat(watch.succeeded(with()).orElseThrow()).contains("at step 3", "ended at step 2");
   }
 
   @Test
   void there_is_no_warning_if_a_program_was_compared_or_early_stopping_is_off() {
-    watch.reached(3);
+    watch.reached(3, true);
 
     assertThat(List.of(watch, new StepWatch(0, Scoring.DEFAULT)))
         .allMatch(one -> one.succeeded(with()).isEmpty());
+  }
+
+  @Test
+  void an_objective_that_comes_only_at_the_last_step_gets_a_warning_but_a_sparse_curve_does_not() {
+    StepWatch sparse = new StepWatch(3, Scoring.DEFAULT);
+    watch.reached(6, true);
+    sparse.reached(5, true);
+    sparse.reached(10, false);
+
+    assertThat(watch.succeeded(with()).orElseThrow()).contains("only at the last step, 6");
+    assertThat(sparse.succeeded(with())).isEmpty();
   }
 
   @Test

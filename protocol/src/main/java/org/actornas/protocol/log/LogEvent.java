@@ -24,6 +24,10 @@ public enum LogEvent implements Labelled {
       List.of("strategy", "epochs", "seed", "corpus", "vocabulary", "workers"),
       "A search begins. `vocabulary` is the number of words in the vocabulary. If a program"
           + " evaluates the architectures, there is no `corpus` and no `vocabulary`."),
+  TRIALS_LIMITED(
+      Level.INFO,
+      List.of("timeout_seconds", "counts", "attempts"),
+      "A trial's program is killed after `evaluation.timeout`, which `counts` its whole `run` or only its `silence`."),
   SEARCH_PLANNED(
       Level.INFO,
       List.of(

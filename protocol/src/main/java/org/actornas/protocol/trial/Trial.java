@@ -1,6 +1,7 @@
 package org.actornas.protocol.trial;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import org.actornas.protocol.architecture.Architecture;
@@ -45,7 +46,16 @@ public record Trial(Position position, Architecture architecture, Report result,
    * @param policyVersion the version of the policy that sampled the architecture
    * @param weightsVersion the version of the shared weights
    */
-  public record Origin(double entropy, String worker, long policyVersion, long weightsVersion) {}
+  public record Origin(double entropy, String worker, long policyVersion, long weightsVersion) {
+    /** Stands for the worker of a result that the user has given. */
+    public static final String GIVEN = "start-with";
+  }
+
+  /** Whether the user has given the result, so that the search's program has not run for it. */
+  @JsonIgnore
+  public boolean isGiven() {
+    return origin.worker().equals(Origin.GIVEN);
+  }
 
   public Phase stage() {
     return position.stage();

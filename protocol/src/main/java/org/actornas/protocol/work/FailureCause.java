@@ -11,4 +11,7 @@ public sealed interface FailureCause {
 
   /** The program worked, but an objective or constraint is infinite or NaN for these choices. */
   record Invalid() implements FailureCause {}
+
+  /** The program ended normally, but gave no number that can be used. No file stores this cause. */
+  record NoResult() implements FailureCause {}
 }

@@ -101,7 +101,26 @@ public record Report(
     return cause.orElse(null) instanceof FailureCause.Invalid;
   }
 
-  /** Whether the program itself has failed, so that another attempt or another node may succeed. */
+  /** Returns this report as that of a program which has ended normally. */
+  public Report ofNormalEnd() {
+    Optional<FailureCause> lack = Optional.of(new FailureCause.NoResult());
+    return hasMalfunctioned()
+        ? new Report(reward, numbers, failure, stopped, promotions, course, lack)
+        : this;
+  }
+
+  /** Whether the program has ended normally, but without its numbers. */
+  public boolean lacksResult() {
+    return cause.orElse(null) instanceof FailureCause.NoResult;
+  }
+
+  /** Whether another attempt or another node may succeed. */
+  @JsonIgnore
+  public boolean isWorthRepeating() {
+    return hasMalfunctioned() && !lacksResult();
+  }
+
+  /** Whether the program itself has failed. */
   public boolean hasMalfunctioned() {
     return hasFailed() && !isInvalid();
   }

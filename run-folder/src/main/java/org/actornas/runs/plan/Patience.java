@@ -34,12 +34,13 @@ public final class Patience {
             Collectors.groupingBy(
                 line -> Map.entry(line.step(), line.architecture()),
                 LinkedHashMap::new,
-                Collectors.mapping(Trial::result, Collectors.toList())))
+                Collectors.toList()))
         .values()
-        .forEach(repeats -> count(Report.mean(repeats)));
+        .forEach(this::count);
   }
 
-  private void count(Report result) {
+  private void count(List<Trial> repeats) {
+    Report result = Report.mean(repeats.stream().map(Trial::result).toList());
     Merit merit = objectives.merit(result);
     if (!result.hasFailed()
         && unbeaten.stream()
@@ -50,7 +51,7 @@ public final class Patience {
       unbeaten.removeIf(merit::beats);
       unbeaten.add(merit);
       fruitless = 0;
-    } else if (!unbeaten.isEmpty()) {
+    } else if (!unbeaten.isEmpty() && !repeats.get(0).isGiven()) {
       fruitless++;
     }
   }

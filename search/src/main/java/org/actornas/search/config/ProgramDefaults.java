@@ -24,6 +24,8 @@ import org.actornas.search.config.ProblemKind.Keys;
 record ProgramDefaults(Config commandLine, Config files, Config stored) {
 
   private static final String STRATEGY = "nas.run.strategy";
+  private static final String TIMEOUT = "nas.evaluation.timeout";
+  private static final String TIMEOUT_COUNTS = "nas.evaluation.timeout-counts";
   private static final String EPOCHS = "nas.search.epochs";
   private static final String SAMPLES = "nas.search.final-samples";
   private static final String TIME_WEIGHT = "nas.search.time-weight";
@@ -91,9 +93,18 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
         isTuning && !isGiven(STRATEGY) && !sets(stored, STRATEGY)
             ? with(merged, STRATEGY, StrategyName.PREDICTOR.label())
             : merged;
+    config = isTuning ? withTimeout(config) : config;
     return budget.parts().stream().anyMatch(this::replacesEpochs)
         ? with(config, EPOCHS, Key.AUTO)
         : config;
+  }
+
+  /** The user's own timeout limits a whole trial. The default of a new search does not. */
+  private Config withTimeout(Config config) {
+    if (isGiven(TIMEOUT_COUNTS) || (!isGiven(TIMEOUT) && sets(stored, STRATEGY))) {
+      return config;
+    }
+    return with(config, TIMEOUT_COUNTS, isGiven(TIMEOUT) ? "run" : "silence");
   }
 
   /** A short search has one final sample for every three seconds. */

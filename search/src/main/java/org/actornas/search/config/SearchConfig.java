@@ -104,6 +104,7 @@ public record SearchConfig(
   public static final Set<String> PROGRAM_CONDITIONS =
       Set.of(
           "nas.evaluation.timeout",
+          "nas.evaluation.timeout-counts",
           "nas.evaluation.attempts",
           "nas.evaluation.keep-alive",
           "nas.evaluation.gpus",
@@ -115,14 +116,27 @@ public record SearchConfig(
           "nas.evaluation.working-directory",
           "nas.evaluation.link-paths");
 
+  /** The keys that a tuning search may change as long as no trial has a result. */
+  public static final Set<String> CORRECTABLE =
+      Set.of(
+          "nas.evaluation.command",
+          "nas.evaluation.placeholders",
+          "nas.evaluation.step-name",
+          "nas.evaluation.step-pattern",
+          "nas.objectives",
+          "nas.constraints");
+
   /** The keys that say when a training run ends. A resumed training run may change their values. */
   private static final List<String> TRAINING_LIMITS =
       List.of(
           "nas.from-scratch.epochs", "nas.from-scratch.patience", "nas.from-scratch.time-budget");
 
-  /** Whether a key is in the identity of every search. */
+  /** Whether no resumed search may change a key. */
   static boolean isFixed(String key) {
-    return Key.isIn(SEARCH, key) && !key.equals(SEARCH_LIMIT) && !PROGRAM_CONDITIONS.contains(key);
+    return Key.isIn(SEARCH, key)
+        && !key.equals(SEARCH_LIMIT)
+        && !PROGRAM_CONDITIONS.contains(key)
+        && !CORRECTABLE.contains(key);
   }
 
   /** What the search looks for. */

@@ -292,7 +292,8 @@ final class SearchKeys {
                   Goals.STEP_PATTERN,
                   choice("evaluation.score", TrialSettings.Score.class),
                   whole("evaluation.gpus", 1, 1024),
-                  whole("evaluation.cores", 0, 4096)),
+                  whole("evaluation.cores", 0, 4096),
+                  choice("evaluation.timeout-counts", TrialSettings.TimeoutCounts.class)),
               flag("evaluation.keep-alive")),
           ScratchKeys.ALL,
           record(

@@ -12,15 +12,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.actornas.controller.task.StartingPoint;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.Requirements;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
+import org.actornas.protocol.trial.Constraint;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.work.Report;
 import org.actornas.recurrent.form.ArchitectureText;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
@@ -51,8 +57,10 @@ final class StartWith {
                   : Optional.of(config.getObject(key)),
           any -> true);
 
-  /** The group in an entry that has no choices, but the entry's name. */
+  /** The group in an entry that has no choices, but the entry's name and result. */
   private static final String OWN = "nas";
+
+  private static final String RESULT = "result";
 
   /** Limits the search among decisions that share their names. */
   private static final int MOST_ATTEMPTS = 100_000;
@@ -64,6 +72,7 @@ final class StartWith {
   private final List<List<Place>> places = new ArrayList<>();
 
   private String label = "";
+  private Optional<Report> result = Optional.empty();
   private int attempts;
   private int decisions = Integer.MAX_VALUE;
 
@@ -134,20 +143,54 @@ final class StartWith {
                     config.finalsChoose().contains(Choice.NODES));
               } else if (name.equals(OWN)
                   && value instanceof ConfigObject own
-                  && own.keySet().equals(Set.of("name"))
-                  && !space.names().contains(OWN + ".name")) {
-                start.label = own.toConfig().getString("name");
+                  && !own.isEmpty()
+                  && Set.of("name", RESULT).containsAll(own.keySet())
+                  && own.keySet().stream()
+                      .noneMatch(key -> space.names().contains(OWN + "." + key))) {
+                start.label = own.containsKey("name") ? own.toConfig().getString("name") : "";
+                if (own.containsKey(RESULT)) {
+                  start.result = Optional.of(result(own.toConfig().getObject(RESULT), config));
+                }
               } else {
                 start.add(name, value);
               }
             });
-        points.add(start.complete(random.at(CounterRandom.Purpose.ARCHITECTURE, points.size())));
+        StartingPoint point =
+            start.complete(random.at(CounterRandom.Purpose.ARCHITECTURE, points.size()));
+        points.add(point.result().isPresent() ? requireWhole(point) : point);
       } catch (IllegalArgumentException | ConfigException e) {
         throw new InvalidValueException(
             Printable.of("entry %d is wrong: %s".formatted(points.size() + 1, e.getMessage())));
       }
     }
     return points;
+  }
+
+  /** Reads the numbers that the user has measured for an entry. */
+  private static Report result(ConfigObject written, SearchConfig config) {
+    if (config.problem().schedule().usesSharedWeights()) {
+      throw new IllegalArgumentException("a search with shared weights takes no result");
+    }
+    Map<String, Double> numbers = new TreeMap<>();
+    written.forEach(
+        (name, any) -> numbers.put(name, WrittenRange.number(written, name).doubleValue()));
+    Objectives objectives = config.problem().objectives();
+    Double given = numbers.remove(Objective.REWARD.name());
+    double reward = given != null ? given : -numbers.getOrDefault("loss", Double.NaN);
+    Report report = Report.of(reward, Report.NamedNumber.all(numbers));
+    List<String> missing =
+        Stream.concat(
+                objectives.all().stream()
+                    .filter(one -> Double.isNaN(one.of(report)))
+                    .map(Objective::name),
+                objectives.constraints().stream()
+                    .filter(one -> Double.isNaN(one.of(report)))
+                    .map(Constraint::name))
+            .toList();
+    if (!missing.isEmpty()) {
+      throw new IllegalArgumentException("its result has no number " + String.join(", ", missing));
+    }
+    return report.rewarded(-objectives.main().cost(objectives.main().of(report)));
   }
 
   /** Reads one entry that must have every active decision. */
@@ -168,9 +211,12 @@ final class StartWith {
   static StartingPoint whole(SearchSpace space, ConfigObject entry) {
     StartWith start = new StartWith(space, new NamedChoices(space));
     entry.forEach(start::add);
-    StartingPoint point =
-        start.complete(new CounterRandom(0).at(CounterRandom.Purpose.ARCHITECTURE, 0));
-    List<String> missing = new ArrayList<>(space.choicesOf(point.architecture()).keySet());
+    return requireWhole(
+        start.complete(new CounterRandom(0).at(CounterRandom.Purpose.ARCHITECTURE, 0)));
+  }
+
+  private static StartingPoint requireWhole(StartingPoint point) {
+    List<String> missing = new ArrayList<>(point.space().choicesOf(point.architecture()).keySet());
     missing.removeAll(point.given().keySet());
     if (!missing.isEmpty()) {
       throw new IllegalArgumentException("it has no choice for " + String.join(", ", missing));
@@ -282,7 +328,7 @@ final class StartWith {
       levels[place.step] = place.level;
       given.put(space.name(place.step), space.decisions().get(place.step).value(place.level));
     }
-    return new StartingPoint(space, given, space.architecture(levels), decisions, label);
+    return new StartingPoint(space, given, space.architecture(levels), decisions, result, label);
   }
 
   /** Adds a place for each further value, so that all can be active at once. */

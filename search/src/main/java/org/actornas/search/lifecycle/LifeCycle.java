@@ -201,13 +201,18 @@ public final class LifeCycle {
       ResolvedConfig stored = stored(run.path());
       ResolvedConfig wanted = change.of(stored);
       ResolvedConfig config = here(wanted);
-      run.requireResumable(stored.settings(), config.settings());
+      boolean isCorrected = requireResumable(run, stored, wanted, config.settings());
       long started = System.nanoTime();
       Workload workload = loader.load(config.settings());
       boolean isPending = differs(stored, wanted);
       // the search can start only in a folder that has its space and belongs to no cluster
-      if (Run.isSubmitted(run.path()) || Widening.differs(stored.settings(), config.settings())) {
+      if (isCorrected
+          || Run.isSubmitted(run.path())
+          || Widening.differs(stored.settings(), config.settings())) {
         FileChanges files = FileChanges.unfenced();
+        if (isCorrected) {
+          Correction.forgetTrials(run.path(), files);
+        }
         replace(
             run,
             stored,
@@ -223,7 +228,9 @@ public final class LifeCycle {
           config,
           workload,
           started,
-          isPending ? LocalRun.Origin.CHANGED : LocalRun.Origin.STORED);
+          isCorrected
+              ? LocalRun.Origin.CORRECTED
+              : isPending ? LocalRun.Origin.CHANGED : LocalRun.Origin.STORED);
     } catch (SearchFailedException | InvalidConfigException | IOException | RuntimeException e) {
       lock.close();
       throw e;
@@ -246,14 +253,13 @@ public final class LifeCycle {
     ResolvedConfig wanted =
         new ConfigSources().amending(RunFile.CONFIG.in(run.path()), changes).resolve();
     SearchConfig settings = onNode.apply(allowed(run, stored, wanted, OF_A_NEW_RUN).settings());
-    run.requireResumable(stored.settings(), settings);
+    boolean isCorrected = requireResumable(run, stored, wanted, settings);
     if (differs(stored, wanted)) {
-      replace(
-          run,
-          stored,
-          new SearchParts(settings, run.path(), loader.load(settings)),
-          NODES_APART + wanted.absolute().searchText(),
-          fence);
+      SearchParts parts = new SearchParts(settings, run.path(), loader.load(settings));
+      if (isCorrected) {
+        Correction.forgetTrials(run.path(), fence);
+      }
+      replace(run, stored, parts, NODES_APART + wanted.absolute().searchText(), fence);
     }
     if (RunDirectory.isComplete(run.path())) {
       fence.delete(RunFile.FACTS.in(run.path())); // or the run would look finished in the queue
@@ -278,8 +284,20 @@ public final class LifeCycle {
     ResolvedConfig stored = stored(run.path());
     ResolvedConfig wanted =
         new ConfigSources().amending(RunFile.CONFIG.in(run.path()), changes).resolve();
-    run.requireResumable(
-        stored.settings(), here(allowed(run, stored, wanted, OF_A_NEW_RUN)).settings());
+    var unused =
+        requireResumable(
+            run, stored, wanted, here(allowed(run, stored, wanted, OF_A_NEW_RUN)).settings());
+  }
+
+  /** Checks that a search has work left. Returns whether that is because it begins anew. */
+  private static boolean requireResumable(
+      RunDirectory run, ResolvedConfig stored, ResolvedConfig wanted, SearchConfig here)
+      throws SearchFailedException {
+    boolean isCorrected = Correction.isWanted(run.path(), stored, wanted);
+    if (!isCorrected) {
+      run.requireResumable(stored.settings(), here);
+    }
+    return isCorrected;
   }
 
   /** Returns the new settings, unless they change a key that determines the results. */
@@ -291,6 +309,9 @@ public final class LifeCycle {
     if (!Objects.equals(
         stored.settings().values().get(Widening.KEY), now.settings().values().get(Widening.KEY))) {
       fixed.remove(Widening.KEY); // more than digits has changed, so Widening decides
+    }
+    if (Correction.isWanted(run.path(), stored, now)) {
+      fixed.removeAll(SearchConfig.CORRECTABLE);
     }
     fixed.removeIf(key -> key.startsWith(Finals.SETTING) || stored.agreesWith(now, key));
     if (!fixed.isEmpty()) {

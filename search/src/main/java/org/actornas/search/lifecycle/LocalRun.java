@@ -32,6 +32,8 @@ public record LocalRun(
     CREATED,
     /** The settings replace config.conf once the search has resumed with them. */
     CHANGED,
+    /** The search begins anew with a corrected command or objective. */
+    CORRECTED,
     STORED
   }
 
@@ -44,6 +46,7 @@ public record LocalRun(
       throws SearchFailedException, IOException, InterruptedException {
     Path folder = directory.path();
     if (origin != Origin.CREATED
+        && origin != Origin.CORRECTED
         && Files.notExists(RunFile.HISTORY.in(folder))
         && !RunFile.hasCheckpoints(folder)) {
       SearchActors.logRestart(); // it had written no file of the search yet

@@ -48,7 +48,8 @@ public final class SettingNotes {
   private static final String PROGRAM =
       """
       evaluation.timeout evaluation.attempts evaluation.max-output evaluation.compare-from-step
-      evaluation.max-files evaluation.keep-files evaluation.score evaluation.cores evaluation.repeats\
+      evaluation.max-files evaluation.keep-files evaluation.score evaluation.cores evaluation.repeats
+      evaluation.timeout-counts\
       """;
   private static final List<Group> OF_SOME_KINDS =
       List.of(

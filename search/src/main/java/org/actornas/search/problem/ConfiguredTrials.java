@@ -82,6 +82,10 @@ public final class ConfiguredTrials {
     if (config.hasCommand() && config.evaluation().keepsAlive()) {
       program.keepAlive();
     }
+    if (config.hasCommand()
+        && config.evaluation().trial().timeoutCounts() == TrialSettings.TimeoutCounts.SILENCE) {
+      program.limitOnlySilence();
+    }
     if (config.workers().comeAndGo()) {
       program.joinCluster();
     }
@@ -104,7 +108,10 @@ public final class ConfiguredTrials {
     try {
       return problem
           .objectives()
-          .rank(HistoryFile.read(RunFile.HISTORY.in(run), problem.space()).lines())
+          .rank(
+              HistoryFile.read(RunFile.HISTORY.in(run), problem.space()).lines().stream()
+                  .filter(one -> !one.isGiven())
+                  .toList())
           .best()
           .map(best -> problem.json(best.architecture()));
     } catch (IOException e) {

@@ -2,6 +2,7 @@ package org.actornas.search.problem;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -133,6 +134,18 @@ public final class SearchParts {
         corpusFacts().map(CorpusFacts::name),
         corpusFacts().map(CorpusFacts::vocabulary),
         workers);
+    if (config.hasCommand() && runsTrials()) {
+      LogEvent.TRIALS_LIMITED.log(
+          LoggerFactory.getLogger(SearchParts.class),
+          config.evaluation().program().timeout().toSeconds(),
+          config.evaluation().trial().timeoutCounts().name().toLowerCase(Locale.ROOT),
+          config.evaluation().program().attempts());
+    }
+  }
+
+  /** Whether each task is a trial of a program or a method, which shares no weights. */
+  public boolean runsTrials() {
+    return supernet().isEmpty();
   }
 
   /** The hash of the corpus that each worker must have; empty without a corpus. */
@@ -231,7 +244,7 @@ public final class SearchParts {
             config.workers().recovery().maxAttempts(),
             config.workers().recovery().stallTimeouts()),
         config.checkpoints(),
-        supernet().isEmpty() && config.evaluation().repeats() > 0
+        runsTrials() && config.evaluation().repeats() > 0
             ? Optional.of(
                 new Distinct(
                     problem.space(),
