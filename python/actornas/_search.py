@@ -14,7 +14,7 @@ from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
-from ._client import configuration, submitting
+from ._client import configuration, earlier_results, submitting
 from ._client.choice_encoding import DeclaredChoices
 from ._client.diagnostics import Notes, warn
 from ._client.fingerprint import fingerprint
@@ -24,6 +24,7 @@ from ._client.launcher import (
     SearchError,
     wrong_argument,
 )
+from ._client.nas_warnings import NasWarnings
 from ._client.progress import Progress
 from ._client.results import (
     Trials,
@@ -52,6 +53,8 @@ def search(
     epochs: int | None = None,
     objectives: Mapping[str, str | Mapping[str, object]] | None = None,
     constraints: Mapping[str, Mapping[str, object]] | None = None,
+    early_stopping: int | None = None,
+    results: Any = None,
     supernet: bool = False,
     workers: int | None = None,
     strategy: str | None = None,
@@ -65,7 +68,8 @@ def search(
 
     Args:
         objective: A command, or a function that takes the choices and returns a loss or a dict of numbers.
-        space: The decisions, as in `{"units": [8, 16], "lr": {"min": 1e-4, "max": 1.0, "log": True}}`.
+        space: The decisions, as in `{"units": [8, 16], "lr": {"min": 1e-4, "max": 1.0, "log": True}}`. A decision may
+            also be a distribution of Optuna or SciPy.
         evaluations: The budget of trials.
         time: The budget of time, in seconds or as in `"2h"`.
         target: The value of the first objective that ends the search.
@@ -74,6 +78,9 @@ def search(
         epochs: The length of a supernet's search.
         objectives: The numbers that count, as in `{"accuracy": "max"}` or `{"top1": {"goal": "max", "pattern": p}}`.
         constraints: Their limits, as in `{"params": {"max": 1e6}}`. Each may have a `"pattern"` too.
+        early_stopping: The step at which trials are first compared. The best third go on.
+        results: Earlier results, which are not trained again: an Optuna study, a data frame, a list of dicts, or the
+            path of a CSV file. `evaluations` counts only the new trials.
         supernet: Whether the command calls `actornas.supernet`.
         workers: How many trials run at once. With more than one, a function runs in fresh processes.
         strategy: How architectures are chosen, such as `"random"`.
@@ -105,6 +112,7 @@ def search(
         "budget.patience": patience,
         "budget.confirmations": confirmations,
         "search.epochs": epochs,
+        "evaluation.compare-from-step": int(early_stopping) if isinstance(early_stopping, bool) else early_stopping,
         "workers.count": workers,
         "run.strategy": strategy,
         "run.seed": seed,
@@ -115,6 +123,8 @@ def search(
         raise ConfigurationError('The space is empty. It must be like {"units": [8, 16]}.')
     if callable(objective) and keys["evaluation.kind"] != "command":
         raise ConfigurationError('A supernet needs a command, such as [sys.executable, "net.py"], not a function.')
+    if results is not None:
+        keys |= _with_results(results, keys)
     declared = DeclaredChoices()
     if cluster is not None:
         if callable(objective):
@@ -124,13 +134,13 @@ def search(
             )
         given_name = str(keys.pop("run.id", None) or "")
         stem = _stem(objective, {**keys, "cluster": cluster})
-        return concluded(submitting.search(cluster, keys, given_name, stem, quiet), declared)
+        return concluded(submitting.search(cluster, keys, given_name, stem, quiet), declared, NasWarnings())
     if callable(objective):
         keys = declared.encode(keys)
     runs = Path(keys.get("run.directory", "runs")).absolute()
     folder = runs / str(keys.pop("run.id", None) or next_name(_stem(objective, keys), runs))
     try:
-        run(
+        raised = run(
             functools.partial(Calls, objective, keys, declared) if callable(objective) else None,
             keys,
             runs,
@@ -141,10 +151,25 @@ def search(
         if callable(objective) and not quiet:
             print("To continue, repeat the call of search(). nas resume cannot run a function.", file=sys.stderr)
         raise
-    return concluded(load(folder), declared)
+    return concluded(load(folder), declared, raised)
 
 
-def run(calls: Callable[[Notes], Calls] | None, keys: Mapping[str, Any], runs: Path, folder: Path, quiet: bool) -> None:
+def _with_results(results: Any, keys: Mapping[str, Any]) -> dict[str, Any]:
+    """Returns the keys that change if a search begins with earlier results. nas counts them as trials."""
+    if not any(
+        keys.get(f"budget.{part}", "none") not in (0, "none") for part in ("evaluations", "time", "target", "patience")
+    ):
+        raise ConfigurationError("A search with results needs a budget, as in evaluations=30.")
+    entries = earlier_results.entries(results, keys)
+    changed: dict[str, Any] = {"start-with": [*entries, *keys.get("start-with", ())]}
+    if isinstance(count := keys.get("budget.evaluations"), int) and count > 0:
+        changed["budget.evaluations"] = count + len(entries)
+    return changed
+
+
+def run(
+    calls: Callable[[Notes], Calls] | None, keys: Mapping[str, Any], runs: Path, folder: Path, quiet: bool
+) -> NasWarnings:
     """Starts or continues the search in a folder. `calls` serves its workers, unless it has a command of its own."""
     resumes = (folder / "config.conf").exists()
     history = folder / "history.jsonl"
@@ -164,7 +189,8 @@ def run(calls: Callable[[Notes], Calls] | None, keys: Mapping[str, Any], runs: P
         reason = scratch / "reason"
         reason.touch()
         variables = {"NAS_REASON_FILE": str(reason), **(server.variables if server else {})}
-        nas = NasProcess(["run", which, f"--config={file}"], variables, scratch, quiet)
+        raised = NasWarnings(folder / "logs/local.jsonl")
+        nas = NasProcess(["run", which, f"--config={file}"], variables, scratch, quiet, raised)
         stack.callback(nas.close)
         if not quiet and keys["evaluation.kind"] == "command":
             nas.show_progress(Progress(history, keys))
@@ -181,6 +207,7 @@ def run(calls: Callable[[Notes], Calls] | None, keys: Mapping[str, Any], runs: P
         if quiet:
             for text in notes.tracebacks:
                 warn(text)
+    return raised
 
 
 def _stem(objective: object, keys: Mapping[str, object]) -> str:

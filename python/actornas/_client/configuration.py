@@ -9,6 +9,7 @@ from collections.abc import Mapping, Sequence
 from datetime import timedelta
 from typing import Any
 
+from . import distributions
 from .launcher import ConfigurationError
 
 
@@ -21,6 +22,8 @@ def decisions(space: Mapping[str, object] | Sequence[Mapping[str, object]]) -> o
 def _decision(name: str, values: object) -> Mapping[str, object]:
     if isinstance(values, Mapping):
         return values
+    if declared := distributions.decision(name, values):
+        return declared
     if isinstance(values, range) and len(values) > 1:
         low, high = sorted((values[0], values[-1]))
         return {"min": low, "max": high, "step": abs(values.step)}

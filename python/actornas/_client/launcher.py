@@ -20,6 +20,7 @@ from typing import IO, NoReturn, TextIO
 from urllib.parse import unquote
 
 from . import bundled
+from .nas_warnings import NasWarnings
 from .progress import Progress
 
 # Reads a pipe, which the system closes if the caller is killed.
@@ -27,6 +28,7 @@ _GUARD = 'read -r _ || { kill -s TERM -- "-$1"; rm -rf -- "$2"; }'
 _WRONG_SETTINGS = (2, 3)
 _COUNT_SECONDS = 10
 _NOTEBOOK_SECONDS = 0.5
+_WARNING_SECONDS = 0.5
 _GUARD_PIPES: weakref.WeakSet[IO[bytes]] = weakref.WeakSet()
 
 
@@ -102,7 +104,10 @@ def wrong_argument(error: SearchError, file: Path) -> ConfigurationError:
 class NasProcess:
     """A running nas, which ends with this process at the latest."""
 
-    def __init__(self, arguments: Sequence[str], variables: Mapping[str, str], scratch: Path, quiet: bool) -> None:
+    def __init__(
+        self, arguments: Sequence[str], variables: Mapping[str, str], scratch: Path, quiet: bool, warnings: NasWarnings
+    ) -> None:
+        self.warnings = warnings
         self._errors: collections.deque[str] = collections.deque(maxlen=500)
         self._printing = threading.Lock()
         self._ended = threading.Event()
@@ -140,6 +145,8 @@ class NasProcess:
         for line in lines:
             if lines is self._process.stderr:
                 self._errors.append(line)
+                if self.warnings.takes(line):
+                    continue
             if stream:
                 self._print(line, stream)
 
@@ -190,10 +197,15 @@ class NasProcess:
 
     def wait(self) -> None:
         """Waits for the end, and raises SearchError unless nas has succeeded."""
+        while self.runs():
+            self.warnings.raise_new()
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                self._process.wait(_WARNING_SECONDS)
         code = self._process.wait()
         self._ended.set()
         for reader in self._readers:
             reader.join()
+        self.warnings.raise_new()
         if code:
             raise failure(code, "".join(self._errors))
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import copy
 import json
 import os
 import shutil
@@ -14,9 +15,11 @@ from pathlib import Path
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
+from . import notebook, optuna_study
 from .choice_encoding import DeclaredChoices
 from .diagnostics import warn
 from .launcher import SearchError, call, checked
+from .nas_warnings import NasWarnings
 
 
 class _Fields(NamedTuple):
@@ -38,6 +41,8 @@ class Architecture(_Fields):
 class Trials(list[dict[str, Any]]):
     """A list with a dict for each trial. `pandas.DataFrame(trials)` makes a table of it."""
 
+    _shown: Mapping[str, Any] = MappingProxyType({})
+
     def __init__(self, shown: dict[str, Any], *, cluster: str | None = None) -> None:
         super().__init__({**row, "started": _time(row["started"])} for row in shown["trials"])
         self.folder = Path(shown["folder"])
@@ -46,6 +51,7 @@ class Trials(list[dict[str, Any]]):
         self.front = [_architecture(one) for one in shown["front"]]
         self._best = _architecture(shown["best"]) if shown["best"] else None
         self._cluster = cluster
+        self._shown = shown
 
     @property
     def best(self) -> Architecture:
@@ -78,6 +84,23 @@ class Trials(list[dict[str, Any]]):
             warnings.warn(warning, stacklevel=2)
         return target
 
+    def to_optuna(self, *, storage: Any = None, name: str | None = None) -> Any:
+        """Returns an Optuna study with these trials, for its plots and importances.
+
+        Args:
+            storage: Where Optuna keeps the study, such as `"sqlite:///study.db"` for its dashboard.
+            name: The name of the study; by default that of the run.
+        """
+        if "records" not in self._shown:
+            raise SearchError(
+                "These trials were read by an earlier version. Upgrade nas, and call actornas.load again."
+            )
+        rows = [{**row, "started": _time(row["started"])} for row in self._shown["trials"]]  # this list may be sorted
+        return optuna_study.study(self._shown, rows, storage, name or self.folder.name)
+
+    def _repr_html_(self) -> str | None:
+        return notebook.html(self._shown) if "records" in self._shown else None
+
     def __repr__(self) -> str:
         return f"<{len(self)} trials in {self.folder}, {self.state}, best: {self._best}>"
 
@@ -93,14 +116,13 @@ def load(run: str | os.PathLike[str], *, cluster: str | None = None) -> Trials:
     return Trials(json.loads(shown.stdout), cluster=cluster)
 
 
-def concluded(trials: Trials, declared: DeclaredChoices) -> Trials:
+def concluded(trials: Trials, declared: DeclaredChoices, raised: NasWarnings) -> Trials:
     """Restores the declared choices in the result of search(), and warns of its doubts."""
     for row in trials:
         declared.restore_row(row)
     for one in filter(None, (trials._best, *trials.front)):
         one.choices.update(declared.decode(one.choices))
-    for doubt in trials.doubts:
-        warn(doubt)
+    raised.raise_doubts(trials.doubts)
     return trials
 
 
@@ -134,7 +156,7 @@ def _core(cluster: str | None) -> list[str]:
 
 
 def _architecture(shown: dict[str, Any]) -> Architecture:
-    one = Architecture(*(shown[key] for key in Architecture._fields))
+    one = Architecture(*(copy.copy(shown[key]) for key in Architecture._fields))
     one.standard_error = shown.get("standard_error")
     one.texts, one.quotes = shown.get("texts", {}), shown.get("quotes", {})
     return one

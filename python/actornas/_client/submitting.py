@@ -19,6 +19,7 @@ from .launcher import (
     checked,
     wrong_argument,
 )
+from .nas_warnings import NasWarnings
 from .results import Trials, last_failure, load, warn_of_old_trials, warn_of_stored
 
 # Exit codes of nas.
@@ -72,7 +73,8 @@ def _wait(command: list[str], keys: Mapping[str, object] | None, cluster: str, n
         if keys:
             file.write_text(configuration.hocon(keys), encoding="utf-8")
             arguments.append(f"--config={file}")
-        with contextlib.closing(NasProcess(arguments, {"NAS_REASON_FILE": str(reason)}, Path(scratch), quiet)) as nas:
+        variables = {"NAS_REASON_FILE": str(reason)}
+        with contextlib.closing(NasProcess(arguments, variables, Path(scratch), quiet, NasWarnings())) as nas:
             try:
                 nas.wait()
             except SearchError as error:

@@ -29,7 +29,7 @@ class Calls:
         self._needed = {one.get("name") for one in wanted if not one.get("pattern")}
         # Early stopping needs a printed first objective at once. Other printed numbers can wait for the end.
         self._reads_prints = bool(keys.get("evaluation.step-pattern") or (goals and goals[0].get("pattern")))
-        self._has_patterns = self._reads_prints or any(one.get("pattern") for one in wanted)
+        self.has_patterns = self._reads_prints or any(one.get("pattern") for one in wanted)
 
     def environment(self, given: Mapping[str, str]) -> dict[str, str]:
         """Returns the variables of a fresh process, from those that nas has set."""
@@ -40,7 +40,7 @@ class Calls:
         Current.streams, Current.decode, Current.holds = (out, err), self._declared.decode, not self._reads_prints
         try:
             with contextlib.ExitStack() as stack:
-                if self._has_patterns and sys.stdout is not out:
+                if self.has_patterns and sys.stdout is not out:
                     stack.enter_context(contextlib.redirect_stdout(cast(TextIO, _Tee(sys.stdout, out))))
                     stack.enter_context(contextlib.redirect_stderr(cast(TextIO, _Tee(sys.stderr, err))))
                 for choices in trials():
@@ -68,14 +68,14 @@ class Calls:
         first = given.get(self._objectives[0])
         is_invalid = isinstance(first, float) and not math.isfinite(first)
         lacks_numbers = Current.holds and not is_invalid and (not given or self._needed - given.keys())
-        if lacks_numbers and (self._has_patterns or sys.stdout is out):
+        if lacks_numbers and (self.has_patterns or sys.stdout is out):
             _tell("release", out, err)
-            result = given if self._has_patterns else result  # the reports must follow the released lines
+            result = given if self.has_patterns else result  # the reports must follow the released lines
             self.notes.add_warning(
                 "The function neither returned nor reported all objectives and constraints, so nas read its output. "
                 "With one worker and no pattern, such a trial fails. Return the numbers, or give them a pattern."
             )
-        elif self._has_patterns:
+        elif self.has_patterns:
             _tell("match", out, err)
         if result:
             report(result)

@@ -19,7 +19,7 @@ from pathlib import Path
 from typing import NoReturn
 
 from .._client.launcher import NasProcess
-from .._runtime.trial import Current, TrialEnded, text_stream
+from .._runtime.trial import Current, TrialEnded, mark, text_stream
 from .calls import Calls
 from .process_reset import reseed, reset_fork
 from .spawn import FreshProcesses
@@ -29,6 +29,7 @@ COMMAND = ["sh", "-c", 'eval "${ACTORNAS_RELAY:?only actornas.search can continu
 
 _VARIABLES = ("NAS_CHANNEL", "NAS_ARCHITECTURE", "NAS_ARCHITECTURE_FILE", "NAS_TRIAL_DIRECTORY", "NAS_DEVICE")
 _TICK_SECONDS = 0.05
+_SIGN_SECONDS = 0.5
 
 
 class _Relay:
@@ -92,6 +93,7 @@ class FunctionServer:
                 else:
                     self._run_here(relay)
             self._calls.notes.show_new()
+            nas.warnings.raise_new()
 
     def close(self) -> None:
         self._listener.close()
@@ -104,7 +106,7 @@ class FunctionServer:
         outer = Current.streams, Current.stop, Current.decode, Current.holds, Current.reported
         try:
             _set_variables(relay.variables)
-            with contextlib.suppress(TrialEnded), _ending_with(relay) as done:
+            with contextlib.suppress(TrialEnded), _ending_with(relay) as done, self._signs_of_life(relay):
                 code = self._calls.run(relay.streams[0], relay.streams[1])
                 done.set()
                 relay.tell("exit", code)
@@ -113,6 +115,24 @@ class FunctionServer:
             relay.close()
             _set_variables(variables)
             os.chdir(folder)
+
+    @contextlib.contextmanager
+    def _signs_of_life(self, relay: _Relay) -> Iterator[None]:
+        """nas does not see what a function prints in this process, so it must not count as silent."""
+        ended = threading.Event()
+
+        def beat() -> None:
+            while not ended.wait(_SIGN_SECONDS) and not self._calls.has_patterns:
+                with contextlib.suppress(OSError, ValueError):
+                    os.write(relay.streams[1].fileno(), mark("hold").encode())  # no file gets this line
+
+        thread = threading.Thread(target=beat, daemon=True)
+        thread.start()
+        try:
+            yield
+        finally:
+            ended.set()
+            thread.join(_SIGN_SECONDS)
 
     def _start(self, relay: _Relay, fresh: FreshProcesses, nas: NasProcess) -> None:
         if obstacle := fresh.obstacle():

@@ -95,7 +95,7 @@ class _Experiments:
 
     def _uses(self) -> list[Callable[[Any], None]]:
         """Returns what a user can do with the original. It may need other arguments in another mode."""
-        possible = []
+        possible: list[Callable[[Any], None]] = []
         for use in self._predict, self._train:
             with contextlib.suppress(Exception):
                 use(self._subject.model)

@@ -24,6 +24,7 @@ from .._client import configuration, submitting
 from .._client.diagnostics import warn
 from .._client.fingerprint import fingerprint
 from .._client.launcher import ConfigurationError, SearchError
+from .._client.nas_warnings import NasWarnings
 from .._client.results import Trials, load
 from .._function import pickling
 from .._function.server import COMMAND
@@ -34,6 +35,7 @@ from .channel_sorting import agree, outputs
 from .elastic import Shape
 from .job import BOUND, JobCalls
 from .preparation import SIZES, Preparation
+from .rebuilding import is_pretrained
 from .restoring import read_module
 from .results import LATENCY, LAYERS, SmallerModel, SmallerModels, with_shares
 from .results import winner as winner_of
@@ -64,12 +66,12 @@ def own_generators() -> Iterator[None]:
 
 
 def stored_decisions(keys: Mapping[str, Any], cluster: str | None) -> set[str] | None:
-    """Returns the names of the decisions of the run that a call names, if it exists and has a trial."""
+    """Returns the names of the decisions of the run that a call names, if it exists."""
     name = keys.get("run.id")
     run = name if cluster else Path(keys.get("run.directory", "runs"), str(name)).absolute()
     if name and (cluster or Path(str(run)).exists()):
         with contextlib.suppress(SearchError, LookupError):
-            return set(load(str(run), cluster=cluster).best.choices)
+            return {one["name"] for one in load(str(run), cluster=cluster)._shown["decisions"]}
     return None
 
 
@@ -81,11 +83,26 @@ class Shrinking:
         self._elastic = self._job.space.elastic
         self._yardsticks = {bound: prepared.yardsticks(bound) for bound in bounds}
         self._given_rate = learning_rate
+        self._raised = NasWarnings()
         self._job.bounds = bounds
         groups, blocks = len(self._elastic.groups), len(self._elastic.blocks)
         self._say(f"Groups of channels: {groups}. Blocks that can be skipped: {blocks}. {prepared.whole()}")
         if prepared.obstacle:
             self._warn_of_graph(prepared.obstacle)
+        elif self._job.blueprint and self._job.original:
+            self._warn_of_limits(self._job.blueprint, list(self._job.original["unused"]))
+
+    def _warn_of_limits(self, blueprint: blueprints.Blueprint, unused: list[str]) -> None:
+        if is_pretrained(self._prepared.pristine) and not blueprint["by_config"]:
+            warn(
+                "The model differs from what its config builds, as after a layer was replaced. So the config of a "
+                "smaller model stays as it is, and from_pretrained cannot load it. Use actornas.restore or torch.save."
+            )
+        if layers := list(dict.fromkeys(name.rpartition(".")[0] or name for name in unused)):
+            warn(
+                f"loss does not use {', '.join(layers[:4])}{' and others' * (len(layers) > 4)}. Such a layer does not "
+                "follow the channels that feed it. If you need it, name the layer before it in keep."
+            )
 
     def _warn_of_graph(self, reason: str) -> None:
         warn(
@@ -110,8 +127,7 @@ class Shrinking:
         if deadline is not None:
             keys["budget.time"] = timedelta(seconds=max(1, round(deadline - monotonic() - closing)))
         trials = self._search_here(keys, stem) if cluster is None else self._search_on(cluster, keys, stem)
-        for doubt in trials.doubts:
-            warn(doubt)
+        self._raised.raise_doubts(trials.doubts)
         models = self._models(trials)
         if not self._quiet:
             print(models, flush=True)
@@ -170,7 +186,7 @@ class Shrinking:
         calls = functools.partial(JobCalls, dataclasses.replace(self._job, device=device))
         try:
             with self._progress(folder / "history.jsonl"):
-                _search.run(calls, keys, runs, folder, quiet=True)
+                self._raised = _search.run(calls, keys, runs, folder, quiet=True)
         except KeyboardInterrupt:
             self._say("To continue, repeat the call of shrink().")
             raise
@@ -297,6 +313,8 @@ class Shrinking:
             yield f"takes {numbers['latency_share']:.0%} of the time when it is measured again. Was the machine busy?"
         elif numbers["latency_share"] > 1.2:
             yield "is slower than the original. Each call has a fixed cost, and some widths suit the processor badly."
+        if not self._job.timed and (share := numbers[self._job.share_name]) < model.bound / 2:
+            yield f"has a share of only {share:.2g}, because its widths have few steps. See which channels stay whole."
         if early_loss and numbers["loss"] - early_loss > 0.1 * abs(early_loss):
             yield (
                 f"ends with the loss {numbers['loss']:#.4g}, although a short training reached {early_loss:#.4g}. "

@@ -1,0 +1,72 @@
+"""Raises the warnings of nas in the caller's thread."""
+
+from __future__ import annotations
+
+import collections
+import contextlib
+import json
+import re
+from collections.abc import Iterable
+from pathlib import Path
+
+from .diagnostics import warn
+
+# The doubts at the end of the search say these in one sentence.
+_SUMMARIZED = ("evaluation-failed", "evaluation-repeated", "result-poor")
+_COMMON_KEYS = {"time", "level", "event", "message", "logger", "thread", "role", "node", "run", "actor"}
+_LOGGED = re.compile(r"\d\d:\d\d:\d\d warn (\S+)")
+
+
+class NasWarnings:
+    """Collects them from the standard error of nas and from its log, and raises each once."""
+
+    def __init__(self, log: Path | None = None) -> None:
+        """Only the lines that the log gets from now on count."""
+        self._log = log
+        self._position = log.stat().st_size if log and log.exists() else 0
+        self._printed: collections.deque[str] = collections.deque()
+        self._raised: set[str] = set()
+
+    def takes(self, line: str) -> bool:
+        """Reads a line of standard error in any thread. Returns whether a warning replaces it."""
+        if line.startswith("warning: "):
+            self._printed.append(line.removeprefix("warning: ").strip())
+            return True
+        logged = _LOGGED.match(line)
+        return bool(self._log and logged and logged[1] not in _SUMMARIZED)
+
+    def raise_new(self) -> None:
+        while self._printed:
+            text = self._printed.popleft()
+            self._raise(text, text)
+        for entry in self._new_entries():
+            event = entry.get("event")
+            if event == "setting-doubtful":
+                self._raise(entry["reason"], f"{entry['setting']}: {entry['reason']}")
+            elif event and event not in _SUMMARIZED:
+                fields = " ".join(f"{key}={value}" for key, value in entry.items() if key not in _COMMON_KEYS)
+                self._raise(event, f"nas warns of {event}: {fields}")
+
+    def raise_doubts(self, doubts: Iterable[str]) -> None:
+        """Raises the doubts about a result, except those that trials have raised on the way."""
+        for doubt in doubts:
+            if re.sub(r"^First in trial \d+: |\.$", "", doubt) not in self._raised:
+                warn(doubt)
+
+    def _raise(self, identity: str, text: str) -> None:
+        if (identity := identity.removesuffix(".")) not in self._raised:
+            self._raised.add(identity)
+            warn(text)
+
+    def _new_entries(self) -> list[dict[str, str]]:
+        entries = []
+        if self._log:
+            with contextlib.suppress(OSError), self._log.open("rb") as file:
+                if self._log.stat().st_size < self._position:  # a new file has begun
+                    self._position = 0
+                file.seek(self._position)
+                while (line := file.readline()).endswith(b"\n"):
+                    self._position += len(line)
+                    with contextlib.suppress(ValueError):
+                        entries += [json.loads(line)] if b'"level":"warn"' in line.lower() else []
+        return entries

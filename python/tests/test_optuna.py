@@ -1,0 +1,187 @@
+"""Searches that meet Optuna, SciPy, data frames, spreadsheets and notebooks."""
+
+import time
+import warnings
+from pathlib import Path
+from xml.etree import ElementTree
+
+import actornas
+import optuna
+import pandas
+import scipy.stats
+from actornas._client import configuration, earlier_results
+from optuna.distributions import (
+    CategoricalDistribution,
+    FloatDistribution,
+    IntDistribution,
+)
+from search_case import SearchCase
+
+optuna.logging.set_verbosity(optuna.logging.ERROR)
+SPACE = {
+    "x": FloatDistribution(0, 1),
+    "units": IntDistribution(8, 64, step=8),
+    "act": CategoricalDistribution(["<b>", None]),
+}
+
+
+def accuracy(choices):
+    return 1 - (choices["x"] - 0.3) ** 2 + choices["units"] / 1e5
+
+
+class OptunaTest(SearchCase):
+    def test_a_study_goes_through_a_search_and_back(self):
+        study = optuna.create_study(direction="maximize", sampler=optuna.samplers.RandomSampler(1))
+        for _ in range(12):
+            trial = study.ask(SPACE)
+            study.tell(trial, accuracy(trial.params))
+        study.tell(study.ask(SPACE | {"units": IntDistribution(100, 100)}), 0.5)
+        study.tell(study.ask(SPACE), state=optuna.trial.TrialState.FAIL)
+        trained = []
+
+        def objective(choices):
+            trained.append(choices)
+            for step in 1, 2:
+                actornas.report(accuracy=accuracy(choices) - 0.1 / step, step=step)
+            actornas.report(accuracy=accuracy(choices), step=3)
+
+        with warnings.catch_warnings(record=True) as raised:
+            warnings.simplefilter("always")
+            trials = actornas.search(
+                objective, SPACE, objectives={"accuracy": "max"}, results=study, evaluations=6, quiet=True
+            )
+        back = trials.to_optuna()
+
+        [warning] = [str(one.message) for one in raised if one.category is UserWarning]
+        self.assertRegex(warning, r"2 of 14 .* units is outside the space: trial 12 \(100\).* Not complete: trial 13")
+        self.assertEqual((len(trained), len(trials), len(back.trials)), (6, 18, 18))
+        self.assertEqual([one.value for one in back.trials[:12]], [one.value for one in study.trials[:12]])
+        self.assertEqual((back.direction.name, back.best_params), ("MAXIMIZE", trials.best.choices))
+        self.assertEqual(back.trials[-1].distributions, SPACE)
+        self.assertAlmostEqual(back.trials[-1].intermediate_values[1], accuracy(trained[-1]) - 0.1)
+        self.assertGreater(optuna.importance.get_param_importances(back)["x"], 0.5)
+        page = ElementTree.fromstring(trials._repr_html_())
+        self.assertEqual(page.findtext("table/tbody/tr/td").split()[0], str(trials.best.trial))
+        self.assertEqual(len(page.findall("svg/circle")), 18)
+
+    def test_a_loss_keeps_its_sign_and_each_trial_its_state(self):
+        def objective(choices):
+            for step in range(1, 4):
+                actornas.report(loss=1 / choices["x"] + 1 / step, step=step)
+                time.sleep(0.5 if choices["x"] == 2 else 60)  # the worse one waits until it is stopped
+
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")
+            first = {"start-with": [{"x": 2}, {"x": 1}]}
+            back = actornas.search(objective, {"x": range(3)}, early_stopping=1, settings=first, quiet=True).to_optuna()
+
+        self.assertEqual([one.state.name for one in back.trials], ["COMPLETE", "PRUNED", "FAIL"])
+        self.assertEqual((back.direction.name, back.trials[0].intermediate_values[2]), ("MINIMIZE", 1))
+
+    def test_a_quiet_search_raises_each_warning_of_nas_once(self):
+        def objective(choices):
+            actornas.report(auc=0.5, step=6)
+            return choices["dropout"]
+
+        with warnings.catch_warnings(record=True) as raised:
+            warnings.simplefilter("always")
+            trials = actornas.search(objective, {"dropout": {"min": 0, "max": 1}}, early_stopping=1, quiet=True)
+
+        texts = [str(one.message) for one in raised if one.category is UserWarning]
+        self.assertEqual(len(texts), 2, texts)
+        self.assertIn("'dropout' takes only the integers", texts[0])
+        self.assertIn("so nothing is stopped", texts[1])
+        self.assertEqual({one.filename for one in raised}, {__file__})
+        self.assertRegex((trials.folder / "config.conf").read_text(), 'timeout-counts = "?silence')
+
+    def test_a_wrong_name_costs_three_trials_and_the_same_run_takes_the_right_one(self):
+        trained = []
+
+        def search(**more):
+            def objective(choices):
+                trained.append(choices)
+                return {"accuracy": choices["x"]}
+
+            return actornas.search(objective, {"x": range(100)}, evaluations=5, name="run", quiet=True, **more)
+
+        self.assertRaisesRegex(actornas.SearchError, '"accuracy".* in objectives', search)
+        self.assertEqual(len(trained), 3)
+        trials = search(objectives={"accuracy": "max"}, settings={"evaluation.timeout": "2h"})
+
+        self.assertEqual([row["state"] for row in trials], ["complete"] * 5)
+        self.assertRegex((trials.folder / "config.conf").read_text(), 'timeout-counts = "?run')
+
+    def test_given_results_use_up_neither_patience_nor_target_and_do_not_vouch_for_the_function(self):
+        rows = [{"x": x, "loss": 0.5} for x in range(12)]
+
+        def search(objective, **budget):
+            return actornas.search(objective, {"x": range(99)}, results=rows, quiet=True, **budget)
+
+        self.assertEqual(len(search(lambda _: 1, patience=3)), 15)
+        self.assertEqual(len(search(lambda _: 1, target=0.6)), 12)
+        self.assertRaisesRegex(actornas.SearchError, "each of the first 10 ", search, lambda _: 1 / 0, evaluations=30)
+
+
+class TranslationTest(SearchCase):
+    def test_the_distributions_of_scipy_become_decisions(self):
+        stats = scipy.stats
+        space = {"a": stats.loguniform(1e-5, 1), "b": stats.uniform(0.1, 0.2), "c": stats.randint(1, 5)}
+        *ranges, other = configuration.decisions(space | {"d": stats.expon(scale=100)})
+
+        self.assertEqual(
+            configuration.as_json([list(one.values())[1:] for one in ranges]),
+            "[[1e-05, 1.0, true], [0.1, 0.3, false], [1, 4]]",
+        )
+        self.assertAlmostEqual(other["choices"][100], stats.expon(scale=100).median(), delta=1)
+        self.assertRaises(actornas.ConfigurationError, configuration.decisions, {"a": stats.loguniform})
+
+    def entries(self, results, **keys):
+        momentum = {"min": 0.0, "max": 1.0, "when": {"optimizer": "sgd"}}
+        space = {"größe": [8, 16], "optimizer": ["sgd", "adam"], "momentum": momentum}
+        return earlier_results.entries(results, {"search-space.decisions": configuration.decisions(space), **keys})
+
+    def test_a_table_gives_the_same_results_however_it_was_saved(self):
+        plain = "größe,optimizer,momentum,loss\n8,sgd,0.9,0.25\n16,adam,,1.5e-1\n8,sgd,0.9,0.75\n"
+        german = (
+            "Läufe mit größe, optimizer;;;\r\n\r\n"
+            + plain.replace(",", ";").replace(".", ",").replace("\n", "\r\n")
+            + ";;;\r\n"
+        )
+        expected = [
+            {"größe": 8, "optimizer": "sgd", "momentum": 0.9, "nas": {"result": {"loss": 0.5}}},
+            {"größe": 16, "optimizer": "adam", "nas": {"result": {"loss": 0.15}}},
+        ]
+        for text, encoding in (
+            (plain, "utf-8"),
+            (plain.replace(",", ", "), "utf-8-sig"),
+            (plain.replace(",", "\t"), "utf-16"),
+            (german, "cp1252"),
+            ("sep=;\n" + german, "utf-8"),
+        ):
+            with self.subTest(encoding):
+                Path("runs.csv").write_bytes(text.encode(encoding))
+                self.assertEqual(self.entries("runs.csv"), expected)
+        Path("runs.csv").write_text(plain, encoding="utf-8")
+        frame = pandas.read_csv("runs.csv")
+        self.assertEqual(self.entries(frame), expected)
+        of_optuna = frame.add_prefix("params_").rename(columns={"params_loss": "value"})
+        self.assertEqual(self.entries(of_optuna, objectives=[{"name": "loss", "goal": "min"}]), expected)
+        self.assertRaisesRegex(actornas.ConfigurationError, "value needs a goal", self.entries, of_optuna)
+
+    def test_rows_that_do_not_fit_are_named_by_their_lines(self):
+        rows = [
+            "größe,optimizer,momentum,loss",
+            "8,adam,,1",
+            "32,adam,,1",
+            "8,sgd,,1",
+            '16,adam,,"1,234"',
+            "8,adam,,0,5",
+        ]
+        Path("runs.csv").write_text("\n".join(rows), encoding="utf-8")
+        self.enterContext(warnings.catch_warnings(action="error"))
+
+        with self.assertRaisesRegex(
+            UserWarning, r"4 of 5 .*line 3 \('32'\).*momentum: line 4.*line 5 \('1,234'\).*line 6"
+        ):
+            self.entries("runs.csv")
+        self.assertRaisesRegex(actornas.ConfigurationError, "No number for loss", self.entries, [{"accuracy": 1}])
