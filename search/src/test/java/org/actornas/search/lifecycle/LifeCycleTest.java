@@ -5,16 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.FencedOffException;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report;
 import org.actornas.runs.SearchBook;
 import org.actornas.runs.SearchFailedException.Reason;
+import org.actornas.runs.results.HistoryFile;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
+import org.actornas.search.config.SearchConfig;
 import org.actornas.search.warmstart.WarmStart;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,6 +71,17 @@ class LifeCycleTest {
     }
   }
 
+  private void writeTrial(Report result) throws Exception {
+    SearchConfig settings = LifeCycle.stored(run.path()).settings();
+    Files.write(
+        RunFile.HISTORY.in(run.path()),
+        HistoryFile.line(
+            Trial.of(0, Architecture.of(0), result),
+            settings.space(),
+            settings.problem().objectives(),
+            Instant.EPOCH));
+  }
+
   private void amend(ConfigSources.Changes changes) throws Exception {
     LifeCycle.amendHosted(run, changes, fence, same -> same, LOADER);
   }
@@ -88,10 +106,63 @@ class LifeCycleTest {
           """)
   void the_digits_that_a_program_gets_cannot_change(String key, String same, String other)
       throws Exception {
+    writeTrial(Report.of(1, List.of()));
+
     assertThat(resume(key + "=" + same)).isEqualTo(LocalRun.Origin.STORED);
     assertThatThrownBy(() -> resume(key + "=" + other))
         .hasFieldOrPropertyWithValue("reason", Reason.FIXED_SETTING)
         .hasMessageContaining("nas." + key + " cannot change");
+  }
+
+  @Test
+  void a_search_without_a_result_takes_another_objective_and_forgets_its_failures()
+      throws Exception {
+    writeTrial(Report.failed("no loss"));
+    Files.createFile(
+        Files.createDirectories(RunFile.CHECKPOINTS.in(run.path())).resolve("old.json"));
+
+    amend(
+        new ConfigSources()
+            .assignment("objectives=[{name=accuracy,goal=max}]")
+            .changes(note -> {}));
+
+    assertThat(led().get("nas.objectives")).contains("accuracy");
+    assertThat(RunFile.HISTORY.in(run.path())).doesNotExist();
+    assertThat(RunFile.CHECKPOINTS.in(run.path())).doesNotExist();
+  }
+
+  @Test
+  void a_new_search_limits_only_silence_until_the_user_sets_a_timeout() throws Exception {
+    amend(new ConfigSources().assignment("budget.evaluations=3").changes(note -> {}));
+    assertThat(led().get("nas.evaluation.timeout-counts")).isEqualToIgnoringCase("silence");
+
+    amend(new ConfigSources().assignment("evaluation.timeout=2h").changes(note -> {}));
+    assertThat(led().get("nas.evaluation.timeout-counts")).isEqualToIgnoringCase("run");
+  }
+
+  @Test
+  void an_entry_with_a_result_needs_all_its_choices_and_numbers() throws Exception {
+    ConfigSources whole =
+        new ConfigSources()
+            .text(SEARCH, "test")
+            .assignment("start-with=[{a=2,nas.result{loss=0.25}}]");
+    assertThat(whole.resolve().settings().startingPoints().get(0).result().orElseThrow().reward())
+        .isEqualTo(-0.25);
+
+    Map.of(
+            "{nas.result{loss=1}}",
+            "no choice for a",
+            "{a=2,nas.result{size=1}}",
+            "its result has no number")
+        .forEach(
+            (entry, reason) ->
+                assertThatThrownBy(
+                        () ->
+                            new ConfigSources()
+                                .text(SEARCH, "test")
+                                .assignment("start-with=[" + entry + "]")
+                                .resolve())
+                    .hasMessageContaining(reason));
   }
 
   @Test

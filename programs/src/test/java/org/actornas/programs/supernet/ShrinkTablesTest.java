@@ -1,0 +1,81 @@
+package org.actornas.programs.supernet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.actornas.analysis.evidence.ResultTable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ShrinkTablesTest {
+  @TempDir private Path run;
+
+  private void write(String file, String json) throws IOException {
+    Files.createDirectories(run.resolve(file).resolveSibling(""));
+    Files.writeString(run.resolve(file), json);
+  }
+
+  private static String layers(double flops, int parameters, int width) {
+    return """
+        {"bounds": [0.25, 0.5], "flops": %s, "parameters": %d, "layers": {"stem": [64, 32], "block": [128, %d]},
+         "original": {"numbers": {"loss": 0.5, "test_loss": 0.75, "flops": 3.3e6, "parameters": 999600}}}
+        """
+        .formatted(flops, parameters, width);
+  }
+
+  @BeforeEach
+  void writeFinals() throws IOException {
+    write(
+        "best/finals.json",
+        """
+        {"winner": {}, "yardstick": {}, "entrants": [
+          {"name": "fewer blocks", "bracket": 1, "folder": "best/front-2", "numbers": {"loss": 0.7}},
+          {"name": "uniform pruning", "bracket": 0, "folder": "", "numbers": {"loss": 0.9}},
+          {"name": "", "bracket": 0, "folder": "best", "numbers": {"loss": 0.6, "test_loss": 0.8}}]}
+        """);
+  }
+
+  @Test
+  void each_bound_has_a_row_of_numbers_and_a_column_of_widths() throws IOException {
+    write("best/layers.json", layers(1.534e6, 77_800, 96));
+    write("best/latency.json", "{\"rows\": 8, \"original_ms\": 10.0, \"ms\": 0.75}");
+    write("best/front-2/layers.json", layers(808e3, 950, 0));
+
+    List<ResultTable> tables = ShrinkTables.read(run);
+
+    assertThat(tables.get(0).rows())
+        .map(row -> String.join(" | ", row))
+        .containsExactly(
+            "original | 0.5000 | 0.7500 | 3.3M (100%) | 1M (100%) | 10 (100%) | -",
+            "within 0.5, searched | 0.6000 | 0.8000 | 1.53M (46%) | 77.8k (8%) | 0.75 (8%) | best/",
+            "within 0.25, fewer blocks | 0.7000 | - | 808k (24%) | 950 (0%) | - | best/front-2/");
+    assertThat(tables.get(1).head())
+        .containsExactly("layer", "original", "within 0.5", "within 0.25");
+    assertThat(tables.get(1).rows())
+        .containsExactly(
+            List.of("stem", "64", "32", "32"), List.of("block", "128", "96", "skipped"));
+  }
+
+  @Test
+  void a_run_whose_files_have_only_the_groups_has_no_tables() throws IOException {
+    write("best/layers.json", "{\"size\": 0.5, \"widths\": {\"0\": 12}, \"skipped\": []}");
+
+    assertThat(ShrinkTables.read(run)).isEmpty();
+  }
+
+  @Test
+  void only_the_commands_of_the_function_count_as_a_shrink() {
+    assertThat(
+            Stream.of(
+                    "sh -c eval \"${ACTORNAS_RELAY:?only actornas.shrink can continue this search}\"",
+                    "python3 -m actornas.shrink_job job.pickle",
+                    "python3 shrink.py")
+                .map(ShrinkTables::isItsCommand))
+        .containsExactly(true, true, false);
+  }
+}
