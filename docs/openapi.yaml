@@ -964,6 +964,18 @@ components:
             stage: {enum: [controller, derivation, retraining, finals]}
             result: {$ref: "#/components/schemas/Result"}
             value: {$ref: "#/components/schemas/Number", description: of the objective}
+        tables:
+          type: array
+          description: the problem's own tables, for display. A finished shrink has its models and the widths of their layers
+          items:
+            type: object
+            required: [name, title, caption, head, rows]
+            properties:
+              name: {type: string}
+              title: {type: string}
+              caption: {type: string}
+              head: {type: array, items: {type: string}}
+              rows: {type: array, items: {type: array, items: {type: string}}}
         finals:
           type: [object, "null"]
           description: the models of the finals, for display; null unless they have several settings, a front or a yardstick
