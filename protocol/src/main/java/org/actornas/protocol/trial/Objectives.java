@@ -68,6 +68,20 @@ public record Objectives(
         .toList();
   }
 
+  /** The {@link #names} for which a report has no number. */
+  public List<String> missingIn(Report report) {
+    return Stream.concat(
+            all().stream().filter(one -> Double.isNaN(one.of(report))).map(Objective::name),
+            constraints.stream().filter(one -> Double.isNaN(one.of(report))).map(Constraint::name))
+        .distinct()
+        .toList();
+  }
+
+  /** Gives a report from elsewhere the reward of the main objective. */
+  public Report rewarded(Report report) {
+    return report.rewarded(-main.cost(main.of(report)));
+  }
+
   /** Whether there are further objectives or constraints. */
   public boolean hasTradeOffs() {
     return !others.isEmpty() || !constraints.isEmpty();

@@ -16,14 +16,12 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.actornas.controller.task.StartingPoint;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.Requirements;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
-import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
@@ -178,19 +176,11 @@ final class StartWith {
     Double given = numbers.remove(Objective.REWARD.name());
     double reward = given != null ? given : -numbers.getOrDefault("loss", Double.NaN);
     Report report = Report.of(reward, Report.NamedNumber.all(numbers));
-    List<String> missing =
-        Stream.concat(
-                objectives.all().stream()
-                    .filter(one -> Double.isNaN(one.of(report)))
-                    .map(Objective::name),
-                objectives.constraints().stream()
-                    .filter(one -> Double.isNaN(one.of(report)))
-                    .map(Constraint::name))
-            .toList();
+    List<String> missing = objectives.missingIn(report);
     if (!missing.isEmpty()) {
       throw new IllegalArgumentException("its result has no number " + String.join(", ", missing));
     }
-    return report.rewarded(-objectives.main().cost(objectives.main().of(report)));
+    return objectives.rewarded(report);
   }
 
   /** Reads one entry that must have every active decision. */

@@ -9,12 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.InvalidArchitectureException;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.protocol.trial.Constraint;
-import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
@@ -107,13 +104,9 @@ public final class EarlierResults {
         misfits.merge("the results have no number " + lacking.get(), 1, Integer::sum);
         return;
       }
-      Objective main = objectives.main(); // the earlier search may have had another one
-      var unused =
-          ranking.add(
-              Trial.of(
-                  used++,
-                  architecture,
-                  report.hasFailed() ? report : report.rewarded(-main.cost(main.of(report)))));
+      // the earlier search may have had another main objective
+      Report rewarded = report.hasFailed() ? report : objectives.rewarded(report);
+      var unused = ranking.add(Trial.of(used++, architecture, rewarded));
     } catch (InvalidArchitectureException e) {
       misfits.merge(String.valueOf(e.getMessage()), 1, Integer::sum);
     }
@@ -121,13 +114,7 @@ public final class EarlierResults {
 
   /** A stopped trial needs only the main objective, and a failed one no number at all. */
   private Optional<String> lackingNumber(Report report) {
-    return Stream.concat(
-            objectives.all().stream()
-                .filter(one -> Double.isNaN(one.of(report)))
-                .map(Objective::name),
-            objectives.constraints().stream()
-                .filter(one -> Double.isNaN(one.of(report)))
-                .map(Constraint::name))
+    return objectives.missingIn(report).stream()
         .filter(
             name ->
                 report.isComplete()
