@@ -41,7 +41,7 @@ final class TrialFailures {
   private boolean hasMalfunction;
   private String lastInvalid = "";
 
-  /** Whether the program itself has given a result. Those of start-with say nothing about it. */
+  /** Whether the program itself has given a result. */
   private boolean hasResult;
 
   /** The trials of this process that ended normally without a result. */
@@ -75,7 +75,7 @@ final class TrialFailures {
 
   private void note(Trial trial) {
     hasMalfunction |= trial.result().hasMalfunctioned();
-    hasResult |= !trial.result().hasFailed() && !trial.isGiven();
+    hasResult |= trial.hasOwnResult();
     if (trial.result().isInvalid()) {
       lastInvalid = trial.result().failure();
     }

@@ -57,6 +57,11 @@ public record Trial(Position position, Architecture architecture, Report result,
     return origin.worker().equals(Origin.GIVEN);
   }
 
+  /** Whether the search's program has given a result. A given one says nothing about it. */
+  public boolean hasOwnResult() {
+    return !result().hasFailed() && !isGiven();
+  }
+
   public Phase stage() {
     return position.stage();
   }

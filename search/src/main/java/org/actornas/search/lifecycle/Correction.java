@@ -10,6 +10,7 @@ import java.util.List;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
@@ -32,14 +33,16 @@ final class Correction {
 
   private static boolean hasResult(Path run) {
     try {
-      return Runs.at(run).history(warning -> {}).stream()
-          .anyMatch(trial -> !trial.result().hasFailed() && !trial.isGiven());
+      return Runs.at(run).history(warning -> {}).stream().anyMatch(Trial::hasOwnResult);
     } catch (IOException e) {
       return true; // what cannot be read may have results
     }
   }
 
-  /** Deletes the state of the search. After a kill on the way, the run lacks only failed trials. */
+  /**
+   * Deletes the state of the search. Call it before config.conf changes: after a kill on the way,
+   * the run then lacks only failed trials, and has no checkpoint that contradicts its settings.
+   */
   static void forgetTrials(Path run, FileChanges files) throws IOException {
     files.delete(RunFile.FACTS.in(run));
     for (RunFile folder : List.of(RunFile.CHECKPOINTS, RunFile.CURVES)) {

@@ -210,15 +210,11 @@ public final class LifeCycle {
           || Run.isSubmitted(run.path())
           || Widening.differs(stored.settings(), config.settings())) {
         FileChanges files = FileChanges.unfenced();
+        SearchParts parts = new SearchParts(config.settings(), run.path(), workload);
         if (isCorrected) {
           Correction.forgetTrials(run.path(), files);
         }
-        replace(
-            run,
-            stored,
-            new SearchParts(config.settings(), run.path(), workload),
-            config.runText(),
-            files);
+        replace(run, stored, parts, config.runText(), files);
         files.delete(RunFile.CLUSTER_SEARCH.in(run.path()));
         isPending = false;
       }
