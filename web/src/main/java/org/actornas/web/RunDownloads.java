@@ -170,11 +170,15 @@ final class RunDownloads {
     List<Path> files = new ArrayList<>(RECORD.stream().map(file -> file.in(folder)).toList());
     try {
       files.addAll(SmallerModelFiles.files(folder));
+    } catch (DamagedFileException e) {
+      // the reader of the copy names the damage
+    }
+    try {
       if (Files.isRegularFile(RunFile.POLICY.in(folder), NOFOLLOW_LINKS)) {
         files.addAll(new PolicyFile(folder).files());
       }
     } catch (DamagedFileException e) {
-      // the reader of the copy names the damage
+      // as above
     }
     return zip(
         run.name() + "-record",

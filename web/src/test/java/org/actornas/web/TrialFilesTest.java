@@ -136,6 +136,21 @@ class TrialFilesTest {
   }
 
   @Test
+  void damaged_finals_do_not_keep_the_policy_out_of_the_record() throws Exception {
+    Path other = TunedRun.withLosses(folder.resolve("damaged"));
+    String hash = "a".repeat(64);
+    Files.createDirectories(other.resolve("best"));
+    Files.createDirectories(other.resolve("checkpoints"));
+    Files.writeString(other.resolve("best/finals.json"), "{");
+    Files.writeString(other.resolve("checkpoints/" + hash + ".bin"), "");
+    Files.writeString(
+        other.resolve("checkpoints/policy.json"),
+        "{\"version\": 1, \"policy_version\": 1, \"variables\": \"%s\"}".formatted(hash));
+
+    assertThat(files("record?run=damaged")).anyMatch(name -> name.contains(hash));
+  }
+
+  @Test
   void long_output_comes_in_parts_that_split_no_character() throws Exception {
     write("evaluations/2/stdout.txt", "x".repeat(TrialOutput.MOST_BYTES - 1) + "é!");
 
