@@ -18,7 +18,7 @@ from torch.utils._pytree import tree_leaves
 
 
 class LibraryModelsTest(unittest.TestCase):
-    def check(self, build, groups, blocks):
+    def check(self, build, groups, blocks, least=0.25):
         model, loss, data = build()
         before = {name: tensor.clone() for name, tensor in model.state_dict().items()}
         prepared = prepare(model, loss, data)
@@ -40,7 +40,7 @@ class LibraryModelsTest(unittest.TestCase):
             prepared.original, *call.args, **call.kwargs
         )
         self.assertAlmostEqual(share, space.share(shape))
-        self.assertTrue(0.15 < share <= 0.3, share)
+        self.assertTrue(least < share <= 0.3, share)
         self.assertEqual(sum(one.numel() for one in loaded.parameters()), elastic.cost("parameters", shape))
         for rows in 1, 5:
             fewer = call.each(lambda one, rows=rows: one[:rows])
@@ -65,7 +65,8 @@ class LibraryModelsTest(unittest.TestCase):
 
     def test_llama(self):
         groups = {"model.embed_tokens": 32, "model.layers.0.self_attn.q_proj": 2, "model.layers.1.mlp.gate_proj": 96}
-        _, loaded = self.check(shrink_models.llama, groups, ["model.layers.1"])
+        # Its width moves in steps of whole heads.
+        _, loaded = self.check(shrink_models.llama, groups, ["model.layers.1"], least=0.2)
         longer = torch.ones(2, 15, dtype=torch.long)
         self.assertEqual(loaded(input_ids=longer, attention_mask=longer, labels=longer).logits.shape, (2, 15, 20))
 

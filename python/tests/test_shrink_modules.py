@@ -148,6 +148,17 @@ class OwnClassTest(ModuleCase):
         warnings.simplefilter("error", UserWarning)
         self.assertRaisesRegex(UserWarning, "did not use layers.2.weight", self.smaller, build)
 
+    def test_a_model_with_bare_parameters_is_restored(self):
+        class Bare(nn.Module):
+            def __init__(self):
+                super().__init__()
+                self.first, self.last = nn.Parameter(torch.randn(16, 8)), nn.Parameter(torch.randn(3, 16))
+
+            def forward(self, x):
+                return F.linear(F.linear(x, self.first).relu(), self.last)
+
+        self.assertLess(len(self.smaller(lambda: (Bare(), *TASK)).first), 16)
+
     def test_another_original_is_rejected(self):
         self.smaller(shrink_models.lenet)
         other = shrink_models.LeNet()

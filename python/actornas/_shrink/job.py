@@ -101,7 +101,7 @@ class Job:
         elastic = self.space.elastic
         widths = {group: shape.widths[group] for group in elastic.groups_in(shape.skipped)}
         described: dict[str, Any] = {"widths": widths, "skipped": sorted(shape.skipped)}
-        if self.original and self.layers:
+        if self.original:
             untraced = self.original["numbers"]["parameters"] - elastic.cost("parameters", elastic.full())
             described |= {
                 "bounds": list(self.bounds),
@@ -109,7 +109,7 @@ class Job:
                 "parameters": round(elastic.cost("parameters", shape) + untraced),
                 "layers": {
                     layer: [own[name].shape[dim] if name in own else 0 for own in (elastic.program.tensors, tensors)]
-                    for layer, (name, dim) in self.layers.items()
+                    for layer, (name, dim) in (self.layers or {}).items()
                 },
                 "original": self.original,
             }
