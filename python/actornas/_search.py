@@ -29,10 +29,10 @@ from ._client.progress import Progress
 from ._client.results import (
     Trials,
     concluded,
-    last_failure,
     load,
     warn_of_old_trials,
     warn_of_stored,
+    with_last_failure,
 )
 from ._function.calls import Calls
 from ._function.server import COMMAND, FunctionServer
@@ -203,7 +203,7 @@ def run(
                 raise wrong_argument(error, file) from None
             warn_of_stored(f"in {folder}")
         except SearchError as error:
-            raise SearchError("\n".join([f"{error}{last_failure(folder)}", *notes.tracebacks[-1:]])) from None
+            raise SearchError("\n".join([with_last_failure(str(error), folder), *notes.tracebacks[-1:]])) from None
         if quiet:
             for text in notes.tracebacks:
                 warn(text)

@@ -133,13 +133,13 @@ def warn_of_old_trials(place: str, count: int) -> None:
     )
 
 
-def last_failure(run: str | os.PathLike[str], cluster: str | None = None) -> str:
-    """Returns a line to add to the error of a search, if its last trial has failed."""
+def with_last_failure(message: str, run: str | os.PathLike[str], cluster: str | None = None) -> str:
+    """Returns the message of a failed search, with the reason why its last trial has failed."""
     with contextlib.suppress(SearchError):
         trials = load(run, cluster=cluster)
-        if trials and trials[-1]["failure"]:
-            return f"\nThe last trial: {trials[-1]['failure']}"
-    return ""
+        if trials and (reason := trials[-1]["failure"]) and reason not in message:
+            return f"{message}\nThe last trial: {reason}"
+    return message
 
 
 def warn_of_stored(place: str) -> None:

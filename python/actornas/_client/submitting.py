@@ -20,7 +20,7 @@ from .launcher import (
     wrong_argument,
 )
 from .nas_warnings import NasWarnings
-from .results import Trials, last_failure, load, warn_of_old_trials, warn_of_stored
+from .results import Trials, load, warn_of_old_trials, warn_of_stored, with_last_failure
 
 # Exit codes of nas.
 _FAILED, _MISSING, _REJECTED, _STOPPED = 5, 7, 11, 12
@@ -84,7 +84,7 @@ def _wait(command: list[str], keys: Mapping[str, object] | None, cluster: str, n
                     raise SearchError(f"A user has stopped the search {name}. Repeat the call to continue.") from None
                 if nas.exit_code() == _FAILED:
                     status = json.loads(checked(call("status", "--json", f"--core={cluster}", name)).stdout)
-                    raise SearchError(f"{status['message']}{last_failure(name, cluster)}") from None
+                    raise SearchError(with_last_failure(status["message"], name, cluster)) from None
                 if nas.exit_code() == _REJECTED or isinstance(error, ConfigurationError):
                     raise wrong_argument(error, file) from None
                 raise

@@ -35,27 +35,33 @@ class Calls:
         """Returns the variables of a fresh process, from those that nas has set."""
         return dict(given)
 
-    def run(self, out: TextIO, err: TextIO) -> int:
-        """Returns the exit code that a program would have."""
+    def run(self, out: TextIO, err: TextIO, before_work: Callable[[], None] = lambda: None) -> int:
+        """Returns the exit code that a program would have. What `before_work` prints or raises belongs to no trial."""
         Current.streams, Current.decode, Current.holds = (out, err), self._declared.decode, not self._reads_prints
-        try:
-            with contextlib.ExitStack() as stack:
-                if self.has_patterns and sys.stdout is not out:
-                    stack.enter_context(contextlib.redirect_stdout(cast(TextIO, _Tee(sys.stdout, out))))
-                    stack.enter_context(contextlib.redirect_stderr(cast(TextIO, _Tee(sys.stderr, err))))
-                for choices in trials():
-                    with contextlib.suppress(TrialEnded):
-                        self._call(choices, out, err)
-        except Exception as error:  # noqa: BLE001 - any failure of the user's function is that of one trial
-            self.failed(error, err)
-            return 1
-        return 0
+        waiting = trials()
+        while True:
+            try:
+                choices = next(waiting, None)
+            except Exception as error:  # noqa: BLE001 - nas repeats the trial
+                return self.failed(error, err)
+            if choices is None:
+                return 0
+            before_work()
+            try:
+                with contextlib.suppress(TrialEnded), contextlib.ExitStack() as stack:
+                    if self.has_patterns and sys.stdout is not out:
+                        stack.enter_context(contextlib.redirect_stdout(cast(TextIO, _Tee(sys.stdout, out))))
+                        stack.enter_context(contextlib.redirect_stderr(cast(TextIO, _Tee(sys.stderr, err))))
+                    self._call(choices, out, err)
+            except Exception as error:  # noqa: BLE001 - any failure of the user's function is that of one trial
+                return self.failed(error, err)
 
-    def failed(self, error: Exception, err: TextIO) -> None:
-        """Shows the exception that is being handled to nas and to the caller."""
+    def failed(self, error: Exception, err: TextIO) -> int:
+        """Shows the exception that is being handled to nas and to the caller. Returns the exit code."""
         with contextlib.suppress(OSError):
             traceback.print_exc(file=err)
             self.notes.add_exception(error)
+        return 1
 
     def _call(self, choices: dict[str, Any], out: TextIO, err: TextIO) -> None:
         Current.reported = {}

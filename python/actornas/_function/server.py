@@ -91,23 +91,26 @@ class FunctionServer:
                 elif self._fresh:
                     self._start(relay, self._fresh, nas)
                 else:
-                    self._run_here(relay)
-            self._calls.notes.show_new()
-            nas.warnings.raise_new()
+                    self._run_here(relay, nas)
+            self._warn(nas)
+
+    def _warn(self, nas: NasProcess) -> None:
+        self._calls.notes.show_new()
+        nas.warnings.raise_new()
 
     def close(self) -> None:
         self._listener.close()
         for pid in list(self._children):
             self._reap(pid, kill=True)
 
-    def _run_here(self, relay: _Relay) -> None:
+    def _run_here(self, relay: _Relay, nas: NasProcess) -> None:
         variables, folder = dict(os.environ), os.getcwd()
         # The caller may itself be a trial.
         outer = Current.streams, Current.stop, Current.decode, Current.holds, Current.reported
         try:
             _set_variables(relay.variables)
             with contextlib.suppress(TrialEnded), _ending_with(relay) as done, self._signs_of_life(relay):
-                code = self._calls.run(relay.streams[0], relay.streams[1])
+                code = self._calls.run(relay.streams[0], relay.streams[1], lambda: self._warn(nas))
                 done.set()
                 relay.tell("exit", code)
         finally:

@@ -215,20 +215,21 @@ class JobCalls(Calls):
             return dict(given)
         return {name: value for name, value in given.items() if name != _VISIBLE} | self._visible
 
-    def run(self, out: TextIO, err: TextIO) -> int:
+    def run(self, out: TextIO, err: TextIO, before_work: Callable[[], None] = lambda: None) -> int:
+        before_work()
         try:
             with torch.enable_grad():
                 self._job.serve()
         except Exception as error:  # noqa: BLE001 - nas repeats the task, and at last ends the search
-            self.failed(error, err)
-            return 1
+            return self.failed(error, err)
         return 0
 
 
 def main(file: str) -> None:
     if not Path(file).exists():
         sys.exit(
-            f"This node lacks {file}. A file above 5 MiB is not sent, so call shrink() in a folder that the nodes share."
+            f"This node lacks {file}. A file above 5 MiB is not sent, "
+            "so call shrink() in a folder that the nodes share."
         )
     job: Job = pickle.loads(Path(file).read_bytes())
     job.serve()
