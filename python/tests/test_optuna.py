@@ -79,19 +79,26 @@ class OptunaTest(SearchCase):
         self.assertEqual((back.direction.name, back.trials[0].intermediate_values[2]), ("MINIMIZE", 1))
 
     def test_a_quiet_search_raises_each_warning_of_nas_once(self):
+        seen = []
+
         def objective(choices):
             actornas.report(auc=0.5, step=6)
+            seen.append(sum(one.category is UserWarning for one in raised))
+            time.sleep(0.3)
             return choices["dropout"]
 
         with warnings.catch_warnings(record=True) as raised:
             warnings.simplefilter("always")
-            trials = actornas.search(objective, {"dropout": {"min": 0, "max": 1}}, early_stopping=1, quiet=True)
+            trials = actornas.search(
+                objective, {"dropout": {"min": 0, "max": 1}, "n": [1, 2]}, early_stopping=1, quiet=True
+            )
 
         texts = [str(one.message) for one in raised if one.category is UserWarning]
         self.assertEqual(len(texts), 2, texts)
         self.assertIn("'dropout' takes only the integers", texts[0])
         self.assertIn("so nothing is stopped", texts[1])
         self.assertEqual({one.filename for one in raised}, {__file__})
+        self.assertEqual(seen[-1], 2, seen)
         self.assertRegex((trials.folder / "config.conf").read_text(), 'timeout-counts = "?silence')
 
     def test_a_wrong_name_costs_three_trials_and_the_same_run_takes_the_right_one(self):
@@ -104,7 +111,9 @@ class OptunaTest(SearchCase):
 
             return actornas.search(objective, {"x": range(100)}, evaluations=5, name="run", quiet=True, **more)
 
-        self.assertRaisesRegex(actornas.SearchError, '"accuracy".* in objectives', search)
+        with self.assertRaisesRegex(actornas.SearchError, '"accuracy".* in objectives') as caught:
+            search()
+        self.assertNotIn("The last trial", str(caught.exception))
         self.assertEqual(len(trained), 3)
         trials = search(objectives={"accuracy": "max"}, settings={"evaluation.timeout": "2h"})
 
@@ -167,6 +176,26 @@ class TranslationTest(SearchCase):
         of_optuna = frame.add_prefix("params_").rename(columns={"params_loss": "value"})
         self.assertEqual(self.entries(of_optuna, objectives=[{"name": "loss", "goal": "min"}]), expected)
         self.assertRaisesRegex(actornas.ConfigurationError, "value needs a goal", self.entries, of_optuna)
+
+    def test_lists_in_a_column_do_not_decide_the_decimal_sign(self):
+        rows = ["größe,optimizer,hidden,loss", '8,adam,"64,32",1.234', '16,adam,"32,16",0.95']
+        Path("runs.csv").write_text("\n".join(rows), encoding="utf-8")
+
+        self.assertEqual([one["nas"]["result"]["loss"] for one in self.entries("runs.csv")], [1.234, 0.95])
+
+    def test_a_wrong_decision_is_named(self):
+        for wrong in {"low": 1, "high": 9}, 8:
+            with self.assertRaisesRegex(actornas.ConfigurationError, "'units'.* min and max"):
+                actornas.search(min, {"units": wrong}, results=[{"units": 8, "loss": 1}], evaluations=1)
+
+    def test_the_objectives_of_a_study_are_not_swapped(self):
+        study = optuna.create_study(directions=["minimize"] * 2)
+        with warnings.catch_warnings(action="ignore"):
+            study.set_metric_names(["latency", "error"])
+        goals = configuration.goals({"loss": "min", "latency": "min"})
+
+        with self.assertRaisesRegex(actornas.ConfigurationError, "'latency', 'error'.*'loss', 'latency'"):
+            self.entries(study, objectives=goals)
 
     def test_rows_that_do_not_fit_are_named_by_their_lines(self):
         rows = [

@@ -46,6 +46,6 @@ def _of_scipy(name: str, distribution: Any) -> dict[str, Any]:
     is_shifted = len(getattr(distribution, "args", ())) > 2 or "loc" in getattr(distribution, "kwds", ())
     if family == "uniform" or (family in ("loguniform", "reciprocal") and not is_shifted):
         return {"min": float(f"{low:.12g}"), "max": float(f"{high:.12g}"), "log": family != "uniform"}
-    # Equally likely choices keep the shape of any other distribution.
+    # Equally likely choices keep the shape of any other distribution, unless it is discrete.
     is_discrete = hasattr(getattr(distribution, "dist", distribution), "pmf") and all(one % 1 == 0 for one in values)
     return {"choices": list(dict.fromkeys(int(one) if is_discrete else float(f"{one:.6g}") for one in values))}

@@ -66,6 +66,13 @@ class _Reader:
         self.goals = [one.get("goal", "min") for one in objectives]
         self.wanted = list(dict.fromkeys(str(one["name"]) for one in [*objectives, *keys.get("constraints", ())]))
         self._decisions: Sequence[Row] = keys["search-space.decisions"]
+        for one in self._decisions:
+            is_range = all(isinstance(one.get(end), numbers.Real) for end in ("min", "max"))
+            if "name" not in one or not (isinstance(one["choices"], Iterable) if "choices" in one else is_range):
+                raise ConfigurationError(
+                    f"The space has the decision {one!r:.200}. It needs a name, and a list of choices or the numbers "
+                    "min and max."
+                )
 
     def rows(self, results: Any) -> dict[str, Row]:
         if isinstance(results, (str, os.PathLike)):
@@ -82,7 +89,13 @@ class _Reader:
 
     def _of_study(self, study: Any) -> dict[str, Row]:
         objectives, names = self.wanted[: len(self.goals)], study.metric_names or []
-        names = names if set(names) == set(objectives) else objectives
+        if set(names) != set(objectives):
+            if any(name in objectives and name != ours for name, ours in zip(names, objectives)):
+                raise ConfigurationError(
+                    f"results is a study with the objectives {names}, but the search has {objectives}. "
+                    "Give objectives with the names or in the order of the study."
+                )
+            names = objectives
         goals = [one.name.lower()[:3] for one in study.directions]
         if len(goals) != len(names) or dict(zip(names, goals)) != dict(zip(objectives, self.goals)):
             raise ConfigurationError(

@@ -41,7 +41,8 @@ def read(file: Path, matches: Callable[[list[str]], int]) -> dict[str, dict[str,
     # 1,234 may be a thousand and more, so other numbers must show which sign the file has.
     clear = [field for row, _ in body for field in row if not _THOUSANDS.fullmatch(field)]
     commas, points = (sum(bool(one.fullmatch(field)) for field in clear) for one in (_WITH_COMMA, _WITH_POINT))
-    decimals = _WITH_COMMA if commas > points else _WITH_POINT if points or delimiter != ";" else _INTEGER
+    has_commas = commas > points and not (points and delimiter == ",")  # there, "64,32" is a list
+    decimals = _WITH_COMMA if has_commas else _WITH_POINT if points or delimiter != ";" else _INTEGER
     # Unquoted decimal commas would shift the columns.
     return {f"line {number}": {} if any(row[len(header) :]) else _cells(header, row, decimals) for row, number in body}
 
