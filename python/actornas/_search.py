@@ -203,7 +203,8 @@ def run(
                 raise wrong_argument(error, file) from None
             warn_of_stored(f"in {folder}")
         except SearchError as error:
-            raise SearchError("\n".join([with_last_failure(str(error), folder), *notes.tracebacks[-1:]])) from None
+            message = str(error).replace("nas resume RUN --config FILE", f"search(..., name={folder.name!r})")
+            raise SearchError("\n".join([with_last_failure(message, folder), *notes.tracebacks[-1:]])) from None
         if quiet:
             for text in notes.tracebacks:
                 warn(text)

@@ -113,7 +113,7 @@ class OptunaTest(SearchCase):
 
         with self.assertRaisesRegex(actornas.SearchError, '"accuracy".* in objectives') as caught:
             search()
-        self.assertNotIn("The last trial", str(caught.exception))
+        self.assertRegex(str(caught.exception), r"search\(\.\.\., name='run'\)\.?$")
         self.assertEqual(len(trained), 3)
         trials = search(objectives={"accuracy": "max"}, settings={"evaluation.timeout": "2h"})
 
@@ -184,9 +184,12 @@ class TranslationTest(SearchCase):
         self.assertEqual([one["nas"]["result"]["loss"] for one in self.entries("runs.csv")], [1.234, 0.95])
 
     def test_a_wrong_decision_is_named(self):
-        for wrong in {"low": 1, "high": 9}, 8:
+        for wrong in {"low": 1, "high": 9}, {"min": 9, "max": 1}, 8:
             with self.assertRaisesRegex(actornas.ConfigurationError, "'units'.* min and max"):
                 actornas.search(min, {"units": wrong}, results=[{"units": 8, "loss": 1}], evaluations=1)
+
+        with self.assertRaisesRegex(actornas.ConfigurationError, "lr takes only integers"):
+            actornas.search(min, {"lr": {"min": 0, "max": 1}}, results=[{"lr": 0.1, "loss": 1}], evaluations=1)
 
     def test_the_objectives_of_a_study_are_not_swapped(self):
         study = optuna.create_study(directions=["minimize"] * 2)

@@ -68,10 +68,11 @@ class _Reader:
         self._decisions: Sequence[Row] = keys["search-space.decisions"]
         for one in self._decisions:
             is_range = all(isinstance(one.get(end), numbers.Real) for end in ("min", "max"))
+            is_range = is_range and one["min"] <= one["max"]
             if "name" not in one or not (isinstance(one["choices"], Iterable) if "choices" in one else is_range):
                 raise ConfigurationError(
                     f"The space has the decision {one!r:.200}. It needs a name, and a list of choices or the numbers "
-                    "min and max."
+                    "min and max, of which min is the lower."
                 )
 
     def rows(self, results: Any) -> dict[str, Row]:
@@ -200,6 +201,8 @@ def _choice(decision: Row, value: Any) -> Any:
         if math.isclose(steps, round(steps), rel_tol=0, abs_tol=1e-6):
             exact = decision["min"] + round(steps) * step if step else number
             return int(exact) if is_integer else float(f"{exact:.12g}") if step else exact
+        if is_integer and number % 1:
+            raise _Misfit(f"{decision['name']} takes only integers, because its min and max are integers", value)
     if _is_empty(value):
         raise _Misfit(f"No value for {decision['name']}")
     raise _Misfit(f"{decision['name']} is outside the space", value)

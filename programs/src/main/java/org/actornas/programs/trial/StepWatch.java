@@ -129,7 +129,7 @@ public final class StepWatch {
             ? " Its \"%s\" is on stderr.".formatted(scoring.stepName())
             : names.isEmpty() ? "" : " It has %s instead.".formatted(String.join(", ", quoted));
     return Optional.of(
-        "early stopping is on, but no result of the program has a number \"%1$s\", so nothing is stopped.%2$s Print lines like {\"%1$s\": 1, \"%3$s\": 0.5} on stdout, or set evaluation.step-name or evaluation.step-pattern"
+        "early stopping is on, but no result of the program has a number \"%1$s\", so nothing is stopped.%2$s Print lines like {\"%1$s\": 1, \"%3$s\": 0.5} on stdout, or set evaluation.step-name or evaluation.step-pattern. A Python function must call actornas.report with these numbers"
             .formatted(scoring.stepName(), found, scoring.mainName(Map.of())));
   }
 }
