@@ -8,6 +8,7 @@ from unittest import mock
 
 import shrink_models
 import torch
+from actornas._shrink import export
 from actornas._shrink.preparation import Preparation
 from actornas._shrink.search import Shrinking
 from actornas._supernet.flop_counter import flops
@@ -45,11 +46,17 @@ class SlowShrinkTest(SearchCase):
         model, loss, (images, labels) = shrink_models.resnet()
         train, valid = (DataLoader(TensorDataset(images[rows], labels[rows]), 8) for rows in (slice(40), slice(40, 48)))
 
-        with warnings.catch_warnings():
-            warnings.simplefilter("ignore")  # a busy machine may miss the bound
-            models = shrink(model, loss=loss, train=train, valid=valid, latency=0.9, minibatches=10, learning_rate=1e-3)
+        def latencies(modules, call, _, measure=export.latencies):
+            """Runs the real measurement, but no result depends on the clock. Each call has a fixed cost."""
+            self.assertGreater(min(measure(modules, call, 1)), 0)
+            return [flops(module, *call.args, **call.kwargs) / 1e9 + whole / 2 for module in modules]
 
-        self.assertLess(models[0].numbers["flops_share"], 1)
+        whole = flops(model, images[:8]) / 1e9
+        with mock.patch("actornas._shrink.export.latencies", latencies):
+            models = shrink(model, loss=loss, train=train, valid=valid, latency=0.7, minibatches=10, learning_rate=1e-3)
+
+        self.assertLessEqual(models[0].numbers["latency_share"], 0.7)
+        self.assertLessEqual(models[0].numbers["flops_share"], 0.55)
         self.assertEqual(models[0].load()(images).shape, (48, 5))
 
     def test_a_bound_on_latency_is_met_if_time_follows_the_flops(self):

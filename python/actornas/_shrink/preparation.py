@@ -299,6 +299,7 @@ class Preparation:
             raise ConfigurationError(
                 f"The bound {bound} cannot be met. The smallest model has a share of {least:.3g} "
                 f"of the {self.job.share_name.removesuffix('_share')}. {self.whole() or 'Choose a larger bound.'}"
+                + (" A busy machine distorts the times, so try again on a quiet one." if self.job.timed else "")
             )
         return found
 
