@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.actornas.deploy.command.SmallSearch;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,7 +55,6 @@ class PythonSupernetTest {
   }
 
   @Test
-  @Tag("slow")
   void the_weights_equal_those_of_a_plain_loop_after_kills_of_the_program_and_of_nas()
       throws Exception {
     assumeTrue(!PYTORCH.isEmpty(), "NAS_PYTORCH names no Python with PyTorch");

@@ -40,7 +40,6 @@ import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.Metric;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -177,14 +176,8 @@ class ProgramSearchTest {
     }
   }
 
-  @Test
-  @Tag("slow")
-  void a_thousand_workers_never_wait_for_each_other() {
-    workers_never_wait_for_each_other(1000, 500);
-  }
-
   @ParameterizedTest
-  @CsvSource({"1, 10", "3, 10", "64, 200"})
+  @CsvSource({"1, 10", "3, 10", "64, 200", "1000, 500"})
   void workers_never_wait_for_each_other(int workers, int stepsPerEpoch) {
     play(workers, stepsPerEpoch);
 

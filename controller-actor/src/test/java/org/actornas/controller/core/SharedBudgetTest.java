@@ -13,7 +13,6 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.Schedule;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,7 +61,6 @@ class SharedBudgetTest {
   }
 
   @Test
-  @Tag("slow")
   void the_time_holds_if_a_worker_is_lost_in_the_finals() {
     TimedTeam team = team(seconds(10_000), Schedule.ALTERNATING, 2);
     team.after(5_000 * TimedTeam.SECOND, () -> team.kill("w0"));
@@ -81,18 +79,9 @@ class SharedBudgetTest {
     assertThat(team.history).anyMatch(Objectives.PERPLEXITY::isWinner);
   }
 
-  @Test
-  void the_finals_follow_the_epoch_that_reaches_the_target() {
-    assertThatFinalsFollow(100, 1);
-  }
-
-  @Test
-  @Tag("slow")
-  void the_finals_follow_the_last_epoch_if_the_target_is_missed() {
-    assertThatFinalsFollow(99, 15);
-  }
-
-  private static void assertThatFinalsFollow(double target, int epochs) {
+  @ParameterizedTest
+  @CsvSource({"100, 1", "99, 15"})
+  void the_finals_follow_the_epoch_that_reaches_the_target(double target, int epochs) {
     TimedTeam team =
         team(
                 new Budget(0, Duration.ZERO, OptionalDouble.of(target), false),

@@ -84,7 +84,6 @@ class ClusterCodeTest {
   }
 
   @Test
-  @Tag("slow")
   void a_failed_search_resumes_with_corrected_code_and_its_files_leave_the_worker()
       throws Exception {
     NodeProcess worker = worker(1);

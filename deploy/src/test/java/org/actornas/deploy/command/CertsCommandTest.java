@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.actornas.cluster.security.ClusterTls;
 import org.actornas.cluster.security.NodeCertificates;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,7 +93,6 @@ class CertsCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Core_1", "WORKER.Two"})
-  @Tag("slow")
   void the_name_that_a_message_suggests_is_accepted(String wrong) {
     String message = certs(wrong, "--out=" + folder.resolve("certs")).err();
     Matcher suggestion = Pattern.compile("Did you mean (\\S+)\\?").matcher(message);

@@ -254,7 +254,6 @@ class DocumentationTest {
   }
 
   @Test
-  @Tag("slow")
   void the_guide_to_tuning_ends_with_a_result() throws Exception {
     assumeTrue(
         start("python3 --version", folder.resolve("version.txt")).waitFor() == 0, "needs Python");
@@ -265,7 +264,6 @@ class DocumentationTest {
   }
 
   @Test
-  @Tag("slow")
   void the_guide_to_supernets_ends_with_a_result() throws Exception {
     runAll(SUPERNET);
 

@@ -24,7 +24,6 @@ import org.actornas.runs.FinalsResult;
 import org.actornas.search.SmallRuns;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,7 +105,6 @@ class FinalsRunTest {
   }
 
   @Test
-  @Tag("slow")
   void four_workers_train_each_model_in_pairs_and_repeat_the_result() throws IOException {
     List<TrainingResult> results = new ArrayList<>();
     for (String name : List.of("a", "b")) {

@@ -35,7 +35,6 @@ import org.actornas.search.kept.KeptTrials;
 import org.actornas.search.lifecycle.RunDirectory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -127,7 +126,6 @@ class LifeCycleContractTest {
   }
 
   @Test
-  @Tag("slow")
   void a_longer_timeout_reaches_the_workers() throws Exception {
     Outcome outcome =
         everywhere(

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -107,7 +106,6 @@ class PartsRunTest {
   }
 
   @Test
-  @Tag("slow")
   void the_plain_lstm_is_the_model_of_a_run_whose_finalist_is_worse() throws IOException {
     String text = "It was late, and the King slept.\n".repeat(900);
     Path run = home.resolve("run");

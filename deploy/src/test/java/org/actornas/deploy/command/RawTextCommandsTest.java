@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.actornas.recurrent.scratch.BitsPerByte;
 import org.actornas.search.SmallRuns;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,7 +186,6 @@ class RawTextCommandsTest {
   }
 
   @Test
-  @Tag("slow")
   void a_short_time_limits_the_scored_splits_of_a_long_text(@TempDir Path folder)
       throws IOException {
     Path text =
