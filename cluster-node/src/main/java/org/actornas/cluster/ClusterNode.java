@@ -39,6 +39,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.actornas.cluster.hosting.NodeSettings;
+import org.actornas.cluster.hosting.UploadedCode;
 import org.actornas.cluster.log.LogCourier;
 import org.actornas.cluster.metrics.NodeMetrics;
 import org.actornas.protocol.HostProtocol;
@@ -48,6 +50,7 @@ import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.config.ClusterConfig;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.lifecycle.WorkFolders;
 import org.actornas.web.KnownHosts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -152,13 +155,11 @@ public final class ClusterNode {
   private void begin(String code, NodeParts parts, Function<ActorSystem<?>, Route> pages)
       throws SearchFailedException, InterruptedException {
     ClusterConfig cluster = settings.cluster();
-    SubmittedRuns searches =
-        new SubmittedRuns(
-            settings,
-            name,
-            code,
-            Runtime.getRuntime().availableProcessors(),
-            Clock.system(ZoneId.systemDefault()));
+    NodeSettings node =
+        new NodeSettings(settings, name, Runtime.getRuntime().availableProcessors());
+    SubmittedRuns searches = new SubmittedRuns(node, code, Clock.system(ZoneId.systemDefault()));
+    WorkFolders work =
+        new WorkFolders(node.folder().path(), String.valueOf(cluster.joining().seeds()));
     Map<String, String> runOfNode = new ConcurrentHashMap<>();
     ActorRef<HostProtocol> host =
         ClusterSingleton.get(system)
@@ -192,9 +193,9 @@ public final class ClusterNode {
       system.systemActorOf(CoreWatch.create(this::findAnotherCluster), "core-watch", Props.empty());
     }
     if (cluster.isWorker()) {
-      offerDevices(searches, host, parts);
+      offerDevices(new CrewPreparation(node, work), host, parts);
       system.systemActorOf(
-          Housekeeper.create(searches.work(), parts.trials(), host),
+          Housekeeper.create(work, parts.trials(), host),
           "housekeeper",
           DispatcherSelector.blocking());
     }
@@ -248,7 +249,7 @@ public final class ClusterNode {
         .toList();
   }
 
-  private void offerDevices(SubmittedRuns searches, ActorRef<HostProtocol> host, NodeParts parts) {
+  private void offerDevices(CrewPreparation crews, ActorRef<HostProtocol> host, NodeParts parts) {
     Behavior<WorkerHost.Command> workerHost =
         Behaviors.supervise(
                 WorkerHost.create(
@@ -256,8 +257,7 @@ public final class ClusterNode {
                         new NodeDescription(
                             name, self(), devices(), settings.cluster().access().allowPrograms()),
                         search ->
-                            searches.crew(
-                                search, parts.metrics()::transferredBytes, parts.trials()),
+                            crews.crew(search, parts.metrics()::transferredBytes, parts.trials()),
                         host,
                         settings.cluster().joining().leaveWhenIdle(),
                         this::end,

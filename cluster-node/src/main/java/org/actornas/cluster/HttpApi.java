@@ -29,6 +29,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.actornas.cluster.client.ClusterStatus;
 import org.actornas.cluster.client.CommandBody;
+import org.actornas.cluster.hosting.UploadedCode;
 import org.actornas.cluster.metrics.NodeMetrics;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.HostProtocol.Answered;

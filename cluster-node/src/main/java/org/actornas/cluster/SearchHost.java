@@ -120,12 +120,13 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
     this.partners = partners;
     this.background = new Background<>(context);
     this.nodes = new WorkerNodes(partners.cluster(), partners.nanoTime());
-    this.logs = new RunLogs(partners.searches().runs(), partners.nanoTime());
+    this.logs = new RunLogs(partners.searches().folder().path(), partners.nanoTime());
     try {
       this.searches = new SearchQueue(partners.atOnce());
-      this.book = new SavedQueue(partners.searches().runs(), searches);
+      this.book = new SavedQueue(partners.searches().folder().path(), searches);
     } catch (IOException e) {
-      LogEvent.RUNS_UNUSABLE.log(context.getLog(), partners.searches().runs(), FailureText.of(e));
+      LogEvent.RUNS_UNUSABLE.log(
+          context.getLog(), partners.searches().folder().path(), FailureText.of(e));
       throw e;
     }
     this.core = new SearchHostCore(searches, context::getLog);
@@ -219,13 +220,13 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
             .submittedBy(submit.submitter());
     if (saved(accepted, submit.replyTo())) {
       core.onAccepted(accepted);
-      if (partners.searches().needsPermission(accepted)) {
+      if (partners.searches().node().needsPermission(accepted)) {
         searches.search(begun.run()).ifPresent(LedSearch::onCommandFound);
       }
       submit.replyTo().tell(new Answered(true, begun.run()));
       act();
     } else {
-      partners.searches().discard(begun.run());
+      partners.searches().folder().discard(begun.run());
     }
     return this;
   }
@@ -237,7 +238,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
       apply(
           command,
           core.effectOf(
-              command, run -> RunFile.hasCheckpoints(partners.searches().directory(run))));
+              command, run -> RunFile.hasCheckpoints(partners.searches().folder().directory(run))));
     } else if (amending.add(command.run())) {
       background.run(
           () -> new Amended(command, partners.searches().reopening(command, book.fence())),
@@ -258,7 +259,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
       return;
     }
     background.run(
-        () -> new Removed(remove, partners.searches().remove(run, book.fence())),
+        () -> new Removed(remove, partners.searches().folder().remove(run, book.fence())),
         reason ->
             new Removed(
                 remove, new Answered(false, "%s cannot be deleted: %s".formatted(run, reason))));
@@ -280,7 +281,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
       if (searches.open().stream()
           .noneMatch(open -> open.saved().identity().equals(get.identity()))) {
         book.fence().require();
-        stage = partners.searches().stage(get.identity());
+        stage = partners.searches().folder().stage(get.identity());
       }
     } catch (IOException e) {
       // The node keeps its files while the folder of runs cannot be read.

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.cluster.hosting.WeightsLinks;
 import org.actornas.controller.Controller;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.NodeProtocol;
@@ -194,17 +195,18 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
     act(core.onOpened(search));
     ActorSystem<?> system = getContext().getSystem();
     WeightsServer weights =
-        searches.serve(
-            system,
-            actors.store(),
-            opened.parts(),
-            () ->
-                AskPattern.ask(
-                        actors.controller(),
-                        ControllerProtocol.GetStatus::new,
-                        SAVING_LIMIT,
-                        system.scheduler())
-                    .toCompletableFuture());
+        new WeightsLinks(searches.node())
+            .serve(
+                system,
+                actors.store(),
+                opened.parts(),
+                () ->
+                    AskPattern.ask(
+                            actors.controller(),
+                            ControllerProtocol.GetStatus::new,
+                            SAVING_LIMIT,
+                            system.scheduler())
+                        .toCompletableFuture());
     toClose.add(weights::close);
     host.tell(
         new Offered(

@@ -92,7 +92,7 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
 
   private record Retry() implements Command {}
 
-  private record WorkerSpeeds(
+  private record Crew(
       ActorRef<WorkerCrew.Command> ref, NodeProtocol.Assigned search, PreparedCrew prepared) {}
 
   private final Partners partners;
@@ -100,7 +100,7 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
   private final Background<Command> background;
   private final ActorRef<NodeProtocol> replyTo;
   private final WorkerHostCore core;
-  private Optional<WorkerSpeeds> crew = Optional.empty();
+  private Optional<Crew> crew = Optional.empty();
   private Optional<ActorRef<Ended>> ending = Optional.empty();
 
   private long tokensOfEarlierCrews;
@@ -208,7 +208,7 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
           getContext().spawn(message.prepared().actor().apply(rejections), "crew-" + ++crews);
       getContext().watch(ref);
       getContext().watch(message.search().controller());
-      crew = Optional.of(new WorkerSpeeds(ref, message.search(), message.prepared()));
+      crew = Optional.of(new Crew(ref, message.search(), message.prepared()));
       if (!core.failure().isEmpty()) {
         timers.startSingleTimer(new Retry(), RETRY_DELAY);
       }

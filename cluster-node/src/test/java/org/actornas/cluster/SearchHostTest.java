@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import org.actornas.cluster.hosting.NodeSettings;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.HostProtocol.Answered;
 import org.actornas.protocol.HostProtocol.Overview;
@@ -263,15 +264,16 @@ class SearchHostTest {
           SearchHost.create(
               new SearchHost.Partners(
                   new SubmittedRuns(
-                      new ConfigSources()
-                          .assignment("run.directory=\"" + runs + "\"")
-                          .assignment("cluster.weights-port=0")
-                          .resolve()
-                          .on(1)
-                          .settings(),
-                      "core",
+                      new NodeSettings(
+                          new ConfigSources()
+                              .assignment("run.directory=\"" + runs + "\"")
+                              .assignment("cluster.weights-port=0")
+                              .resolve()
+                              .on(1)
+                              .settings(),
+                          "core",
+                          1),
                       "code",
-                      1,
                       Clock.systemUTC()),
                   1,
                   () ->

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import org.actornas.cluster.hosting.NodeSettings;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.runs.HostedSearch;
@@ -41,15 +42,16 @@ class SearchLeaderTest {
             .formatted(SmallRuns.corpus(folder), String.join("\n", SmallRuns.settings()));
     SubmittedRuns runs =
         new SubmittedRuns(
-            new ConfigSources()
-                .assignment("run.directory=\"" + folder.resolve("runs") + "\"")
-                .assignment("cluster.weights-port=0")
-                .resolve()
-                .on(1)
-                .settings(),
-            "core",
+            new NodeSettings(
+                new ConfigSources()
+                    .assignment("run.directory=\"" + folder.resolve("runs") + "\"")
+                    .assignment("cluster.weights-port=0")
+                    .resolve()
+                    .on(1)
+                    .settings(),
+                "core",
+                1),
             "code",
-            1,
             Clock.systemUTC());
     runs.begin("run", config);
     ActorRef<SearchLeader.Command> leader =
@@ -67,14 +69,15 @@ class SearchLeaderTest {
     assertThat(offered.search().weights().port()).isPositive();
     leader.tell(new SearchLeader.Forward(new ControllerProtocol.StopSearch("enough")));
     host.expectMessageClass(SearchLeader.Over.class, PATIENCE);
-    assertThat(runs.directory("run").resolve("run.json")).doesNotExist();
+    assertThat(runs.folder().directory("run").resolve("run.json")).doesNotExist();
 
     leader.tell(new SearchLeader.Finish(List.of("cpu")));
 
     SearchLeader.Ended ended = host.expectMessageClass(SearchLeader.Ended.class, PATIENCE);
     assertThat(ended.stage()).isEqualTo(SearchStage.STOPPED);
     assertThat(ended.message())
-        .isEqualTo("the run is in %s; no architecture was evaluated", runs.directory("run"));
-    assertThat(runs.directory("run").resolve("run.json")).exists();
+        .isEqualTo(
+            "the run is in %s; no architecture was evaluated", runs.folder().directory("run"));
+    assertThat(runs.folder().directory("run").resolve("run.json")).exists();
   }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import org.actornas.checkpoint.Disk;
+import org.actornas.cluster.hosting.NodeSettings;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.SmallRuns;
 import org.actornas.search.config.ConfigSources;
@@ -26,14 +27,15 @@ class SubmittedRunsTest {
   void make() throws InvalidConfigException {
     searches =
         new SubmittedRuns(
-            new ConfigSources()
-                .assignment("run.directory=\"" + folder.resolve("runs") + "\"")
-                .resolve()
-                .on(1)
-                .settings(),
-            "core-1",
+            new NodeSettings(
+                new ConfigSources()
+                    .assignment("run.directory=\"" + folder.resolve("runs") + "\"")
+                    .resolve()
+                    .on(1)
+                    .settings(),
+                "core-1",
+                1),
             "code",
-            1,
             Clock.systemUTC());
   }
 
@@ -45,23 +47,23 @@ class SubmittedRunsTest {
   @Test
   void a_search_begins_with_a_folder_and_can_be_taken_back() throws Exception {
     searches.begin("run", config(1000));
-    assertThat(searches.directory("run").resolve("config.conf")).exists();
+    assertThat(searches.folder().directory("run").resolve("config.conf")).exists();
 
-    searches.discard("run");
+    searches.folder().discard("run");
 
-    assertThat(searches.directory("run")).doesNotExist();
+    assertThat(searches.folder().directory("run")).doesNotExist();
   }
 
   @Test
   void a_search_whose_folder_is_gone_does_not_begin_again() throws Exception {
     String config = config(8);
     searches.begin("run", config);
-    Path aside = Files.move(searches.directory("run"), folder.resolve("aside"));
+    Path aside = Files.move(searches.folder().directory("run"), folder.resolve("aside"));
 
     assertThatThrownBy(() -> searches.open("run", config))
         .isInstanceOf(SearchFailedException.class)
-        .hasMessageContainingAll("core-1", searches.directory("run") + " is gone");
-    assertThat(searches.directory("run")).doesNotExist();
+        .hasMessageContainingAll("core-1", searches.folder().directory("run") + " is gone");
+    assertThat(searches.folder().directory("run")).doesNotExist();
     assertThat(aside.resolve("config.conf")).exists();
   }
 
@@ -70,7 +72,7 @@ class SubmittedRunsTest {
     String config = config(8);
     searches.begin("run", config);
     // as if a release with another default and without search.race-size had accepted the search
-    Path stored = searches.directory("run").resolve("config.conf");
+    Path stored = searches.folder().directory("run").resolve("config.conf");
     Files.writeString(
         stored,
         Files.readString(stored)
@@ -80,7 +82,7 @@ class SubmittedRunsTest {
     SubmittedRuns.Ready ready = searches.open("run", config);
     ready.resources().storage().close();
 
-    assertThat(List.of(ready.parts().config(), searches.settings("run", ready.config())))
+    assertThat(List.of(ready.parts().config(), searches.node().of("run", ready.config())))
         .allSatisfy(
             settings ->
                 assertThat(settings.values())
@@ -92,7 +94,7 @@ class SubmittedRunsTest {
   private List<SearchConfig> opened(String config) throws Exception {
     SubmittedRuns.Ready ready = searches.open("run", config);
     ready.resources().storage().close();
-    return List.of(ready.parts().config(), searches.settings("run", ready.config()));
+    return List.of(ready.parts().config(), searches.node().of("run", ready.config()));
   }
 
   @Test
@@ -101,7 +103,7 @@ class SubmittedRunsTest {
     searches.begin("run", config);
     SearchConfig stored =
         new ConfigSources()
-            .run(searches.directory("run").resolve("config.conf"))
+            .run(searches.folder().directory("run").resolve("config.conf"))
             .resolve()
             .settings();
 
@@ -119,7 +121,7 @@ class SubmittedRunsTest {
     assertThatThrownBy(() -> searches.begin("run", large)).hasMessageContaining("at most 10000");
     assertThatThrownBy(() -> searches.begin("run", command)).hasMessageContaining("never closed");
     Files.writeString(
-        Files.createDirectories(searches.directory("run")).resolve("config.conf"),
+        Files.createDirectories(searches.folder().directory("run")).resolve("config.conf"),
         large + "nas.evaluation { kind = command, command = [\"sh p.sh it's $A|b\"] }");
 
     for (SearchConfig settings : opened(large + command)) {
@@ -145,7 +147,7 @@ class SubmittedRunsTest {
         .isInstanceOf(SearchFailedException.class)
         .hasMessageContainingAll("search.minibatches-per-lease is 5000", "at most 4032");
 
-    assertThat(Files.exists(searches.directory("run"))).isFalse();
+    assertThat(Files.exists(searches.folder().directory("run"))).isFalse();
   }
 
   @Test
@@ -160,18 +162,19 @@ class SubmittedRunsTest {
     String config = "nas.evaluation { kind = command, command = [echo] }\nnas.run.code = \"%s\"";
     String version = searches.uploads().save(new byte[] {1});
     searches.begin("first", config.formatted(version));
-    Disk.deleteAll(searches.runs().resolve(".uploads"));
+    Disk.deleteAll(searches.folder().path().resolve(".uploads"));
     searches.begin("repeated", config.formatted(version));
-    assertThat(searches.directory("repeated").resolve("code/" + version + ".zip")).hasSize(1);
+    assertThat(searches.folder().directory("repeated").resolve("code/" + version + ".zip"))
+        .hasSize(1);
     assertThatThrownBy(() -> searches.begin("other", config.formatted("0123456789ab")))
         .hasMessageContaining("no such snapshot");
-    assertThat(searches.directory("other")).doesNotExist();
+    assertThat(searches.folder().directory("other")).doesNotExist();
   }
 
   @Test
   void a_node_without_the_users_folder_finds_a_text_by_its_relative_path() throws Exception {
     String config =
         "nas { run.start-directory = /laptop/project, corpus.path = /laptop/project/pom.xml }";
-    assertThat(searches.settings("run", config).corpus().path()).isEqualTo("pom.xml");
+    assertThat(searches.node().of("run", config).corpus().path()).isEqualTo("pom.xml");
   }
 }

@@ -1,4 +1,4 @@
-package org.actornas.cluster;
+package org.actornas.cluster.hosting;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ import org.actornas.search.problem.SentText;
  * The snapshots that wait for their search. They are too large for a message, so they reach the
  * host through the folder of runs, which all core nodes share.
  */
-record UploadedCode(Path runs, Clock clock) {
+public record UploadedCode(Path runs, Clock clock) {
   private static final Duration KEPT = Duration.ofHours(1);
 
   private Path folder() {
@@ -28,7 +28,7 @@ record UploadedCode(Path runs, Clock clock) {
   }
 
   /** Saves a snapshot, and returns its version. */
-  synchronized String save(byte[] archive) throws IOException {
+  public synchronized String save(byte[] archive) throws IOException {
     for (Path old : Disk.list(Files.createDirectories(folder()))) {
       if (old.toFile().lastModified() < clock.millis() - KEPT.toMillis()) {
         Disk.deleteAny(old);
@@ -43,7 +43,7 @@ record UploadedCode(Path runs, Clock clock) {
    * Unpacks the text that a new search names, so that it can be checked. Returns the folder of
    * texts.
    */
-  synchronized Path staging(SearchConfig search) throws SearchFailedException {
+  public synchronized Path staging(SearchConfig search) throws SearchFailedException {
     takeText(search, folder());
     return folder();
   }
@@ -51,7 +51,7 @@ record UploadedCode(Path runs, Clock clock) {
   /**
    * Copies the snapshots that a search names into its run, from the uploads or from another run.
    */
-  void attach(SearchConfig search, Path run) throws SearchFailedException {
+  public void attach(SearchConfig search, Path run) throws SearchFailedException {
     take(search.shipping().version(), RunFile.CODE, RunFile.CODE.in(run));
     takeText(search, RunFile.TEXT.in(run));
   }

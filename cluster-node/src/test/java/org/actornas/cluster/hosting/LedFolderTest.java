@@ -1,4 +1,4 @@
-package org.actornas.cluster;
+package org.actornas.cluster.hosting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package org.actornas.cluster;
+package org.actornas.cluster.hosting;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
