@@ -155,7 +155,7 @@
                 <!-- Package-private classes in api.jar implement these internal interfaces,
                      which may move to other packages. -->
                 <ignoreMissingClassesByRegularExpressions>
-                  <ignoreMissingClassesByRegularExpression>org\.actornas\.(programs\.EvaluationMethod|search\.ProgressListener|controller\.strategy\.Explorer)</ignoreMissingClassesByRegularExpression>
+                  <ignoreMissingClassesByRegularExpression>org\.actornas\.(programs\.trial\.EvaluationMethod|search\.lifecycle\.ProgressListener|controller\.strategy\.Explorer)</ignoreMissingClassesByRegularExpression>
                 </ignoreMissingClassesByRegularExpressions>
                 <onlyModified>true</onlyModified>
                 <ignoreMissingOldVersion>false</ignoreMissingOldVersion>

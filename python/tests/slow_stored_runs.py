@@ -5,17 +5,23 @@ import sys
 from pathlib import Path
 
 from search_case import SearchCase
-from test_stored_runs import RELEASE, execute, history
+from test_stored_runs import RELEASE, WITH_PARTS, execute, history
 
 
 class StoredShrinkTest(SearchCase):
     def test_the_same_call_returns_the_stored_model_without_a_new_trial(self):
-        stored = RELEASE / "stored/shrink-finished"
+        self.assert_returns_stored_model(RELEASE, "True (5, 3) (5, 3)\n")
+
+    def test_a_stored_module_of_the_users_class_is_returned_and_restored(self):
+        self.assert_returns_stored_model(WITH_PARTS, "True Net True\n")
+
+    def assert_returns_stored_model(self, release, printed):
+        stored = release / "stored/shrink-finished"
         run = shutil.copytree(stored, Path("stored", stored.name))
 
-        ended = execute(sys.executable, RELEASE / "smaller.py", run.name)
+        ended = execute(sys.executable, release / "smaller.py", run.name)
 
-        self.assertEqual(ended.stdout, "True (5, 3) (5, 3)\n", ended.stderr)
+        self.assertEqual(ended.stdout, printed, ended.stderr)
         self.assertEqual(history(run), history(stored))
         weights = "best/weights.safetensors"
         self.assertEqual((run / weights).read_bytes(), (stored / weights).read_bytes())

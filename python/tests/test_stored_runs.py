@@ -16,6 +16,7 @@ from search_case import SearchCase
 
 STORED = Path(__file__).resolve().parents[2] / "deploy/src/test/stored"
 RELEASE = STORED / "format-15"
+WITH_PARTS = STORED / "format-15-parts"
 SPACE = {"lr": {"min": 1e-4, "max": 1.0, "log": True}, "layers": range(1, 6), "norm": [None, "layer"]}
 
 
@@ -30,6 +31,16 @@ class StoredRunsTest(SearchCase):
         for release, search in searches:
             with self.subTest(release=release.name, run=search["run"]):
                 self.assert_continues(release, search)
+
+    def test_a_larger_call_continues_a_search_that_began_with_given_results(self):
+        stored = WITH_PARTS / "stored/given-finished"
+        run = shutil.copytree(stored, Path("stored", stored.name))
+
+        ended = execute(sys.executable, WITH_PARTS / "given.py", run.name, "8")
+
+        self.assertEqual(ended.stdout, "11\n", ended.stderr)
+        self.assertEqual(history(run)[:9], history(stored))
+        self.assertNotIn(b"checkpoint-damaged", (run / "logs/local.jsonl").read_bytes())
 
     def assert_continues(self, release, search):
         stored = release / search["run"]

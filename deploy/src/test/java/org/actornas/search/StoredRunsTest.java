@@ -102,6 +102,7 @@ class StoredRunsTest {
       all.searches().forEach(search -> listed.add(search.run()));
       all.javaSearches().forEach(search -> listed.add(search.run()));
       all.pythonSearches().forEach(search -> listed.add(search.run()));
+      listed.addAll(all.givens());
       listed.addAll(all.shrinks());
       all.twins().forEach(twins -> listed.add(twins.run()));
       all.twins().forEach(twins -> listed.addAll(twins.killed()));
@@ -267,7 +268,8 @@ class StoredRunsTest {
             "run.directory=" + runs,
             "cluster.roles=core,worker",
             "cluster.directory=" + folder.resolve("node"),
-            "cluster.corpus-path=" + release.corpus(),
+            // without a corpus, the node must read the text that was sent to it
+            "cluster.corpus-path=" + (Files.exists(release.corpus()) ? release.corpus() : ""),
             "cluster.port=" + port,
             "cluster.seeds=127.0.0.1:" + port,
             "cluster.weights-port=0",
@@ -304,7 +306,14 @@ class StoredRunsTest {
     assertThat(RunFacts.read(run).complete()).isTrue();
     assertThat(RunFacts.read(run).epochs()).isEqualTo(search.epochs());
     List<String> lines = Files.readAllLines(run.resolve(HISTORY));
-    assertThat(lines).hasSize(search.lines());
+    if (Files.exists(RunFile.FINALS_RESULT.in(run))) {
+      assertThat(run.resolve("best/model.safetensors")).isNotEmptyFile();
+      assertThat(lines)
+          .filteredOn(line -> line.contains("\"stage\":\"controller\""))
+          .hasSize(search.lines());
+    } else {
+      assertThat(lines).hasSize(search.lines());
+    }
     assertThat(lines.subList(search.keptLines(), lines.size()))
         .noneMatch(line -> line.contains("\"failure\""));
     if (search.keptLines() > 0) {

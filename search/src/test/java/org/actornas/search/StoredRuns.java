@@ -18,8 +18,8 @@ import org.actornas.checkpoint.RunFile;
 
 /**
  * The runs that one release has stored, in a folder of {@code deploy/src/test/stored}. Beside the
- * runs, the folder has their {@code corpus}, their programs and an {@code expected.json} that lists
- * them.
+ * runs, the folder has their {@code corpus} or {@code book.txt}, their programs and an {@code
+ * expected.json} that lists them.
  */
 public record StoredRuns(Path folder) {
   private static final Path ALL = Path.of("..", "deploy", "src", "test", "stored");
@@ -33,7 +33,8 @@ public record StoredRuns(Path folder) {
 
   /**
    * The content of {@code expected.json}. Each {@code run} is a path in the release's folder.
-   * {@code python/tests/*_stored_runs.py} continue the Python searches and the shrinks.
+   * {@code python/tests/*_stored_runs.py} continue the Python searches, the searches with given
+   * results and the shrinks.
    *
    * @param slow the runs among the twins that only the slow tests continue
    */
@@ -41,6 +42,7 @@ public record StoredRuns(Path folder) {
       List<StoredSearch> searches,
       List<StoredSearch> javaSearches,
       List<StoredSearch> pythonSearches,
+      List<String> givens,
       List<String> shrinks,
       List<StoredTwins> twins,
       List<StoredTimedSearch> timed,
@@ -53,7 +55,8 @@ public record StoredRuns(Path folder) {
    * @param state the state that {@code nas ls} prints, or the stage on a cluster
    * @param epochs the number of epochs to continue to
    * @param keptLines the number of history lines that a resumed search keeps byte for byte
-   * @param lines the number of history lines at the end
+   * @param lines the number of history lines at the end. A search with finals counts only the
+   *     controller's, because another processor's rounding can lead to other finalists
    */
   record StoredSearch(String run, String state, int epochs, int keptLines, int lines) {}
 
@@ -115,13 +118,19 @@ public record StoredRuns(Path folder) {
     return folder.resolve("corpus").toAbsolutePath().normalize();
   }
 
+  Path book() {
+    return corpus().resolveSibling("book.txt");
+  }
+
   /** Copies a run into a folder, and makes the path of its corpus absolute. Returns the copy. */
   public Path copy(String run, Path into) throws IOException {
     Path copy = SmallRuns.copy(folder.resolve(run), into.resolve(Path.of(run).getFileName()));
     for (Path file : configurations(copy)) {
       Files.writeString(
           file,
-          Files.readString(file).replace("path = \"corpus\"", "path = \"%s\"".formatted(corpus())));
+          Files.readString(file)
+              .replace("path = \"corpus\"", "path = \"%s\"".formatted(corpus()))
+              .replace("path = \"book.txt\"", "path = \"%s\"".formatted(book())));
     }
     return copy;
   }
