@@ -80,10 +80,10 @@
     <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
-    <!-- slow tests do not run by default. This command runs them:
+    <!-- .ci/run adds the tests tagged main-job, and .ci/nightly the slow ones, as in
          ./mvnw verify -Dtest.groups=slow -Dtest.excluded-groups= -->
     <test.groups/>
-    <test.excluded-groups>slow</test.excluded-groups>
+    <test.excluded-groups>main-job,slow</test.excluded-groups>
     <!-- most tests end before the optimizing compiler would pay -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler>
     <!-- without maxPhysicalBytes=0, JavaCPP reads the size of the process at each allocation -->

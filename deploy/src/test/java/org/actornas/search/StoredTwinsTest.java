@@ -37,6 +37,8 @@ class StoredTwinsTest {
   private static final String FINALS = "best/finals.json";
   private static final String PYTHON = "/usr/bin/python3";
 
+  private static final StoredRuns PARTS = StoredRuns.named("format-15-parts");
+
   @TempDir private Path folder;
 
   static List<Arguments> finished() throws IOException {
@@ -104,6 +106,13 @@ class StoredTwinsTest {
           .isEqualTo(json(twin.resolve("best/architecture.json")));
       assertThatItHasTheModelsOf(twin, run);
     }
+  }
+
+  @Tag("main-job")
+  @Test
+  void a_killed_search_with_a_bound_and_parts_ends_like_its_twin() throws Exception {
+    a_killed_search_ends_like_its_finished_twin(
+        PARTS, "stored/text-killed-finals", PARTS.expected().twins().get(0));
   }
 
   @Tag("slow")
@@ -189,6 +198,29 @@ class StoredTwinsTest {
         .isCloseTo(
             json(run.resolve(FINALS)).at("/yardstick/test_perplexity").asDouble(),
             withinPercentage(0.01));
+  }
+
+  @Test
+  void a_model_of_subwords_with_parts_has_its_recorded_perplexity_and_writes() throws Exception {
+    Path model = PARTS.folder().resolve("model");
+    nas(
+        "corpus",
+        "--config",
+        PARTS.folder().resolve("text.conf"),
+        "--text",
+        PARTS.book(),
+        "--out",
+        folder.resolve("splits"));
+
+    String score = nas("score", "--json", "--streams", 2, model, folder.resolve("splits/test.txt"));
+
+    assertThat(RunFacts.JSON.readTree(score).path("perplexity").asDouble())
+        .isCloseTo(
+            json(model.resolve("result.json")).path("test_perplexity").asDouble(),
+            withinPercentage(0.01));
+    assertThat(nas("generate", model, "--prompt", "Chapter 1", "--tokens", 30))
+        .startsWith("Chapter 1")
+        .hasSizeGreaterThan(30);
   }
 
   private void assertThatTheWinnerScoresAndTrains(StoredRuns release, int epochs) throws Exception {

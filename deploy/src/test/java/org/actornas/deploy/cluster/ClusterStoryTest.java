@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A user on a laptop, whose nodes each have a folder of their own. */
-@Tag("slow")
+@Tag("main-job")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ClusterStoryTest {
   @RegisterExtension final TestCluster cluster = new TestCluster();

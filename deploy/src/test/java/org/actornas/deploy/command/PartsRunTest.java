@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.actornas.runs.RunFacts;
+import org.actornas.search.StoredRuns;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,6 +98,23 @@ class PartsRunTest {
         .contains("around the cell,performance", "-0.064,,,+0.004");
     assertThat(nas("train", run, "--epochs=3")).contains("+ copying");
     assertThat(run.resolve("best-of-finals-1")).doesNotExist();
+  }
+
+  @Tag("main-job")
+  @Test
+  void a_text_and_a_time_are_all_that_a_search_needs() throws IOException {
+    Path book = StoredRuns.named("format-15-parts").folder().resolve("book.txt");
+    Path run = home.resolve("run");
+
+    String summary = nas("run", "--text", book, "--time=40s", "--out", home, "--run-id=run");
+
+    assertThat(summary).contains("Chosen for this text", "bits per byte");
+    assertThat(
+            ConfigFactory.parseFile(run.resolve("plan.conf").toFile()).getList("nas.finals.rounds"))
+        .isNotEmpty();
+    assertThat(best("result.json").get("valid_perplexity").asDouble())
+        .isLessThan(RunFacts.read(run).corpus().orElseThrow().unigramPerplexity() / 2);
+    assertThat(nas("generate", run, "--prompt=Chapter 1", "--tokens=30")).startsWith("Chapter 1");
   }
 
   @Test
