@@ -18,7 +18,7 @@ import org.actornas.runs.HostedSearch;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.SearchActors;
-import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.ConfigChanges;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
@@ -189,10 +189,10 @@ final class SubmittedRuns {
     if (saved.isEmpty() || saved.get().stage().isOpen()) {
       return CommandEffect.unchanged(false, "there is no search " + run);
     }
-    ConfigSources.Changes changes =
+    ConfigChanges changes =
         command instanceof HostProtocol.Amend amend
-            ? new ConfigSources.Changes(amend.config(), amend.overrides())
-            : ConfigSources.Changes.NONE;
+            ? new ConfigChanges(amend.config(), amend.overrides())
+            : ConfigChanges.NONE;
     LifeCycle.amendHosted(
         new RunDirectory(run, runs.directory(run)),
         changes,

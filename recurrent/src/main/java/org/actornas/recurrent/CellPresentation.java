@@ -17,14 +17,12 @@ import org.actornas.recurrent.drawing.CellImage;
 import org.actornas.recurrent.drawing.CellSvg;
 import org.actornas.recurrent.form.ArchitectureForm;
 import org.actornas.recurrent.form.Cells;
-import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.report.CellReport;
 import org.actornas.runs.Note;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.Run;
 import org.actornas.runs.RunSnapshot;
-import org.jspecify.annotations.Nullable;
 
 /** Shows architectures as recurrent cells. */
 public class CellPresentation implements Presentation {
@@ -106,7 +104,7 @@ public class CellPresentation implements Presentation {
    * @param node what a node computes: {@code highway} or {@code plain}
    * @param output the nodes whose mean is the output: {@code leaves} or {@code all}
    * @param parents the index of each node's input node. Node 0 has no entry
-   * @param parts null unless the search has parts. An LSTM has no nodes
+   * @param parts empty unless the search has parts. An LSTM has no nodes
    */
   private record Structure(
       int nodes,
@@ -114,7 +112,7 @@ public class CellPresentation implements Presentation {
       String output,
       List<String> activations,
       List<Integer> parents,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Parts parts) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Object> parts) {}
 
   @Override
   public Optional<Object> structure(Architecture architecture) {
@@ -127,12 +125,12 @@ public class CellPresentation implements Presentation {
             cell.output().label(),
             IntStream.range(0, nodes).mapToObj(i -> cell.activation(i).label()).toList(),
             IntStream.range(1, nodes).mapToObj(cell::parent).toList(),
-            cells.hasParts() ? cell.parts() : null));
+            cells.layout().json(cell)));
   }
 
   @Override
   public String group(int decision) {
-    int ofCell = decision - cells.leading();
+    int ofCell = decision - cells.layout().leading();
     return ofCell < 0
         ? "parts"
         : RecurrentCell.isActivation(ofCell) ? "activations" : "connections";

@@ -12,10 +12,9 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.corpus.Quality;
-import org.actornas.recurrent.form.CellOutput;
-import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.recipe.ModelNumbers;
+import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.scratch.BitsPerByte;
-import org.actornas.recurrent.training.CellTrainee;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Judges the best cell of a search by its text, and puts the result into words and JSON. */
-record CellResult(Optional<Trial> best, CorpusFacts text) {
+record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text) {
   static final String TOKENS = "tokens";
 
   /** The keys of {@code nas run --json}. */
@@ -47,8 +46,8 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
       double medianValidPerplexity,
       @Nullable FinalsResult finals) {}
 
-  static CellResult of(Summary summary) {
-    return new CellResult(summary.best(), summary.result().corpus().orElseThrow());
+  static CellResult of(Recipe recipe, Summary summary) {
+    return new CellResult(recipe, summary.best(), summary.result().corpus().orElseThrow());
   }
 
   static String measuredOn(Trial trial) {
@@ -60,8 +59,8 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
     return trial.stage() == Phase.CONTROLLER;
   }
 
-  private static String notation(Trial cell) {
-    return RecurrentCell.ofSearch(cell.architecture(), CellOutput.LEAVES).toString();
+  private String notation(Trial cell) {
+    return recipe.cells().cell(cell.architecture()).toString();
   }
 
   private double perplexity() {
@@ -107,9 +106,10 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
   ValueTable table(Summary summary) {
     boolean isEarly = best.filter(CellResult::isOnMinibatch).isPresent();
     List<ValueTable.Row> rows = new ArrayList<>();
-    Optional<LstmComparison> finals = summary.result().finals().map(LstmComparison::new);
+    Optional<LstmComparison> finals =
+        summary.result().finals().map(recipe.contest()::models).map(LstmComparison::new);
     if (finals.isPresent()) {
-      String winner = fromScratch(finals.get().cell(CellTrainee.VALID_BITS));
+      String winner = fromScratch(finals.get().cell(ModelNumbers.VALID_BITS));
       rows.add(
           finals
               .get()
@@ -120,7 +120,7 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
           new ValueTable.Row(
               "LSTM",
               finals.get().lstm(PERPLEXITY.name()),
-              fromScratch(finals.get().lstm(CellTrainee.VALID_BITS))));
+              fromScratch(finals.get().lstm(ModelNumbers.VALID_BITS))));
       rows.add(
           new ValueTable.Row("best sample", summary.samples().values().min(), "shared weights"));
     } else {
@@ -149,7 +149,7 @@ record CellResult(Optional<Trial> best, CorpusFacts text) {
   Record json(Summary summary) {
     Summary.Samples samples = summary.samples();
     return new Perplexities(
-        best.map(CellResult::notation).orElse(null),
+        best.map(this::notation).orElse(null),
         perplexity(),
         best.map(cell -> isOnMinibatch(cell) ? "minibatch" : "whole-split").orElse("none"),
         samples.scored(),

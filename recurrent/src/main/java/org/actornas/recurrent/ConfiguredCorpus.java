@@ -18,6 +18,8 @@ import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.recurrent.scratch.model.Sizing;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.slf4j.Logger;
@@ -115,22 +117,26 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
   /** Checks that a model of these settings can be built within its bound. */
   static void requireModel(ScratchSettings training, int nodes, NodeForm nodeForm, Corpus corpus)
       throws SearchFailedException {
-    ScratchSettings.Sizes sizes = training.sizes();
+    Sizing sizing = training.sizing();
     int words = corpus.vocabulary().size();
-    requireSizes("nas.from-scratch", sizes.embeddingFor(words), sizes.hidden(), nodeForm, corpus);
-    long least =
-        training.shape(RecurrentCell.of(new int[2 * nodes - 1]), nodeForm, corpus).parameters();
-    if (sizes.parameters() > 0 && least > sizes.parameters()) {
+    requireSizes(
+        "nas.from-scratch",
+        sizing.embeddingFor(words),
+        sizing.givenHidden().orElse(1),
+        nodeForm,
+        corpus);
+    CellShape least = training.shape(RecurrentCell.of(new int[2 * nodes - 1]), nodeForm, corpus);
+    if (!sizing.allows(least)) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
           String.format(
               Locale.ROOT,
               "nas.from-scratch.parameters is %,d, but the smallest model for the %,d %s of %s has %,d. Raise --parameters, or lower corpus.vocabulary.max-size or a size that you have set",
-              sizes.parameters(),
+              sizing.bound().orElseThrow(),
               words,
               corpus.lexicon().units(),
               corpus.name(),
-              least));
+              least.parameters()));
     }
   }
 

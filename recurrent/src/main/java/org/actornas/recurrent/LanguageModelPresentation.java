@@ -19,10 +19,10 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.report.LanguageModelReport;
 import org.actornas.recurrent.report.TrainedBest;
 import org.actornas.recurrent.subword.TokenizerFile;
-import org.actornas.recurrent.training.CellTrainee;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
@@ -39,12 +39,22 @@ import org.slf4j.Logger;
 /** Shows cells that share the weights of a language model, and so have a perplexity and a text. */
 final class LanguageModelPresentation extends CellPresentation {
   private final LanguageModelSettings model;
-  private final CellTrainee.Recipe recipe;
+  private final Recipe recipe;
+  private final boolean hasFinals;
 
-  LanguageModelPresentation(LanguageModelSettings model, CellTrainee.Recipe recipe) {
+  LanguageModelPresentation(LanguageModelSettings model, Recipe recipe, boolean hasFinals) {
     super(model.cells(), Optional.empty());
     this.model = model;
     this.recipe = recipe;
+    this.hasFinals = hasFinals;
+  }
+
+  private LstmComparison comparison(FinalsResult finals) {
+    return new LstmComparison(recipe.contest().models(finals));
+  }
+
+  private Optional<FinalsTable> models(FinalsResult finals) {
+    return recipe.contest().models(finals).table();
   }
 
   @Override
@@ -59,13 +69,12 @@ final class LanguageModelPresentation extends CellPresentation {
         TrainedResult.read(run.folder()),
         finals.map(
             result ->
-                new LanguageModelReport.Comparison(
-                    new LstmComparison(result).sentence(), FinalsModels.table(result))));
+                new LanguageModelReport.Comparison(comparison(result).sentence(), models(result))));
   }
 
   @Override
   public Optional<FinalsTable> finalsTable(RunSnapshot run) {
-    return run.finals().flatMap(FinalsModels::table);
+    return run.finals().flatMap(this::models);
   }
 
   @Override
@@ -82,9 +91,10 @@ final class LanguageModelPresentation extends CellPresentation {
               facts.put("text", text.name());
               facts.putAll(text.shown());
             });
+    facts.put("recipe", recipe.name().label());
     facts.put("seed", Long.toString(run.plan().seed()));
-    boolean hasOwnSizes = !recipe.choices().isEmpty() || recipe.settings().sizes().hidden() == 0;
-    String whose = hasOwnSizes ? " of the shared model" : "";
+
+    String whose = recipe.choosesSizes() ? " of the shared model" : "";
     facts.put("hidden size" + whose, Integer.toString(model.hidden()));
     facts.put("cell nodes" + whose, Integer.toString(model.cells().nodes()));
     return facts;
@@ -116,7 +126,7 @@ final class LanguageModelPresentation extends CellPresentation {
             + " training from scratch. Perplexities are comparable only within a stage and an epoch,"
             + " so the finalists and the final candidates rank first, and then the cells of each epoch, the latest"
             + " first."
-            + (recipe.choices().isEmpty()
+            + (recipe.contest().choices().isEmpty()
                 ? ""
                 : " A finalist may have only the first nodes of its candidate. Until its training ends, it is scored on a part of the validation split."));
     return words;
@@ -151,7 +161,7 @@ final class LanguageModelPresentation extends CellPresentation {
   @Override
   public List<Note> notes(RunSnapshot run, List<Note> general) {
     List<Note> notes = new ArrayList<>();
-    Optional<LstmComparison> comparison = run.finals().map(LstmComparison::new);
+    Optional<LstmComparison> comparison = run.finals().map(this::comparison);
     comparison
         .flatMap(LstmComparison::choice)
         .ifPresent(choice -> notes.add(new Note("info", choice)));
@@ -159,7 +169,9 @@ final class LanguageModelPresentation extends CellPresentation {
         .map(both -> both.note(run.yardstick().map(Yardstick::value).orElse(Double.NaN)))
         .or(() -> missingWinner(run))
         .ifPresent(notes::add);
-    run.corpus().flatMap(text -> new CellResult(run.best(), text).note()).ifPresent(notes::add);
+    run.corpus()
+        .flatMap(text -> new CellResult(recipe, run.best(), text).note())
+        .ifPresent(notes::add);
     notes.addAll(super.notes(run, general));
     if (!notes.isEmpty() && run.plan().strategy() != StrategyName.RANDOM) {
       notes.add(
@@ -178,7 +190,7 @@ final class LanguageModelPresentation extends CellPresentation {
                   "best/ no longer has the model of the finals. Look for it in the folders best-of-finals-N/."))
           .filter(note -> run.state() == RunState.FINISHED);
     }
-    if (recipe.limits().budget() == 0 || run.corpus().isEmpty()) {
+    if (!hasFinals || run.corpus().isEmpty()) {
       return Optional.empty();
     }
     if (run.corpus().flatMap(run.problem()::finals).isEmpty()) {
@@ -208,7 +220,7 @@ final class LanguageModelPresentation extends CellPresentation {
         .finals()
         .ifPresent(
             finals -> {
-              LstmComparison comparison = new LstmComparison(finals);
+              LstmComparison comparison = comparison(finals);
               paragraphs.put(
                   "Result",
                   Stream.concat(comparison.choice().stream(), Stream.of(comparison.sentence()))
@@ -235,30 +247,28 @@ final class LanguageModelPresentation extends CellPresentation {
 
   @Override
   public ValueTable table(Summary summary) {
-    return CellResult.of(summary).table(summary);
+    return CellResult.of(recipe, summary).table(summary);
   }
 
   @Override
   public Optional<Record> json(Summary summary) {
-    return Optional.of(CellResult.of(summary).json(summary));
+    return Optional.of(CellResult.of(recipe, summary).json(summary));
   }
 
   @Override
   public String sentence(Summary summary, Trial best) {
-    String result = CellResult.of(summary).sentence(best);
+    String result = CellResult.of(recipe, summary).sentence(best);
     return result
         + summary
             .result()
             .finals()
-            .map(
-                finals ->
-                    (result.endsWith(".") ? " " : ". ") + new LstmComparison(finals).sentence())
+            .map(finals -> (result.endsWith(".") ? " " : ". ") + comparison(finals).sentence())
             .orElse(summary.run().complete() ? "" : "; there is no trained model yet");
   }
 
   @Override
   public void warn(Summary summary, Logger log) {
-    CellResult.of(summary).warn(log);
+    CellResult.of(recipe, summary).warn(log);
   }
 
   @Override
@@ -274,7 +284,7 @@ final class LanguageModelPresentation extends CellPresentation {
     }
     List<String> train = new ArrayList<>(List.of("train", run.toString()));
     int epochs = trainedEpochs(run);
-    if (epochs >= recipe.settings().limits().maxEpochs()) {
+    if (epochs >= recipe.training().limits().maxEpochs()) {
       train.addAll(List.of("--epochs", Integer.toString(2 * epochs)));
     }
     commands.put(isTrained ? "train it further" : "train the best cell", train);
@@ -289,10 +299,10 @@ final class LanguageModelPresentation extends CellPresentation {
         : List.of("generate", model.toString());
   }
 
-  private static boolean lstmWins(Path run) {
+  private boolean lstmWins(Path run) {
     try {
       return FinalsResult.read(run)
-          .map(LstmComparison::new)
+          .map(this::comparison)
           .filter(LstmComparison::lstmWins)
           .isPresent();
     } catch (IOException e) {

@@ -4,7 +4,6 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.recurrent.cell.Normalization;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.form.Cells;
-import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 
 /**
@@ -19,13 +18,13 @@ public record LanguageModelSettings(
     int bpttSteps,
     float initialRange,
     Extras extras) {
-  /**
-   * What the shared model has beyond that of the paper.
-   *
-   * @param timeWeight how much a model is charged for the time of its parts
-   */
-  public record Extras(
-      Normalization normalization, boolean memory, boolean sharesDepth, float timeWeight) {}
+  /** What the shared model has beyond that of the paper. */
+  public record Extras(Normalization normalization, boolean memory, boolean sharesDepth) {}
+
+  /** Whether the first nodes of each cell are trained as a cell too. */
+  boolean sharesDepth() {
+    return extras.sharesDepth() && !cells.layout().decidesDepth();
+  }
 
   /** Converts an architecture to a cell. */
   public RecurrentCell cell(Architecture architecture) {
@@ -36,7 +35,7 @@ public record LanguageModelSettings(
   public WeightsShape shape(int vocabulary) {
     return new WeightsShape(vocabulary, embedding, hidden, cells.nodes(), cells.nodeForm())
         .with(extras.normalization())
-        .with(cells.hasParts() ? Parts.ALL : Parts.NONE)
+        .with(cells.layout().sharedParts())
         .withMemory(extras.memory());
   }
 }

@@ -4,14 +4,15 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.recurrent.recipe.FinalsModels;
+import org.actornas.recurrent.recipe.ModelNumbers;
 import org.actornas.recurrent.scratch.BitsPerByte;
 import org.actornas.recurrent.speed.TimeGoal;
-import org.actornas.recurrent.training.CellTrainee;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
 
 /** Says how the winner of the finals compares with the LSTM. */
-record LstmComparison(FinalsResult finals) {
+record LstmComparison(FinalsModels models) {
 
   /** Two trainings of one model with different seeds often differ by up to this share. */
   private static final double NOISE = 0.03;
@@ -19,14 +20,18 @@ record LstmComparison(FinalsResult finals) {
   /** Two models are equally large if their numbers of parameters differ by at most this share. */
   private static final double SAME_SIZE = 0.03;
 
+  private FinalsResult finals() {
+    return models.finals();
+  }
+
   /** The share by which the cell's test perplexity is below the LSTM's; NaN without an LSTM. */
   private double gain() {
-    return 1 - cell(CellTrainee.TEST) / lstm(CellTrainee.TEST);
+    return 1 - cell(ModelNumbers.TEST) / lstm(ModelNumbers.TEST);
   }
 
   /** The share by which the LSTM has fewer parameters than the cell. */
   private double handicap() {
-    return 1 - lstm(CellTrainee.PARAMETERS) / cell(CellTrainee.PARAMETERS);
+    return 1 - lstm(ModelNumbers.PARAMETERS) / cell(ModelNumbers.PARAMETERS);
   }
 
   /** A win is good only if the LSTM is no smaller, and the cell also beats word frequencies. */
@@ -47,48 +52,44 @@ record LstmComparison(FinalsResult finals) {
     if (isPlain()) {
       return Optional.of("Chosen for this text: the plain LSTM.");
     }
-    return found()
+    return models
+        .found()
         .filter(any -> !lstmWins())
-        .map(one -> "Chosen for this text: %s.".formatted(FinalsModels.cell(one).description()));
-  }
-
-  /** The finalist with parts that was trained to the end. */
-  private Optional<FinalsResult.Model> found() {
-    return finals.models().stream()
-        .filter(one -> !one.yardstick() && one.minibatches() == finals.minibatches())
-        .findFirst()
-        .filter(any -> FinalsModels.hasParts(finals));
+        .map(one -> "Chosen for this text: %s.".formatted(models.cell(one).description()));
   }
 
   /** Whether the yardstick is the winner. */
   private boolean isPlain() {
-    return found().isPresent() && finals.winner().equals(finals.yardstick());
+    return models.found().isPresent() && finals().winner().equals(finals().yardstick());
   }
 
   /** The validation perplexity of the best finalist, if it has lost to the plain LSTM. */
   Optional<Double> runnerUp() {
-    return found().filter(any -> isPlain()).map(one -> one.number(Objective.PERPLEXITY.name()));
+    return models
+        .found()
+        .filter(any -> isPlain())
+        .map(one -> one.number(Objective.PERPLEXITY.name()));
   }
 
   private String noun() {
-    return found().isPresent() ? "model" : "cell";
+    return models.found().isPresent() ? "model" : "cell";
   }
 
   String sentence() {
     if (isPlain()) {
-      FinalsResult.Model rival = found().orElseThrow();
+      FinalsResult.Model rival = models.found().orElseThrow();
       return String.format(
           Locale.ROOT,
           "In the finals, the plain LSTM is better than the best finalist, %s, after the same %,d minibatches: validation perplexity %s against %s. So the LSTM is the run's model. Its test perplexity is %s.%s",
-          FinalsModels.cell(rival),
-          finals.minibatches(),
+          models.cell(rival),
+          finals().minibatches(),
           Objective.PERPLEXITY.text(lstm(Objective.PERPLEXITY.name())),
           Objective.PERPLEXITY.text(rival.number(Objective.PERPLEXITY.name())),
-          Objective.PERPLEXITY.text(lstm(CellTrainee.TEST)),
+          Objective.PERPLEXITY.text(lstm(ModelNumbers.TEST)),
           bits());
     }
-    String test = Objective.PERPLEXITY.text(cell(CellTrainee.TEST));
-    if (finals.yardstick().isEmpty()) {
+    String test = Objective.PERPLEXITY.text(cell(ModelNumbers.TEST));
+    if (finals().yardstick().isEmpty()) {
       return "In the finals, the found %s has a test perplexity of %s, but the LSTM could not be trained, so there is no comparison.%s"
           .formatted(noun(), test, bits());
     }
@@ -100,20 +101,20 @@ record LstmComparison(FinalsResult finals) {
             ? "better than"
             : gain() > 0 ? "not clearly better than" : "not better than",
         rival(),
-        finals.minibatches(),
+        finals().minibatches(),
         slowed(),
         test,
-        Objective.PERPLEXITY.text(lstm(CellTrainee.TEST)),
+        Objective.PERPLEXITY.text(lstm(ModelNumbers.TEST)),
         Math.abs(100 * gain()),
         gain() > 0 ? "lower" : "higher",
-        cell(CellTrainee.PARAMETERS),
-        lstm(CellTrainee.PARAMETERS),
+        cell(ModelNumbers.PARAMETERS),
+        lstm(ModelNumbers.PARAMETERS),
         hasModels()
-            ? cell(CellTrainee.SCORING_MICROSECONDS)
-            : 1e6 * cell(CellTrainee.SECONDS_PER_TOKEN),
+            ? cell(ModelNumbers.SCORING_MICROSECONDS)
+            : 1e6 * cell(ModelNumbers.SECONDS_PER_TOKEN),
         hasModels()
-            ? lstm(CellTrainee.SCORING_MICROSECONDS)
-            : 1e6 * cell(CellTrainee.LSTM_SECONDS_PER_TOKEN),
+            ? lstm(ModelNumbers.SCORING_MICROSECONDS)
+            : 1e6 * cell(ModelNumbers.LSTM_SECONDS_PER_TOKEN),
         bits(),
         estimate(),
         lstmWins()
@@ -124,22 +125,22 @@ record LstmComparison(FinalsResult finals) {
 
   /** A sentence on the bits per byte of a raw text, after a space; otherwise empty. */
   private String bits() {
-    if (Double.isNaN(cell(CellTrainee.TEST_BITS))) {
+    if (Double.isNaN(cell(ModelNumbers.TEST_BITS))) {
       return "";
     }
     return " The %s needs %s bits per byte of the test split, %sand gzip %s."
         .formatted(
             noun(),
-            BitsPerByte.text(cell(CellTrainee.TEST_BITS)),
-            finals.yardstick().isEmpty() || isPlain()
+            BitsPerByte.text(cell(ModelNumbers.TEST_BITS)),
+            finals().yardstick().isEmpty() || isPlain()
                 ? ""
-                : "the LSTM %s, ".formatted(BitsPerByte.text(lstm(CellTrainee.TEST_BITS))),
-            BitsPerByte.text(cell(CellTrainee.GZIP_BITS)));
+                : "the LSTM %s, ".formatted(BitsPerByte.text(lstm(ModelNumbers.TEST_BITS))),
+            BitsPerByte.text(cell(ModelNumbers.GZIP_BITS)));
   }
 
   /** Whether the finals chose the settings. Their table then shows the rates and the times. */
   private boolean hasModels() {
-    return !finals.models().isEmpty();
+    return !finals().models().isEmpty();
   }
 
   /** Whether the finals chose an LSTM that has a lower test perplexity than the cell. */
@@ -149,7 +150,9 @@ record LstmComparison(FinalsResult finals) {
 
   private String rival() {
     if (Math.abs(handicap()) <= SAME_SIZE) {
-      return found().isPresent() ? "a plain LSTM of the same size" : "an LSTM of the same size";
+      return models.found().isPresent()
+          ? "a plain LSTM of the same size"
+          : "an LSTM of the same size";
     }
     return String.format(
         Locale.ROOT,
@@ -169,18 +172,18 @@ record LstmComparison(FinalsResult finals) {
   }
 
   private String slowed() {
-    int order = Double.compare(cell(CellTrainee.LEARNING_RATE), lstm(CellTrainee.LEARNING_RATE));
+    int order = Double.compare(cell(ModelNumbers.LEARNING_RATE), lstm(ModelNumbers.LEARNING_RATE));
     return order == 0 || hasModels()
         ? ""
         : " (the %s needed a lower learning rate)".formatted(order < 0 ? "cell" : "LSTM");
   }
 
   double cell(String name) {
-    return Objects.requireNonNullElse(finals.winner().get(name), Double.NaN);
+    return Objects.requireNonNullElse(finals().winner().get(name), Double.NaN);
   }
 
   /** A number of the LSTM; NaN if it diverged. */
   double lstm(String name) {
-    return Objects.requireNonNullElse(finals.yardstick().get(name), Double.NaN);
+    return Objects.requireNonNullElse(finals().yardstick().get(name), Double.NaN);
   }
 }

@@ -15,11 +15,11 @@ import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.engine.EngineSettings;
 import org.actornas.recurrent.engine.WorkerEngine;
-import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.RecurrentSupernet;
+import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.speed.TimeCost;
@@ -27,8 +27,7 @@ import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.speed.TokenTimes;
 import org.actornas.recurrent.speed.TokenTimesFile;
 import org.actornas.recurrent.training.CellTrainee;
-import org.actornas.recurrent.training.CellVariants;
-import org.actornas.recurrent.training.PartsCost;
+import org.actornas.recurrent.training.Trainings;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.SearchFailedException;
@@ -41,18 +40,15 @@ import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.Problem;
 import org.actornas.worker.engine.Workload;
 
-/**
- * Finds the cell with the lowest perplexity in a language model whose weights all cells share.
- *
- * @param recipe the settings for all training from scratch
- */
+/** Finds the cell with the lowest perplexity in a language model whose weights all cells share. */
 public record RecurrentProblem(
     ConfiguredCorpus corpus,
     LanguageModelSettings model,
     Regularization regularization,
     SearchSettings schedule,
     Validation validation,
-    CellTrainee.Recipe recipe)
+    Recipe recipe,
+    Trainings trainings)
     implements Problem {
   /**
    * How cells are evaluated.
@@ -118,10 +114,10 @@ public record RecurrentProblem(
       throw ConfiguredCorpus.unusable(e.with(text.doubt()));
     }
     if (schedule.candidates().retrained() > 0) {
-      ConfiguredCorpus.requireForTraining(recipe.settings(), model.cells(), text);
-    } else if (recipe.limits().budget() > 0) {
-      int nodes = new CellVariants(recipe, model.cells(), text.vocabulary().size()).fewestNodes();
-      ConfiguredCorpus.requireModel(recipe.settings(), nodes, model.cells().nodeForm(), text);
+      ConfiguredCorpus.requireForTraining(recipe.training(), model.cells(), text);
+    } else if (trainings.finals().budget() > 0) {
+      int nodes = recipe.contest().fewestNodes();
+      ConfiguredCorpus.requireModel(recipe.training(), nodes, model.cells().nodeForm(), text);
     }
   }
 
@@ -133,20 +129,22 @@ public record RecurrentProblem(
 
   /** Returns the work on a corpus that fits. */
   public CorpusWorkload on(Corpus text) {
-    CounterRandom random = new CounterRandom(recipe.settings().seed());
+    CounterRandom random = new CounterRandom(recipe.training().seed());
     EngineSettings settings =
         new EngineSettings(
             sharedModel(text),
-            model.cells().output(),
+            model.cells(),
             validation.batch(),
             validation.splitStreams(),
             validation.gradients(),
             new EngineSettings.Reward(
-                schedule.controller().rewardScale(), partsCost(text.vocabulary().size())),
-            model.extras().sharesDepth() && !model.cells().hasParts());
+                schedule.controller().rewardScale(),
+                recipe.contest().cost(text.vocabulary().size())),
+            model.sharesDepth());
     Supernet supernet =
         new RecurrentSupernet(
             settings.model(),
+            model.cells().layout(),
             new InitialWeights(random, model.initialRange()),
             text.streams(Split.TRAIN, model.batch()).length());
     return new CorpusWorkload(text) {
@@ -158,7 +156,7 @@ public record RecurrentProblem(
             seat.session(),
             random,
             seat.progress(),
-            new CellTrainee.Bench(recipe, model.cells(), text, seat, System::nanoTime)::run,
+            new CellTrainee.Bench(recipe, trainings, text, seat, System::nanoTime)::run,
             timeCost(text, seat));
       }
 
@@ -174,17 +172,6 @@ public record RecurrentProblem(
     };
   }
 
-  private PartsCost partsCost(int vocabulary) {
-    if (!model.cells().hasParts()) {
-      return PartsCost.FREE;
-    }
-    CellShape lstm =
-        recipe
-            .settings()
-            .shape(RecurrentCell.lstm(Parts.NONE), model.cells().nodeForm(), vocabulary);
-    return new PartsCost(lstm.parameters(), model.extras().timeWeight());
-  }
-
   private Optional<TimeCost> timeCost(Corpus text, Workload.Seat seat) {
     if (!validation.time().counts()) {
       return Optional.empty();
@@ -194,7 +181,7 @@ public record RecurrentProblem(
         TokenTimesFile.load(
             runs,
             model.cells(),
-            recipe.settings(),
+            recipe.training(),
             text,
             seat.session(),
             seat.progress()::incrementAndGet);
@@ -207,14 +194,14 @@ public record RecurrentProblem(
         (double) model.bpttSteps() * model.batch(),
         (double) model.bpttSteps() * validation.batch(),
         text.validTokens(),
-        (double) recipe.retrainingEpochs() * text.trainTokens(),
-        recipe.settings().sizes().tokens() * variants(text).cost());
+        (double) trainings.retrainingEpochs() * text.trainTokens(),
+        recipe.training().sizes().tokens() * variants(text).cost());
   }
 
   /** A text that is too short for the settings of a training from scratch has no finals. */
   @Override
   public Optional<FinalsPlan> finals(CorpusFacts text) {
-    ScratchSettings settings = recipe.settings();
+    ScratchSettings settings = recipe.training();
     ScratchSettings.Sizes sizes = settings.sizes();
     long epoch = Streams.minibatchCount(text.trainTokens(), sizes.batch(), sizes.steps());
     int scored = Math.min(text.validTokens(), text.testTokens());
@@ -227,25 +214,26 @@ public record RecurrentProblem(
             * model.batch()
             * model.bpttSteps();
     return FinalsPlan.of(
-        recipe.limits(), searched / sizes.tokens(), settings.limits().maxEpochs() * epoch);
+        trainings.finals(), searched / sizes.tokens(), settings.limits().maxEpochs() * epoch);
   }
 
   @Override
   public Variants variants(CorpusFacts text) {
-    if (recipe.limits().budget() == 0) {
+    if (trainings.finals().budget() == 0) {
       return Variants.NONE;
     }
     RecurrentCell any = RecurrentCell.of(new int[2 * model.cells().nodes() - 1]);
     double weights = (double) new CellShape(any, model.shape(text.vocabulary())).parameters();
-    return new CellVariants(recipe, model.cells(), text.vocabulary())
-        .all(
+    return recipe
+        .contest()
+        .variants(
+            text.vocabulary(),
             weights * model.batch() * model.bpttSteps(),
-            2.0 * text.validTokens() + text.testTokens(),
-            partsCost(text.vocabulary()));
+            2.0 * text.validTokens() + text.testTokens());
   }
 
   @Override
   public Presentation presentation() {
-    return new LanguageModelPresentation(model, recipe);
+    return new LanguageModelPresentation(model, recipe, trainings.finals().budget() > 0);
   }
 }

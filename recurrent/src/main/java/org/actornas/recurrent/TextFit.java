@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.actornas.protocol.trial.NumberText;
 import org.actornas.recurrent.cell.Dropouts;
 import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.FinalsPlan;
 
@@ -45,6 +46,9 @@ public final class TextFit {
     /** Whether the user has left a key at its default. */
     boolean isDefault(String key);
 
+    /** Whether a key that the user sets leaves the defaults of its neighbours as they are. */
+    boolean areIndependent();
+
     /** Changes a key, unless the user has set it. */
     void set(String key, Object value);
   }
@@ -52,9 +56,21 @@ public final class TextFit {
   private final Keys keys;
   private final LongSupplier nanoTime;
 
+  /** The problem before any key is fitted. */
+  private final RecurrentProblem given;
+
+  private final Duration time;
+  private final boolean isRaw;
+  private final boolean fitsVocabulary;
+
   public TextFit(Keys keys, LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     this.keys = keys;
+    this.given = keys.problem();
+    this.time = given.schedule().budget().time();
+    this.isRaw = given.corpus().reading().isRaw();
+    this.fitsVocabulary =
+        keys.isDefault(VOCABULARY) && (isRaw || (!time.isZero() && !given.corpus().isGlosses()));
   }
 
   /**
@@ -64,61 +80,89 @@ public final class TextFit {
    * @throws SearchFailedException if the text cannot be read
    */
   public Optional<String> apply(int workers, boolean onGpu) throws SearchFailedException {
-    RecurrentProblem given = keys.problem();
-    Duration time = given.schedule().budget().time();
-    boolean isRaw = given.corpus().reading().isRaw();
-    boolean fitsVocabulary =
-        keys.isDefault(VOCABULARY) && (isRaw || (!time.isZero() && !given.corpus().isGlosses()));
-    if (parameters() == 0 || given.recipe().limits().budget() == 0) {
+    if (given.recipe().training().sizing().bound().isEmpty()
+        || given.trainings().finals().budget() == 0) {
       return Optional.of(
-              "note: this search has fixed sizes or no finals, so model and vocabulary do not follow from --time. See docs/finals.md")
+              "note: this search has fixed sizes or no finals, so model and vocabulary do not follow from --time. See docs/recipes.md")
           .filter(any -> fitsVocabulary && !time.isZero() && !given.corpus().isGlosses());
     }
     long began = nanoTime.getAsLong();
-    TextSurvey text =
-        isRaw
-            ? TextSurvey.of(given.corpus().raw(), given.corpus().maxVocabulary())
-            : TextSurvey.of(
-                (fitsVocabulary ? keys.problemWith(VOCABULARY, 0) : given).corpus().load());
-    int tokens = text.facts().trainTokens();
+    TextSurvey text = survey();
     Optional<FinalsPlan> plan = given.finals(text.facts());
     if (plan.isEmpty()) {
       return Optional.empty();
     }
-    // A vocabulary that is given needs room for a useful embedding.
-    int words = text.facts().vocabulary();
-    int least = fitsVocabulary ? 0 : LEAST_PER_WORD * words;
     TextRules rules;
     if (time.isZero()) {
-      keys.set(PARAMETERS, Math.max(least, parameters()));
-      rules =
-          new TextRules(
-              tokens,
-              (double) plan.get().total()
-                  * given.recipe().settings().sizes().tokens()
-                  * parameters());
+      rules = fitSizeToPlan(text, plan.get());
     } else {
-      // the search reads the text once more
-      double reading = 2 * (nanoTime.getAsLong() - began) / 1e9 + text.furtherSeconds();
-      if (reading > USUAL_READING) {
-        keys.set(READING, Math.round(reading) + " s");
-      }
+      allowForReading(text, (nanoTime.getAsLong() - began) / 1e9);
       int cores = onGpu ? CORES_OF_GPU : 1;
-      rules =
-          TextRules.within(
-              tokens, keys.problem().schedule().budget().time(), workers > 1 ? cores : cores / 2.0);
-      keys.set(PARAMETERS, Math.max(least, rules.parameters()));
-      rules
-          .mostScored(parameters(), Math.max(text.facts().validTokens(), text.facts().testTokens()))
-          .ifPresent(most -> keys.set(SCORED, most));
+      rules = fitSizeToTime(text, workers > 1 ? cores : cores / 2.0);
     }
-    if (fitsVocabulary) {
-      int most = text.vocabularyFor().applyAsInt(parameters());
-      keys.set(VOCABULARY, most);
-      words = most == 0 ? words : isRaw ? most : Math.min(most, words);
+    int words = fitVocabulary(text);
+    fitRegularization(rules);
+    fitScoreStreams(text.facts());
+    return Optional.of(line(text, rules, words));
+  }
+
+  private TextSurvey survey() throws SearchFailedException {
+    return isRaw
+        ? TextSurvey.of(given.corpus().raw(), given.corpus().maxVocabulary())
+        : TextSurvey.of((fitsVocabulary ? keys.problemWith(VOCABULARY, 0) : given).corpus().load());
+  }
+
+  private TextRules fitSizeToPlan(TextSurvey text, FinalsPlan plan) {
+    setParameters(text, parameters());
+    return new TextRules(
+        text.facts().trainTokens(),
+        (double) plan.total() * given.recipe().training().sizes().tokens() * parameters());
+  }
+
+  /** The search reads the text once more. */
+  private void allowForReading(TextSurvey text, double surveySeconds) {
+    double reading = 2 * surveySeconds + text.furtherSeconds();
+    if (reading > USUAL_READING) {
+      keys.set(READING, Math.round(reading) + " s");
     }
-    if (Stream.of("embedding", "input", "state", "output", "weights")
-        .allMatch(place -> keys.isDefault(DROPOUT + place))) {
+  }
+
+  /**
+   * @param cores how many cores the winner's device is worth
+   */
+  private TextRules fitSizeToTime(TextSurvey text, double cores) {
+    CorpusFacts facts = text.facts();
+    TextRules rules =
+        TextRules.within(facts.trainTokens(), keys.problem().schedule().budget().time(), cores);
+    setParameters(text, rules.parameters());
+    rules
+        .mostScored(parameters(), Math.max(facts.validTokens(), facts.testTokens()))
+        .ifPresent(most -> keys.set(SCORED, most));
+    return rules;
+  }
+
+  /** A vocabulary that is given needs room for a useful embedding. */
+  private void setParameters(TextSurvey text, int wanted) {
+    keys.set(
+        PARAMETERS,
+        Math.max(fitsVocabulary ? 0 : LEAST_PER_WORD * text.facts().vocabulary(), wanted));
+  }
+
+  /** Returns the size of the vocabulary. */
+  private int fitVocabulary(TextSurvey text) {
+    int words = text.facts().vocabulary();
+    if (!fitsVocabulary) {
+      return words;
+    }
+    int most = text.vocabularyFor().applyAsInt(parameters());
+    keys.set(VOCABULARY, most);
+    return most == 0 ? words : isRaw ? most : Math.min(most, words);
+  }
+
+  private void fitRegularization(TextRules rules) {
+    if (keys.areIndependent()
+        || Stream.of("embedding", "input", "state", "output", "weights")
+            .allMatch(place -> keys.isDefault(DROPOUT + place))) {
       Dropouts rates = Dropouts.around(rules.dropout(parameters()));
       Map.of(
               "embedding",
@@ -132,38 +176,41 @@ public final class TextFit {
           .forEach((place, rate) -> keys.set(DROPOUT + place, Double.valueOf(rate.toString())));
     }
     keys.set(DECAY, rules.weightDecay(parameters()));
-    if (given.model().cells().hasParts()) {
+  }
+
+  private void fitScoreStreams(CorpusFacts text) {
+    if (given.recipe().remembersTokens()) {
       int most = keys.problem().corpus().maxScored();
-      int shortest = Math.min(text.facts().validTokens(), text.facts().testTokens());
+      int shortest = Math.min(text.validTokens(), text.testTokens());
       keys.set(
           STREAMS,
           TextRules.scoreStreams(
               most == 0 ? shortest : Math.min(most, shortest),
-              given.recipe().settings().testStreams()));
+              given.recipe().training().testStreams()));
     }
+  }
+
+  private String line(TextSurvey text, TextRules rules, int words) {
     int scored = keys.problem().corpus().maxScored();
-    ScratchSettings fitted = keys.problem().recipe().settings();
-    return Optional.of(
-        String.format(
-            Locale.ROOT,
-            "the model for %s%,d tokens and about %s passes: at most %,d parameters, %,d %s, dropout %s%s%s%s",
-            isRaw ? "about " : "",
-            tokens,
-            passes(rules.passes(parameters())),
-            parameters(),
-            words,
-            text.units(),
-            fitted.regularization().dropouts().output(),
-            fitted.descent().adamW().map(adam -> ", weight decay " + adam.weightDecay()).orElse(""),
-            scored == given.corpus().maxScored()
-                ? ""
-                : String.format(
-                    Locale.ROOT,
-                    ". To save time, validation and test score %,d tokens each",
-                    scored),
-            !time.isZero() && rules.passes(parameters()) > USEFUL_PASSES
-                ? ". A text this short needs less --time"
-                : ""));
+    ScratchSettings fitted = keys.problem().recipe().training();
+    return String.format(
+        Locale.ROOT,
+        "the model for %s%,d tokens and about %s passes: at most %,d parameters, %,d %s, dropout %s%s%s%s",
+        isRaw ? "about " : "",
+        rules.tokens(),
+        passes(rules.passes(parameters())),
+        parameters(),
+        words,
+        text.units(),
+        fitted.regularization().dropouts().output(),
+        fitted.method().fitted(),
+        scored == given.corpus().maxScored()
+            ? ""
+            : String.format(
+                Locale.ROOT, ". To save time, validation and test score %,d tokens each", scored),
+        !time.isZero() && rules.passes(parameters()) > USEFUL_PASSES
+            ? ". A text this short needs less --time"
+            : "");
   }
 
   private static String passes(double passes) {
@@ -171,6 +218,6 @@ public final class TextFit {
   }
 
   private int parameters() {
-    return keys.problem().recipe().settings().sizes().parameters();
+    return keys.problem().recipe().training().sizing().bound().orElseThrow();
   }
 }

@@ -5,6 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.actornas.analysis.evidence.FinalsTable;
+import org.actornas.recurrent.form.CellOutput;
+import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.recipe.FinalsModels;
+import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.scratch.Choice;
+import org.actornas.recurrent.scratch.SmallTraining;
+import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.FinalsResult.Model;
 import org.junit.jupiter.api.Test;
@@ -47,7 +55,19 @@ class FinalsModelsTest {
         List.of());
   }
 
-  private final FinalsTable table = FinalsModels.table(finals(25)).orElseThrow();
+  /** Shows some finals as those of cells without parts. */
+  static FinalsModels models(FinalsResult finals) {
+    return Recipe.of(
+            new Cells(4, NodeForm.HIGHWAY, CellOutput.LEAVES),
+            SmallTraining.bounded(),
+            LstmSize.SAME_PARAMETERS,
+            List.of(Choice.values()),
+            0)
+        .contest()
+        .models(finals);
+  }
+
+  private final FinalsTable table = models(finals(25)).table().orElseThrow();
 
   @Test
   void the_chosen_models_are_those_that_ran_to_the_end() {
@@ -83,14 +103,14 @@ class FinalsModelsTest {
 
   @Test
   void the_comparison_has_the_times_of_the_table_and_takes_the_rates_as_choices() {
-    assertThat(new LstmComparison(finals(25)).sentence())
+    assertThat(new LstmComparison(models(finals(25))).sentence())
         .endsWith("4.0 microseconds per token against 3.0.")
         .doesNotContain("needed");
   }
 
   @Test
   void an_lstm_with_the_lower_perplexity_wins() {
-    assertThat(new LstmComparison(finals(23)).sentence())
+    assertThat(new LstmComparison(models(finals(23))).sentence())
         .contains("The LSTM wins.", "best/yardstick");
   }
 
@@ -100,8 +120,8 @@ class FinalsModelsTest {
         new FinalsResult(
             3, 4000, finals(23).winner(), finals(23).yardstick(), List.of(), List.of());
 
-    assertThat(FinalsModels.table(fixed)).isEmpty();
-    assertThat(new LstmComparison(fixed).sentence())
+    assertThat(models(fixed).table()).isEmpty();
+    assertThat(new LstmComparison(models(fixed)).sentence())
         .contains("needed a lower", "9.0 microseconds")
         .doesNotContain("best/yardstick");
   }

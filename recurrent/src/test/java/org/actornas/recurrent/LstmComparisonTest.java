@@ -24,6 +24,10 @@ class LstmComparisonTest {
         1000.0);
   }
 
+  private static LstmComparison comparison(FinalsResult finals) {
+    return new LstmComparison(FinalsModelsTest.models(finals));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "96, 200, good, is better than, 4.0 % lower",
@@ -34,7 +38,7 @@ class LstmComparisonTest {
   void only_a_cell_that_beats_the_noise_and_word_frequencies_is_good(
       double cell, double frequencies, String kind, String verdict, String difference) {
     Note note =
-        new LstmComparison(new FinalsResult(8, 500, model(cell), model(100), List.of(), List.of()))
+        comparison(new FinalsResult(8, 500, model(cell), model(100), List.of(), List.of()))
             .note(frequencies);
 
     assertThat(note.kind()).isEqualTo(kind);
@@ -44,8 +48,7 @@ class LstmComparisonTest {
   @Test
   void a_cell_does_not_win_against_an_lstm_that_diverged() {
     Note note =
-        new LstmComparison(new FinalsResult(8, 500, model(50), Map.of(), List.of(), List.of()))
-            .note(200);
+        comparison(new FinalsResult(8, 500, model(50), Map.of(), List.of(), List.of())).note(200);
 
     assertThat(note.kind()).isEqualTo("info");
     assertThat(note.text()).endsWith("so there is no comparison.");
@@ -62,7 +65,7 @@ class LstmComparisonTest {
   void the_verdict_says_how_large_the_lstm_is(
       double test, double parameters, String tone, String verdict) {
     LstmComparison comparison =
-        new LstmComparison(
+        comparison(
             new FinalsResult(
                 8,
                 5400,

@@ -31,6 +31,9 @@ import org.actornas.protocol.trial.Objectives;
  * @param version the format version, 1
  * @param id the run's name
  * @param strategy a name such as {@code enas-memory}
+ * @param recipe the name of the recipe; empty without a language model, and in the files of earlier
+ *     versions
+ * @param recipeNote which key has changed the defaults of others, and how; empty if none has
  * @param seed the seed of all random numbers
  * @param code the version and commit of the program
  * @param complete true if the search ran to its end; false if it was stopped
@@ -46,6 +49,8 @@ public record RunFacts(
     int version,
     String id,
     String strategy,
+    Optional<String> recipe,
+    Optional<String> recipeNote,
     long seed,
     String code,
     boolean complete,
@@ -113,7 +118,8 @@ public record RunFacts(
       }
       CorpusFacts.addOmittedKeys(json.path("corpus"));
       if (json instanceof ObjectNode object) {
-        List.of("objectives", "corpus").forEach(key -> object.putIfAbsent(key, object.nullNode()));
+        List.of("objectives", "corpus", "recipe", "recipe_note")
+            .forEach(key -> object.putIfAbsent(key, object.nullNode()));
         object.putIfAbsent("amounts", object.objectNode());
       }
       if (json.path("objectives") instanceof ObjectNode wanted) {

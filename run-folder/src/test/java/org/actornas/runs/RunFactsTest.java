@@ -47,6 +47,8 @@ class RunFactsTest {
             RunFacts.VERSION,
             "r",
             "enas",
+            Optional.of("fixed"),
+            Optional.empty(),
             1,
             "",
             true,

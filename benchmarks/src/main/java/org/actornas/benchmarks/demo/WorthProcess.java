@@ -19,6 +19,7 @@ import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.Part;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
@@ -40,7 +41,8 @@ public final class WorthProcess {
   private static final String TIME = "--time=90s";
 
   private static final int RANDOM_SAMPLES = 12;
-  private static final RecurrentCell BY_HAND = RecurrentCell.lstm(new Parts(true, false, 6400));
+  private static final RecurrentCell BY_HAND =
+      RecurrentCell.lstm(Parts.NONE.with(Part.COPYING, 6400));
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private WorthProcess() {}
@@ -156,8 +158,8 @@ public final class WorthProcess {
       task.put(Labelled.labelOf(split), corpus.tokens(split));
     }
     task.put("vocabulary", corpus.vocabulary().size());
-    task.put("parameters", settings.sizes().parameters());
-    task.put("embedding", settings.sizes().embeddingFor(corpus.vocabulary().size()));
+    task.put("parameters", settings.sizing().bound().orElseThrow());
+    task.put("embedding", settings.sizing().embeddingFor(corpus.vocabulary().size()));
     task.put("streams", settings.testStreams());
     task.put("seconds", seconds);
     task.put("seeds", SEEDS);

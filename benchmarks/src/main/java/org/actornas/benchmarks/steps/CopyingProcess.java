@@ -1,7 +1,6 @@
 package org.actornas.benchmarks.steps;
 
 import java.io.IOException;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.actornas.benchmarks.harness.PyTorch;
@@ -16,11 +15,11 @@ import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.Part;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.Choice;
 import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.model.AdamRecipe;
 import org.actornas.recurrent.scratch.model.CellModel;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.search.config.ConfigSources;
@@ -86,7 +85,7 @@ public final class CopyingProcess {
     Steps(ScratchSettings settings, int window, Corpus corpus) {
       CellShape shape =
           settings.shape(
-              RecurrentCell.lstm(new Parts(true, false, window)), NodeForm.HIGHWAY, corpus);
+              RecurrentCell.lstm(Parts.NONE.with(Part.COPYING, window)), NodeForm.HIGHWAY, corpus);
       CounterRandom random = new CounterRandom(1);
       int batch = settings.sizes().batch();
       this.settings = settings;
@@ -97,13 +96,10 @@ public final class CopyingProcess {
               shape,
               batch,
               settings.regularization(),
-              settings.descent().adamW(),
+              settings.method(),
               SessionSettings.singleThreaded(),
               random);
-      model.write(
-          CellModel.Weights.CURRENT,
-          AdamRecipe.initialWeights(shape, random, corpus.logFrequencies()));
-      model.writeMoments(Collections.nCopies(2, shape.initialWeights(random, 0)));
+      model.initialize(random, corpus::logFrequencies);
     }
 
     void next() {

@@ -11,7 +11,7 @@ import org.actornas.controller.finals.Finals;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.trial.Phase;
-import org.actornas.recurrent.training.CellTrainee;
+import org.actornas.recurrent.recipe.ModelNumbers;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.results.Effort;
 import org.actornas.search.config.SearchConfig;
@@ -62,6 +62,6 @@ record SimulatedSearch(List<Duration> epochs, Effort effort, SearchEnd end) {
 
   /** The loss of the search's model on the test split, in nats per token. */
   double testLoss() {
-    return Math.log(finals().winner().trial().result().number(CellTrainee.TEST));
+    return Math.log(finals().winner().trial().result().number(ModelNumbers.TEST));
   }
 }

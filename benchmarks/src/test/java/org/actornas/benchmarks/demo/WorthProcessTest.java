@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.RawText;
 import org.actornas.recurrent.corpus.Reading;
+import org.actornas.recurrent.form.Part;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
@@ -40,7 +41,8 @@ class WorthProcessTest {
 
     double plain = WorthProcess.train(settings, RecurrentCell.lstm(Parts.NONE), corpus, 10);
     double copying =
-        WorthProcess.train(settings, RecurrentCell.lstm(new Parts(true, false, 400)), corpus, 10);
+        WorthProcess.train(
+            settings, RecurrentCell.lstm(Parts.NONE.with(Part.COPYING, 400)), corpus, 10);
 
     assertThat(copying).isLessThan(plain / 2);
   }

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import org.actornas.cluster.client.CommandBody.Answer;
 import org.actornas.runs.json.JsonText;
 import org.actornas.runs.json.ObjectiveRow;
-import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.ConfigChanges;
 import org.actornas.search.logging.RecordedLog;
 import org.jspecify.annotations.Nullable;
 
@@ -217,7 +217,7 @@ public final class ClusterClient {
   }
 
   /** Continues an ended search with other settings. Returns the node's answer for the user. */
-  public String amend(String run, ConfigSources.Changes changes)
+  public String amend(String run, ConfigChanges changes)
       throws ClusterException, InterruptedException {
     return post(
         "/search/amend", new CommandBody(run, changes.file(), changes.commandLine(), null, null));

@@ -22,6 +22,7 @@ import org.actornas.programs.files.ProjectFiles;
 import org.actornas.programs.files.ScriptHash;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.RunState;
+import org.actornas.search.config.ConfigChanges;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
@@ -95,8 +96,7 @@ final class ProjectUpload {
    *
    * @param run a copy of the run
    */
-  Optional<String> resend(Path run, ConfigSources.Changes changes, boolean isAsked)
-      throws Exception {
+  Optional<String> resend(Path run, ConfigChanges changes, boolean isAsked) throws Exception {
     SearchConfig search =
         new ConfigSources().amending(RunFile.CONFIG.in(run), changes).resolve().settings();
     StartFolder start = new StartFolder(search);

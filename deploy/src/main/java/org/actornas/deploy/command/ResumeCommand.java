@@ -20,7 +20,7 @@ import org.actornas.runs.Run;
 import org.actornas.runs.RunState;
 import org.actornas.runs.SearchBook;
 import org.actornas.runs.SearchFailedException;
-import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.ConfigChanges;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.Runs;
 import org.actornas.search.lifecycle.LifeCycle;
@@ -214,16 +214,16 @@ final class ResumeCommand implements Callable<Integer> {
   }
 
   private void resume(ClusterClient client, String name, List<String> options) throws Exception {
-    ConfigSources.Changes given =
+    ConfigChanges given =
         options.isEmpty()
-            ? ConfigSources.Changes.NONE
+            ? ConfigChanges.NONE
             : CommandLine.populateCommand(new SearchOptions(), options.toArray(String[]::new))
                 .sources()
                 .changes(spec.commandLine().getErr()::println);
-    ConfigSources.Changes changes = name.isEmpty() ? given : withCode(client, name, given);
+    ConfigChanges changes = name.isEmpty() ? given : withCode(client, name, given);
     try {
       String answer =
-          changes.equals(ConfigSources.Changes.NONE)
+          changes.equals(ConfigChanges.NONE)
               ? client.command("resume", name)
               : client.amend(name, changes);
       spec.commandLine().getOut().println(answer);
@@ -235,8 +235,8 @@ final class ResumeCommand implements Callable<Integer> {
     }
   }
 
-  private ConfigSources.Changes withCode(
-      ClusterClient client, String name, ConfigSources.Changes changes) throws Exception {
+  private ConfigChanges withCode(ClusterClient client, String name, ConfigChanges changes)
+      throws Exception {
     try (ClusterRuns remote = new ClusterRuns(cluster)) {
       return new ProjectUpload(client, spec.commandLine().getErr()::println)
           .resend(remote.download(name), changes, sendsCode)
@@ -251,7 +251,7 @@ final class ResumeCommand implements Callable<Integer> {
   }
 
   /** A node rejects in words, so its checks are repeated on a copy to get a reason for programs. */
-  private void writeReason(String name, ConfigSources.Changes changes) throws InterruptedException {
+  private void writeReason(String name, ConfigChanges changes) throws InterruptedException {
     try (ClusterRuns remote = new ClusterRuns(cluster)) {
       Path copy = remote.download(name);
       if (Runs.at(copy).state() == RunState.FINISHED) { // other checks need the checkpoints

@@ -55,6 +55,7 @@ final class RunCommand implements Callable<Integer> {
   private static final Set<String> SHOWN_ELSEWHERE =
       Set.of(
           "buffer-updated",
+          "defaults-changed",
           "epoch-finished",
           "evaluation-promoted",
           "evaluation-stopped",

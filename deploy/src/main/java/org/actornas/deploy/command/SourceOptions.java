@@ -21,8 +21,15 @@ class SourceOptions {
       names = "--preset",
       paramLabel = "NAME",
       description =
-          "Preset: demo (the default sizes), ptb-small or paper. Each reads words, unless you add --text.")
+          "Preset: demo (no changes), ptb-small or paper. Each reads words, unless you add --text.")
   private @Nullable String preset;
+
+  @Option(
+      names = "--recipe",
+      paramLabel = "NAME",
+      description =
+          "Recipe of the language model: fixed, bounded or parts. With it, a key changes only itself.")
+  private @Nullable String recipe;
 
   @Option(
       names = "--config",
@@ -105,6 +112,7 @@ class SourceOptions {
         sources.reject("--text " + text, "--data names another text; give only one of the two");
       }
     }
+    set(sources, "--recipe", "run.recipe", recipe);
     set(sources, "--parameters", "from-scratch.parameters", parameters);
     return sources;
   }

@@ -22,6 +22,7 @@ import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.plan.StrategyName;
+import org.actornas.search.config.RecipeLines;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
@@ -77,8 +78,9 @@ final class StudyCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     ResolvedConfig written =
-        StartFolder.record(config.sources().withoutFinals().continuingNamedRun()).resolve();
+        StartFolder.record(config.sources().forStudy().continuingNamedRun()).resolve();
     written.notes().forEach(err::println);
+    RecipeLines.ofSearch(written.settings()).forEach(err::println);
     SettingNotes.ofEvaluation(written).forEach(note -> err.println(note.text()));
     SettingNotes.ofDevices(written).forEach(note -> err.println(note.text()));
     ResolvedConfig resolved = CorpusChecks.here(written);

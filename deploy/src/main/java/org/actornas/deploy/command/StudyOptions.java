@@ -41,11 +41,11 @@ final class StudyOptions {
     for (String text : strategies) {
       names.add(strategy(text.strip()));
     }
-    if (settings.model().cells().hasParts()
+    if (!settings.model().cells().layout().hasGradients()
         && names.stream().anyMatch(StrategyName::learnsFromGradients)) {
       throw new CommandException(
           ExitCode.CONFIGURATION,
-          "darts cannot decide the parts, and all searches of a study need one search space. Add --set search-space.parts=false");
+          "darts cannot decide the parts, and all searches of a study need one search space. Add --set search-space.parts=false, or give a --recipe without parts");
     }
     return StudyRun.plan(
         names.isEmpty() ? usualStrategies : names.stream().distinct().toList(),

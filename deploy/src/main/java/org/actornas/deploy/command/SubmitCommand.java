@@ -14,6 +14,7 @@ import org.actornas.deploy.terminal.WaitScreen;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
+import org.actornas.search.config.RecipeLines;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.FittedDefaults;
@@ -138,6 +139,7 @@ final class SubmitCommand implements Callable<Integer> {
       resolved =
           FittedDefaults.of(resolved, 2, err::println); // a worker each for the winner and the LSTM
     } catch (SearchFailedException e) {
+      RecipeLines.ofSearch(resolved.settings()).forEach(err::println);
       err.println(
           "note: this machine cannot read the text, so size, vocabulary and dropout are not fitted to it");
     }

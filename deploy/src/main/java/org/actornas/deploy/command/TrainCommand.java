@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
@@ -35,6 +36,7 @@ import org.actornas.runs.Run;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
+import org.actornas.search.config.RecipeLines;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.FolderLock;
@@ -148,7 +150,7 @@ final class TrainCommand implements Callable<Integer> {
     }
     ConfigSources sources =
         run == null
-            ? config.sources().withoutFinals().continuingNamedRun()
+            ? config.sources().forTraining().continuingNamedRun()
             : config.sourcesOver(RunDirectory.config(run));
     ResolvedConfig wanted =
         run == null ? sources.resolve() : SentText.orOfRun(sources.resolve(), run);
@@ -276,6 +278,9 @@ final class TrainCommand implements Callable<Integer> {
     boolean best = isBest();
     resolved.notes().forEach(err::println);
     SearchConfig settings = resolved.settings();
+    if (!json) {
+      RecipeLines.ofTraining(settings, run == null).forEach(this::log);
+    }
     SettingNotes.withoutMatrixUnits(settings, MatrixUnits::existOn)
         .ifPresent(note -> err.println(note.text()));
     GivenArchitecture given =
@@ -314,7 +319,7 @@ final class TrainCommand implements Callable<Integer> {
    * of a stored run, or a file that replaces it, can have this effect unnoticed.
    */
   private void noteOtherSize(Path search, ResolvedConfig training) throws SearchFailedException {
-    int trained = training.settings().scratch().sizes().hidden();
+    OptionalInt trained = training.settings().scratch().sizing().givenHidden();
     SearchConfig stored;
     try {
       stored = LifeCycle.stored(search).settings();
@@ -322,14 +327,14 @@ final class TrainCommand implements Callable<Integer> {
       return; // the options repair or replace the stored configuration
     }
     if (stored.problem() instanceof RecurrentProblem
-        && trained > 0
-        && stored.model().hidden() != trained) {
+        && trained.isPresent()
+        && stored.model().hidden() != trained.getAsInt()) {
       err.printf(
           Locale.ROOT,
           "note: the search used model.hidden-size = %d, but the training uses"
               + " from-scratch.hidden-size = %d (%s)%n",
           stored.model().hidden(),
-          trained,
+          trained.getAsInt(),
           training.source("nas.from-scratch.hidden-size"));
     }
   }

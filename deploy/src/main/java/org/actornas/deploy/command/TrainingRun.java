@@ -112,8 +112,8 @@ final class TrainingRun {
     }
     ScratchSettings now = wanted.scratch();
     ScratchSettings before = GivenRun.settings(run).scratch();
-    if (now.sizes().parameters() != before.sizes().parameters()
-        || now.sizes().embedding() != before.sizes().embedding()) {
+    if (!now.sizing().bound().equals(before.sizing().bound())
+        || now.sizing().embedding() != before.sizing().embedding()) {
       chosen.remove(Choice.EMBEDDING_SIZE.key());
     }
     if (now.descent().learningRate() != before.descent().learningRate()) {

@@ -14,7 +14,6 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.runs.RunFacts;
-import org.actornas.search.StoredRuns;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,7 +102,13 @@ class PartsRunTest {
   @Tag("main-job")
   @Test
   void a_text_and_a_time_are_all_that_a_search_needs() throws IOException {
-    Path book = StoredRuns.named("format-15-parts").folder().resolve("book.txt");
+    Path book =
+        Files.writeString(
+            home.resolve("book.txt"),
+            new SplittableRandom(1)
+                .ints(6000, 0, 500)
+                .mapToObj(id -> "Chapter %d tells of %x.\n".formatted(id, id))
+                .collect(Collectors.joining()));
     Path run = home.resolve("run");
 
     String summary = nas("run", "--text", book, "--time=40s", "--out", home, "--run-id=run");

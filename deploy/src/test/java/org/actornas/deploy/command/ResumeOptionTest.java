@@ -249,6 +249,8 @@ class ResumeOptionTest {
         1,
         "r",
         "enas",
+        Optional.of("fixed"),
+        Optional.empty(),
         7,
         "code",
         complete,

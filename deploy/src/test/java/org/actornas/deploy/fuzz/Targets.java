@@ -60,6 +60,7 @@ import org.actornas.recurrent.corpus.CorpusFolder;
 import org.actornas.recurrent.corpus.Lexicon;
 import org.actornas.recurrent.corpus.RawText;
 import org.actornas.recurrent.corpus.Reading;
+import org.actornas.recurrent.form.Layout;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
@@ -168,6 +169,7 @@ final class Targets {
     Supernet supernet =
         new RecurrentSupernet(
             new ModelSettings(shape, 1, 1, Regularization.none(1, 1)),
+            Layout.ofCell(),
             new InitialWeights(new CounterRandom(1), 0.1f),
             1);
     return new Target(

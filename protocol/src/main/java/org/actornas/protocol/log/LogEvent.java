@@ -21,9 +21,13 @@ import org.slf4j.spi.LoggingEventBuilder;
 public enum LogEvent implements Labelled {
   SEARCH_STARTED(
       Level.INFO,
-      List.of("strategy", "epochs", "seed", "corpus", "vocabulary", "workers"),
+      List.of("strategy", "epochs", "seed", "corpus", "vocabulary", "workers", "recipe"),
       "A search begins. `vocabulary` is the number of words in the vocabulary. If a program"
-          + " evaluates the architectures, there is no `corpus` and no `vocabulary`."),
+          + " evaluates the architectures, there is no `corpus`, no `vocabulary` and no `recipe`."),
+  DEFAULTS_CHANGED(
+      Level.INFO,
+      List.of("note"),
+      "The search names no recipe, and a key has chosen it or has changed the defaults of other keys."),
   TRIALS_LIMITED(
       Level.INFO,
       List.of("timeout_seconds", "counts", "attempts"),

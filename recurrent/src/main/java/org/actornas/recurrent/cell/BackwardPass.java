@@ -2,7 +2,6 @@ package org.actornas.recurrent.cell;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.actornas.recurrent.cell.TimeLoop.LoopVariable;
@@ -50,7 +49,7 @@ final class BackwardPass {
   record Gradients(
       List<Operand<TFloat32>> matrices,
       Operand<TFloating> projection,
-      Optional<InputGate.Gradients> gate) {}
+      List<StateFactor.Gradients> factors) {}
 
   /**
    * @param dStates the gradients that the hidden states h_1 to h_T receive from the softmax and the
@@ -133,7 +132,7 @@ final class BackwardPass {
     Sequences<TFloating> dzByStep = loop.collect(dz);
     List<Operand<TFloating>> copies = new ArrayList<>(); // dz by group, [T*B, k C] or [k C, T*B]
     SortedMap<Integer, Operand<TFloat32>> matrices = new TreeMap<>();
-    Optional<InputGate.Gradients> gate = Optional.empty();
+    List<StateFactor.Gradients> factors = List.of();
     for (int group = 0; group < dz.size(); group++) {
       // Copy one group at a time, so that its product is likely to find the copy in the cache.
       Ops inTurn =
@@ -145,7 +144,7 @@ final class BackwardPass {
       boolean asColumns = group > 0 && transposesCheaply(cell.hidden(), width);
       Operand<TFloating> read = parents.get(inTurn, group);
       if (group == 0) {
-        gate = forward.previousState().gradients(tf, read, loop, dRead);
+        factors = forward.previousState().gradients(tf, read, loop, dRead);
       }
       Operand<TFloating> p = cell.tokenColumns(read, cell.hidden());
       Operand<TFloating> ofGroup = dzByStep.get(inTurn, group);
@@ -157,7 +156,7 @@ final class BackwardPass {
         matrices.put(nodes.get(i), ofNodes.get(i));
       }
     }
-    return new Gradients(List.copyOf(matrices.values()), copies.get(0), gate);
+    return new Gradients(List.copyOf(matrices.values()), copies.get(0), factors);
   }
 
   /** Returns whether a product whose result has this shape transposes an operand at no cost. */

@@ -1,6 +1,5 @@
 package org.actornas.recurrent.cell;
 
-import java.util.List;
 import org.actornas.protocol.weights.BlockName;
 
 /** The names of the language model's blocks. */
@@ -16,12 +15,6 @@ public final class CellBlocks {
   public static final BlockName RECURRENT = new BlockName("recurrent");
 
   private CellBlocks() {}
-
-  /** Whether a block is a vector, not a matrix. */
-  public static boolean isBias(BlockName block) {
-    return List.of(SOFTMAX_BIAS, INPUT_BIAS, ofLstm(INPUT_BIAS), ofPart(Copying.BIAS))
-        .contains(block);
-  }
 
   /** Returns the block that the LSTM has in place of a cell's. */
   public static BlockName ofLstm(BlockName block) {

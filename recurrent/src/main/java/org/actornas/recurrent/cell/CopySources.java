@@ -1,5 +1,7 @@
 package org.actornas.recurrent.cell;
 
+import java.util.Optional;
+import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
@@ -18,23 +20,28 @@ import org.tensorflow.types.TInt32;
  * @param tokens the matches of each input, [B, T, M]
  * @param kinds their patterns and distances, [B, T, M]
  */
-public record CopySources(Operand<TInt32> recent, Operand<TInt32> tokens, Operand<TInt32> kinds) {
+record CopySources(Operand<TInt32> recent, Operand<TInt32> tokens, Operand<TInt32> kinds)
+    implements PartInput {
   static CopySources create(Ops tf) {
     return new CopySources(
         tf.placeholder(TInt32.class), tf.placeholder(TInt32.class), tf.placeholder(TInt32.class));
   }
 
-  void feed(Feeds feeds, Matches found, int streams, int steps) {
-    Shape ofMatches = Shape.of(streams, steps, Copying.MATCHES);
+  @Override
+  public void feed(Feeds feeds, Shard shard, Minibatch minibatch, int window, int vocabulary) {
+    Matches found = new Matches(minibatch, shard, window, vocabulary);
+    int streams = shard.streams();
+    Shape ofMatches = Shape.of(streams, minibatch.steps(), Copying.MATCHES);
     feeds
         .array(recent, Shape.of(streams, found.recent.length / streams), found.recent)
         .array(tokens, ofMatches, found.tokens)
         .array(kinds, ofMatches, found.kinds);
   }
 
-  /** The number of tokens that the state of an exported model holds, K; 0 without copying. */
-  public static int remembered(int window) {
-    return window == 0 ? 0 : Matches.before(window);
+  @Override
+  public Optional<Mixture> mixture(
+      Ops tf, CellWeights weights, TextInput text, Operand<TFloat32> outputs) {
+    return Optional.of(new Copying(tf, weights, text, this, outputs));
   }
 
   /**
@@ -44,9 +51,8 @@ public record CopySources(Operand<TInt32> recent, Operand<TInt32> tokens, Operan
    * @param text the remembered tokens and the inputs, as ids plus 1: [B, K+T]
    * @param steps T, a scalar
    */
-  public static CopySources inGraph(
-      Ops tf, Operand<TFloat32> text, Operand<TInt32> steps, int window) {
-    int before = remembered(window);
+  static CopySources inGraph(Ops tf, Operand<TFloat32> text, Operand<TInt32> steps, int window) {
+    int before = Matches.before(window);
     int context = Matches.CONTEXT - 1;
     // row t and column i compare the input t with the context before the token 8 + i of the text
     Operand<TFloat32> patterns = patterns(tf, text, before - context);

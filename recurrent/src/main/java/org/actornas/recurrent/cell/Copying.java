@@ -1,10 +1,10 @@
 package org.actornas.recurrent.cell;
 
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.actornas.recurrent.form.Part;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
 import org.tensorflow.op.Ops;
@@ -16,8 +16,8 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /**
- * The part that copies tokens from the text so far, in the manner of the pointer sentinel (Merity
- * et al., 2016). One softmax over scores divides the probability among three kinds of source:
+ * Copies tokens from the text so far, in the manner of the pointer sentinel (Merity et al., 2016).
+ * One softmax over scores divides the probability among three kinds of source:
  *
  * <ul>
  *   <li>the model's own softmax, with the score s,
@@ -31,12 +31,12 @@ import org.tensorflow.types.TInt32;
  *
  * <p>The streams come first in the tensors of this class: [B, T, n].
  */
-public final class Copying {
+public final class Copying implements Mixture {
   /** The matrix W, [H, 1+F+E]. */
-  public static final String WEIGHTS = "w_copy";
+  static final String WEIGHTS = "w_copy";
 
   /** The bias b, [1+F+E]. */
-  public static final String BIAS = "b_copy";
+  static final String BIAS = "b_copy";
 
   /** The number of matches of an input, M. */
   public static final int MATCHES = 16;
@@ -45,7 +45,7 @@ public final class Copying {
   public static final int RECENT = 200;
 
   /** The prior of s and a: long and near matches count most. */
-  public static final List<Float> PRIOR =
+  static final List<Float> PRIOR =
       List.of(4f, -1f, 2f, 2f, 1f, 0.5f, 0.25f, 0.25f, 0.25f, 0.25f, 0f, -1.5f, 0f);
 
   private static final int FEATURES = PRIOR.size() - 1;
@@ -66,19 +66,12 @@ public final class Copying {
   private final Operand<TFloat32> recentKeys; // likewise, [B, R-1+T, E+1]
   private final Operand<TFloat32> shares; // the softmax of the scores, [B, T, 1+M+R-1+T]
 
-  static Map<String, int[]> weights(WeightsShape shape) {
-    int columns = PRIOR.size() + shape.embedding();
-    Map<String, int[]> weights = new LinkedHashMap<>();
-    weights.put(WEIGHTS, new int[] {shape.hidden(), columns});
-    weights.put(BIAS, new int[] {columns});
-    return weights;
-  }
-
   Copying(
-      Ops tf, WeightsShape shape, CellWeights weights, TextInput text, Operand<TFloat32> outputs) {
+      Ops tf, CellWeights weights, TextInput text, CopySources sources, Operand<TFloat32> outputs) {
+    WeightsShape shape = text.shape();
     this.tf = tf;
     this.text = text;
-    this.sources = text.parts().sources().orElseThrow();
+    this.sources = sources;
     this.embedding = shape.embedding();
     this.outputs = outputs;
     this.matrix = weights.part(WEIGHTS);
@@ -98,7 +91,7 @@ public final class Copying {
     Operand<TFloat32> ofMatches =
         tf.math.add(ofEachInput(query, matchKeys, true), ofEachInput(heads.get(1), features, true));
     Operand<TFloat32> ofRecent =
-        tf.math.add(product(query, recentKeys, true), nearness(shape.parts().window()));
+        tf.math.add(product(query, recentKeys, true), nearness(shape.parts().size(Part.COPYING)));
     this.shares = tf.nn.softmax(join(heads.get(0), ofMatches, ofRecent));
   }
 
@@ -164,13 +157,8 @@ public final class Copying {
         tf.math.lessEqual(distances, tf.constant(1f * window)));
   }
 
-  /**
-   * Mixes the probabilities of all tokens.
-   *
-   * @param own the logarithms of the model's own softmax, [B, T, V]
-   * @return the logarithms of the mixture, [B, T, V]
-   */
-  Operand<TFloat32> logProbabilities(Operand<TFloat32> own, int vocabulary) {
+  @Override
+  public Operand<TFloat32> logProbabilities(Operand<TFloat32> own, int vocabulary) {
     List<Output<TFloat32>> parts = split(shares, 1, MATCHES);
     Operand<TInt32> ofInputs = tf.shape(parts.get(0)); // [B, T, 1]
     Operand<TInt32> width = tf.constant(vocabulary + 1);
@@ -190,32 +178,17 @@ public final class Copying {
     return tf.math.log(tf.math.add(mixed, tf.constant(LEAST_PROBABILITY)));
   }
 
-  /**
-   * Mixes the probabilities of the targets.
-   *
-   * @param own the logarithms of their probabilities under the model's own softmax, [T*B]
-   */
-  Targets ofTargets(Operand<TFloat32> own) {
-    return new Targets(own);
+  @Override
+  public Targets ofTargets(Operand<TFloat32> own) {
+    return new MixedTargets(own);
   }
 
-  /**
-   * The gradients of this part.
-   *
-   * @param ownShare the factor on each target's gradient in the model's own softmax, [T*B, 1]
-   * @param outputs the gradient of o, [T*B, H]
-   */
-  record Gradients(
-      Operand<TFloat32> ownShare,
-      Operand<TFloat32> outputs,
-      Map<String, Operand<TFloat32>> weights) {}
-
   /** The probability p of each target is the sum of what the sources give it. */
-  final class Targets {
+  private final class MixedTargets implements Targets {
     private final Operand<TFloat32> given; // by source, [B, T, 1+M+R-1+T]
     private final Operand<TFloat32> p; // [B, T, 1]
 
-    private Targets(Operand<TFloat32> own) {
+    private MixedTargets(Operand<TFloat32> own) {
       Operand<TFloat32> targets = byStream(tf.math.add(number(text.targets()), tf.constant(1f)), 1);
       Operand<TFloat32> recent = tf.expandDims(number(sources.recent()), tf.constant(1));
       Operand<TFloat32> hits =
@@ -230,17 +203,19 @@ public final class Copying {
               tf.constant(LEAST_PROBABILITY));
     }
 
-    /** Returns the sum of the losses, a scalar. */
-    Operand<TFloat32> total() {
+    @Override
+    public Operand<TFloat32> logLikelihoods() {
+      return tf.reshape(rows(tf.math.log(p), 1), tf.array(-1));
+    }
+
+    @Override
+    public Operand<TFloat32> total() {
       return tf.math.neg(tf.reduceSum(tf.math.log(p), tf.array(0, 1, 2)));
     }
 
-    /**
-     * The gradient of a source's score is its share minus its part of p.
-     *
-     * @param factor a factor on the loss, a scalar
-     */
-    Gradients gradients(Operand<TFloat32> factor) {
+    /** The gradient of a source's score is its share minus its part of p. */
+    @Override
+    public Gradients gradients(Operand<TFloat32> factor) {
       Operand<TFloat32> ofTarget = tf.math.mul(given, tf.math.reciprocal(p));
       List<Output<TFloat32>> dScores = split(tf.math.sub(shares, ofTarget), 1, MATCHES);
       Operand<TFloat32> dQuery =

@@ -134,7 +134,7 @@ final class ForwardPass implements Unrolling {
 
   /**
    * Records each group's input to its matrix product, [T, H, B]. For the first group, this is
-   * h_{t-1} after dropout and the gate.
+   * h_{t-1} as {@link PreviousState} leaves it.
    */
   Sequences<TFloating> parents() {
     return loop.collect(parents);

@@ -27,7 +27,7 @@ final class LstmPass implements Unrolling {
   private final List<Operand<TFloat32>> last; // h_T and c_T
 
   // tensors of the loop's body, [H, B] each:
-  private final Operand<TFloating> dropped; // h_{t-1} after dropout and the gate
+  private final Operand<TFloating> dropped; // h_{t-1} as PreviousState leaves it
   private final Operand<TFloat32> before; // c_{t-1}
   private final Operand<TFloat32> input;
   private final Operand<TFloat32> forget;

@@ -1,40 +1,65 @@
 package org.actornas.recurrent.cell;
 
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.actornas.recurrent.corpus.Minibatch;
+import org.actornas.recurrent.form.Part;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
-import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
-import org.tensorflow.op.core.Placeholder;
 import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.TInt32;
 
 /**
- * The tensors that the parts read. Shared weights have all parts in their graph, and these tensors
- * turn off the ones that an architecture lacks.
- *
- * @param steepness the factor of the {@link InputGate}, a scalar. With 0, all gates are 1
- * @param sources what {@link Copying} can take
+ * The tensors that the parts of a graph read. Shared weights have all parts in their graph, and
+ * these tensors turn off the ones that an architecture lacks.
  */
-public record PartInputs(Optional<Operand<TFloat32>> steepness, Optional<CopySources> sources) {
+public final class PartInputs {
+  private final Map<Part, PartInput> inputs = new EnumMap<>(Part.class);
+
+  private PartInputs(Parts parts, BiFunction<PartModel, Integer, PartInput> input) {
+    parts.sizes().forEach((part, size) -> inputs.put(part, input.apply(PartModel.of(part), size)));
+  }
+
   /** Creates placeholders for the parts of a graph. */
   static PartInputs create(Ops tf, Parts parts) {
+    return new PartInputs(parts, (part, size) -> part.fed(tf));
+  }
+
+  /**
+   * Computes the tensors in the graph.
+   *
+   * @param text the {@linkplain PartModel#remembered(Parts) remembered} tokens and the inputs, as
+   *     ids plus 1: [B, K+T]
+   * @param steps T, a scalar
+   */
+  public static PartInputs exported(
+      Ops tf, Parts parts, Operand<TFloat32> text, Operand<TInt32> steps) {
+    int remembered = PartModel.remembered(parts);
     return new PartInputs(
-        parts.gate()
-            ? Optional.of(tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar())))
-            : Optional.empty(),
-        parts.copies() ? Optional.of(CopySources.create(tf)) : Optional.empty());
+        parts,
+        (part, size) -> {
+          int older = remembered - part.remembered(size);
+          return part.exported(
+              tf,
+              older == 0 ? text : tf.slice(text, tf.array(0, older), tf.array(-1, -1)),
+              steps,
+              size);
+        });
   }
 
   void feed(Feeds feeds, Shard shard, Minibatch minibatch, Parts used, int vocabulary) {
-    steepness.ifPresent(factor -> feeds.scalar(factor, used.gate() ? InputGate.STEEPNESS : 0));
-    sources.ifPresent(
-        tensors ->
-            tensors.feed(
-                feeds,
-                new Matches(minibatch, shard, used.window(), vocabulary),
-                shard.streams(),
-                minibatch.steps()));
+    inputs.forEach(
+        (part, input) -> input.feed(feeds, shard, minibatch, used.size(part), vocabulary));
+  }
+
+  /** Builds the layers that the parts have at one place of the model. */
+  <T> List<T> layers(Function<PartInput, Optional<T>> atPlace) {
+    return inputs.values().stream().flatMap(input -> atPlace.apply(input).stream()).toList();
   }
 }

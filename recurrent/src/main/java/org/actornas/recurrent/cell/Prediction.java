@@ -1,5 +1,7 @@
 package org.actornas.recurrent.cell;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -28,7 +30,7 @@ public final class Prediction {
   private final Operand<TFloat32> outputs; // o, [T*B, H]
   private final Operand<TFloating> outputFactor; // o, for the products with P
   private final SoftmaxLoss softmax;
-  private final Optional<Copying> copying;
+  private final List<Mixture> mixtures;
 
   /**
    * The weights before and after the recurrence, as factors.
@@ -62,9 +64,7 @@ public final class Prediction {
     PreviousState previous =
         new PreviousState(
             dropout.state() == null ? null : recurrence.transpose(dropout.state()),
-            shape.parts().gate()
-                ? Optional.of(new InputGate(recurrence, weights, text, words))
-                : Optional.empty());
+            text.parts().layers(part -> part.factor(recurrence, weights, text, words)));
     this.forward =
         shape.isLstm()
             ? new LstmPass(recurrence, text, projection, previous)
@@ -79,10 +79,7 @@ public final class Prediction {
             .map(matrix -> Factors.product(tf, outputFactor, matrix))
             .orElse(outputs);
     this.softmax = new SoftmaxLoss(scope, layers.softmax(), read, text.targets());
-    this.copying =
-        shape.parts().copies()
-            ? Optional.of(new Copying(tf, shape, weights, text, outputs))
-            : Optional.empty();
+    this.mixtures = text.parts().layers(part -> part.mixture(tf, weights, text, outputs));
   }
 
   /**
@@ -117,34 +114,54 @@ public final class Prediction {
 
   /** Returns the log probability of each possible next token, [B, T, V]. */
   public Operand<TFloat32> logProbabilities() {
-    Operand<TFloat32> own =
+    Operand<TFloat32> mixed =
         tf.linalg.transpose(
             text.byStep(tf, tf.nn.logSoftmax(softmax.logits()), shape.vocabulary()),
             tf.array(1, 0, 2));
-    return copying.map(part -> part.logProbabilities(own, shape.vocabulary())).orElse(own);
+    for (Mixture mixture : mixtures) {
+      mixed = mixture.logProbabilities(mixed, shape.vocabulary());
+    }
+    return mixed;
   }
 
   /** Returns the total loss of all targets, as a scalar. */
   Operand<TFloat32> totalLoss() {
-    return copying
-        .map(part -> part.ofTargets(softmax.logLikelihoods(softmax.probabilities())).total())
-        .orElseGet(softmax::total);
+    return mixtures.isEmpty() ? softmax.total() : mixed(softmax.probabilities()).get(0).total();
   }
 
-  /** The mean loss, with the gradients of the softmax layer and of copying. */
-  private record Loss(SoftmaxLoss.WithGradients softmax, Optional<Copying.Gradients> copying) {}
+  /** Passes the targets through all mixtures. Returns the last mixture's first. */
+  private List<Mixture.Targets> mixed(Operand<TFloat32> probabilities) {
+    List<Mixture.Targets> mixed = new ArrayList<>();
+    for (Mixture mixture : mixtures) {
+      mixed.add(
+          0,
+          mixture.ofTargets(
+              mixed.isEmpty()
+                  ? softmax.logLikelihoods(probabilities)
+                  : mixed.get(0).logLikelihoods()));
+    }
+    return mixed;
+  }
+
+  /** The mean loss, with the gradients of the softmax layer and of the mixtures. */
+  private record Loss(SoftmaxLoss.WithGradients softmax, List<Mixture.Gradients> mixtures) {}
 
   private Loss loss(float fraction) {
-    if (copying.isEmpty()) {
-      return new Loss(softmax.meanWithGradients(fraction), Optional.empty());
+    if (mixtures.isEmpty()) {
+      return new Loss(softmax.meanWithGradients(fraction), List.of());
     }
     Operand<TFloat32> p = softmax.probabilities();
     Operand<TFloat32> share = softmax.share(fraction);
-    Copying.Targets mixed = copying.get().ofTargets(softmax.logLikelihoods(p));
-    Copying.Gradients gradients = mixed.gradients(share);
+    List<Mixture.Targets> mixed = mixed(p);
+    List<Mixture.Gradients> gradients = new ArrayList<>();
+    Operand<TFloat32> factor = share;
+    for (Mixture.Targets targets : mixed) {
+      Mixture.Gradients own = targets.gradients(factor);
+      gradients.add(own);
+      factor = own.ownShare();
+    }
     return new Loss(
-        softmax.withGradients(tf.math.mul(mixed.total(), share), p, gradients.ownShare()),
-        Optional.of(gradients));
+        softmax.withGradients(tf.math.mul(mixed.get(0).total(), share), p, factor), gradients);
   }
 
   /**
@@ -168,18 +185,18 @@ public final class Prediction {
           Factors.product(tf, outputFactor, dRead, MatMul.transposeA(true)));
       dOutputs = Factors.product(tf, dRead, layers.projection().get(), MatMul.transposeB(true));
     }
-    if (whole.copying().isPresent()) {
-      dOutputs = tf.math.add(dOutputs, whole.copying().get().outputs());
-      dFurther.putAll(whole.copying().get().weights());
+    for (Mixture.Gradients mixture : whole.mixtures()) {
+      dOutputs = tf.math.add(dOutputs, mixture.outputs());
+      dFurther.putAll(mixture.weights());
     }
     Operand<TFloat32> dStates = statesGradient(dOutputs, penalties.times(fraction));
     BackwardPass.Gradients cell = forward.gradients(dStates);
     Operand<TFloating> dz = cell.projection(); // [T*B, C]
     Operand<TFloat32> dWords = // dx = dz W_x^T
         Factors.product(tf, dz, layers.input(), MatMul.transposeB(true));
-    if (cell.gate().isPresent()) {
-      dWords = tf.math.add(dWords, cell.gate().get().words());
-      dFurther.putAll(cell.gate().get().weights());
+    for (StateFactor.Gradients factor : cell.factors()) {
+      dWords = tf.math.add(dWords, factor.words());
+      dFurther.putAll(factor.weights());
     }
     return new ShardGradients(
         loss.mean(),

@@ -7,10 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
-import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
@@ -116,16 +114,25 @@ public record WeightsShape(
         new Extras(Normalization.NONE, projected(), false, parts()));
   }
 
-  /** The names and dimensions of the weights of the parts, in a fixed order. */
-  public Map<String, int[]> partWeights() {
-    Map<String, int[]> weights = new LinkedHashMap<>();
-    if (parts().gate()) {
-      weights.putAll(InputGate.weights(this));
-    }
-    if (parts().copies()) {
-      weights.putAll(Copying.weights(this));
-    }
-    return weights;
+  /** The weights of the parts, in a fixed order. */
+  public List<WeightSpec> partWeights() {
+    return parts().sizes().keySet().stream()
+        .flatMap(part -> PartModel.of(part).weights(this).stream())
+        .toList();
+  }
+
+  /** Whether a block is a vector, not a matrix. */
+  public boolean isBias(BlockName block) {
+    return List.of(
+                CellBlocks.SOFTMAX_BIAS,
+                CellBlocks.INPUT_BIAS,
+                CellBlocks.ofLstm(CellBlocks.INPUT_BIAS))
+            .contains(block)
+        || partWeights().stream()
+            .anyMatch(
+                one ->
+                    one.role() == WeightSpec.Role.BIAS
+                        && CellBlocks.ofPart(one.name()).equals(block));
   }
 
   /** Plain nodes have no highway, and so no memory. */
@@ -207,12 +214,9 @@ public record WeightsShape(
       blocks.put(CellBlocks.ofLstm(CellBlocks.INPUT_BIAS), new BlockSize(1, 4 * hidden));
       blocks.put(CellBlocks.ofLstm(CellBlocks.RECURRENT), new BlockSize(hidden, 4 * hidden));
     }
-    partWeights()
-        .forEach(
-            (name, size) ->
-                blocks.put(
-                    CellBlocks.ofPart(name),
-                    new BlockSize(size.length == 1 ? 1 : size[0], size[size.length - 1])));
+    for (WeightSpec one : partWeights()) {
+      blocks.put(CellBlocks.ofPart(one.name()), new BlockSize(one.rows(), one.columns()));
+    }
     edges().forEach(edge -> blocks.put(edge, new BlockSize(hidden, cellColumns())));
     return blocks;
   }
@@ -242,11 +246,11 @@ public record WeightsShape(
     return cell.resized(nodes);
   }
 
-  /** The blocks that these architectures read, in the order of {@link #blocks}. */
-  public List<BlockName> touchedBy(Iterable<Architecture> architectures) {
+  /** The blocks that these models read, in the order of {@link #blocks}. */
+  public List<BlockName> touchedBy(Iterable<RecurrentCell> models) {
     Set<BlockName> unused = new HashSet<>(edges());
-    for (Architecture architecture : architectures) {
-      RecurrentCell cell = computed(RecurrentCell.ofSearch(architecture, CellOutput.LEAVES));
+    for (RecurrentCell model : models) {
+      RecurrentCell cell = computed(model);
       for (int node = 1; node < nodes; node++) {
         unused.remove(CellBlocks.edge(cell.parent(node), node));
       }

@@ -1,15 +1,14 @@
 package org.actornas.recurrent.engine;
 
-import org.actornas.recurrent.form.CellOutput;
+import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.ModelSettings;
-import org.actornas.recurrent.training.PartsCost;
+import org.actornas.recurrent.recipe.PartsCost;
 
 /**
  * The settings of a worker's engine.
  *
  * @param model the sizes of the shared model and of its training minibatches
- * @param output the nodes whose mean is a cell's output
  * @param evaluationStreams the number of parallel streams in a validation minibatch
  * @param scoringStreams the number of parallel streams used to score the whole validation split
  * @param evaluatesChoices whether an evaluation also computes a gradient for each possible choice.
@@ -18,7 +17,7 @@ import org.actornas.recurrent.training.PartsCost;
  */
 public record EngineSettings(
     ModelSettings model,
-    CellOutput output,
+    Cells cells,
     int evaluationStreams,
     int scoringStreams,
     boolean evaluatesChoices,

@@ -120,7 +120,7 @@ public final class WorkerEngine implements Engine {
       model.limitDepth(settings.depthAt(step));
       TrainingStep done =
           model.train(
-              RecurrentCell.ofSearch(architecture, settings.output()),
+              settings.cells().cell(architecture),
               training.at(position, steps),
               carry,
               work.learningRate(),
@@ -150,7 +150,7 @@ public final class WorkerEngine implements Engine {
       if (reports.size() == work.architectures().size() - 1) {
         listener.nearlyDone();
       }
-      RecurrentCell cell = RecurrentCell.ofSearch(architecture, settings.output());
+      RecurrentCell cell = settings.cells().cell(architecture);
       if (settings.evaluatesChoices()) {
         ChoiceGraph.Scored scored = model.evaluateChoices(cell, minibatch);
         reports.add(charged(cell, rewarded(cell, Math.exp(scored.loss()))));
@@ -191,10 +191,7 @@ public final class WorkerEngine implements Engine {
 
   @Override
   public Outcome.Evaluated score(Work.Score work, long weightsVersion, Listener listener) {
-    List<RecurrentCell> cells =
-        work.architectures().stream()
-            .map(cell -> RecurrentCell.ofSearch(cell, settings.output()))
-            .toList();
+    List<RecurrentCell> cells = work.architectures().stream().map(settings.cells()::cell).toList();
     List<float[]> carries = new ArrayList<>(Collections.nCopies(cells.size(), zeroState(scoring)));
     List<Minibatch> text = scoring.pass(steps);
     Race race =
@@ -241,7 +238,7 @@ public final class WorkerEngine implements Engine {
     if (!work.isRetraining()) {
       return done; // a finalist keeps the time per token that it had as a candidate
     }
-    RecurrentCell cell = RecurrentCell.ofSearch(work.architectures().get(0), settings.output());
+    RecurrentCell cell = settings.cells().cell(work.architectures().get(0));
     return new Outcome.Evaluated(List.of(charged(cell, done.reports().get(0))), done.tokens(), 0);
   }
 

@@ -180,7 +180,7 @@ public enum ArchitectureForm {
 
   private static RecurrentCell ofIntegers(String integers) {
     Architecture decisions = Architecture.parse(integers);
-    return PartsSpace.typed(decisions)
+    return PartsLayout.typed(decisions)
         .orElseGet(() -> new RecurrentCell(decisions, CellOutput.LEAVES));
   }
 

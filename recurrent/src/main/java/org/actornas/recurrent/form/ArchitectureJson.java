@@ -11,8 +11,10 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
@@ -38,8 +40,8 @@ import org.actornas.protocol.architecture.InvalidArchitectureException;
  * same activations and parents again, in sampling order. A file is rejected if {@code decisions}
  * contradicts the other values.
  *
- * <p>Each of the {@link Parts} adds a key: {@code "lstm" : true}, {@code "gate" : true} and {@code
- * "copying" : 1600}. An LSTM has no nodes and no decisions.
+ * <p>Each {@link Part} adds a key, such as {@code "copying" : 1600}. An LSTM has {@code "lstm" :
+ * true}, no nodes and no decisions.
  */
 public record ArchitectureJson(RecurrentCell architecture, NodeForm nodeForm) {
   private static final int VERSION = 1;
@@ -104,10 +106,10 @@ public record ArchitectureJson(RecurrentCell architecture, NodeForm nodeForm) {
     if (parts.lstm()) {
       tree.put(Parts.LSTM, true);
     }
-    if (parts.gate()) {
-      tree.put(Parts.GATE, true);
-    }
-    return parts.copies() ? tree.put(Parts.COPYING, parts.window()) : tree;
+    parts
+        .sizes()
+        .forEach((part, size) -> tree.set(part.label(), MAPPER.valueToTree(part.json(size))));
+    return tree;
   }
 
   /**
@@ -127,11 +129,11 @@ public record ArchitectureJson(RecurrentCell architecture, NodeForm nodeForm) {
         StreamSupport.stream(file.path("decisions").spliterator(), false)
             .mapToInt(decision -> decision.asInt(-1))
             .toArray();
-    Parts parts =
-        new Parts(
-            file.path(Parts.LSTM).asBoolean(),
-            file.path(Parts.GATE).asBoolean(),
-            file.path(Parts.COPYING).asInt());
+    Map<Part, Integer> sizes = new EnumMap<>(Part.class);
+    for (Part part : Part.values()) {
+      sizes.put(part, part.read(file.path(part.label())));
+    }
+    Parts parts = new Parts(file.path(Parts.LSTM).asBoolean(), sizes);
     ArchitectureJson read =
         new ArchitectureJson(
             parts.lstm()

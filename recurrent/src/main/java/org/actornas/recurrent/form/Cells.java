@@ -1,32 +1,26 @@
 package org.actornas.recurrent.form;
 
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.architecture.InvalidArchitectureException;
 import org.actornas.protocol.architecture.SearchSpace;
 
 /**
  * The structure common to all cells of a search. In formulas, N is the number of cell nodes.
  *
- * @param hasParts whether the search decides the {@link Parts} too. N is then the most nodes of a
- *     cell
+ * @param nodes N, or the most nodes of a cell if the layout {@linkplain Layout#decidesDepth decides
+ *     the depth}
  */
-public record Cells(int nodes, NodeForm nodeForm, CellOutput output, boolean hasParts) {
+public record Cells(int nodes, NodeForm nodeForm, CellOutput output, Layout layout) {
   /** Cells without parts. */
   public Cells(int nodes, NodeForm nodeForm, CellOutput output) {
-    this(nodes, nodeForm, output, false);
+    this(nodes, nodeForm, output, Layout.ofCell());
   }
 
   public SearchSpace space() {
-    return hasParts ? PartsSpace.of(nodes) : RecurrentCell.space(nodes);
-  }
-
-  /** The number of decisions before those of the cell. */
-  public int leading() {
-    return hasParts ? PartsSpace.LEADING : 0;
+    return layout.space(nodes);
   }
 
   public RecurrentCell cell(Architecture architecture) {
-    return RecurrentCell.ofSearch(architecture, output);
+    return layout.model(architecture, output);
   }
 
   /**
@@ -35,11 +29,7 @@ public record Cells(int nodes, NodeForm nodeForm, CellOutput output, boolean has
    * @throws InvalidArchitectureException if the space lacks one of its parts
    */
   public Architecture architecture(RecurrentCell model) {
-    if (!hasParts && !model.parts().equals(Parts.NONE)) {
-      throw new InvalidArchitectureException(
-          "'%s' has parts, which need nas.search-space.parts = true".formatted(model));
-    }
-    return hasParts ? PartsSpace.architecture(model, nodes) : model.architecture();
+    return layout.architecture(model, nodes);
   }
 
   /** The content of {@code architecture.json}. */

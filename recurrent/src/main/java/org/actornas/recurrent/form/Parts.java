@@ -1,8 +1,14 @@
 package org.actornas.recurrent.form;
 
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.actornas.protocol.architecture.InvalidArchitectureException;
 
 /**
@@ -10,45 +16,38 @@ import org.actornas.protocol.architecture.InvalidArchitectureException;
  * gate + copying 1600}.
  *
  * @param lstm whether an LSTM takes the place of the cell
- * @param gate whether the input gates the previous state
- * @param window the number of last tokens from which the model can copy; 0 for no copying
+ * @param sizes the size of each part that the model has, in the order of {@link Part}
  */
-public record Parts(boolean lstm, boolean gate, int window) {
-  public static final int SHORTEST_WINDOW = 32;
-
-  /** An exported model compares each token with its whole window, which takes time. */
-  public static final int LONGEST_WINDOW = 25_600;
-
-  public static final Parts NONE = new Parts(false, false, 0);
-
-  /** The parts that shared weights have. */
-  public static final Parts ALL = new Parts(true, true, LONGEST_WINDOW);
+public record Parts(boolean lstm, Map<Part, Integer> sizes) {
+  public static final Parts NONE = new Parts(false, Map.of());
 
   static final String LSTM = "lstm";
-  static final String GATE = "gate";
-  static final String COPYING = "copying";
-
-  private static final Pattern WINDOW = Pattern.compile(COPYING + "[\\s=]*(\\d{1,9})");
 
   /**
-   * Checks the window.
+   * Leaves out the parts of size 0.
    *
-   * @throws InvalidArchitectureException if it is too short or too long
+   * @throws InvalidArchitectureException if a part cannot have its size
    */
   public Parts {
-    if (window != 0 && (window < SHORTEST_WINDOW || window > LONGEST_WINDOW)) {
-      throw new InvalidArchitectureException(
-          "the window of copying is %d: expected %d to %d tokens"
-              .formatted(window, SHORTEST_WINDOW, LONGEST_WINDOW));
-    }
+    Map<Part, Integer> present = new TreeMap<>(sizes);
+    present.values().removeIf(size -> size == 0);
+    present.forEach(Part::require);
+    sizes = Collections.unmodifiableMap(present);
   }
 
-  public boolean copies() {
-    return window > 0;
+  /** The size of a part; 0 if the model lacks it. */
+  public int size(Part part) {
+    return sizes.getOrDefault(part, 0);
+  }
+
+  public Parts with(Part part, int size) {
+    Map<Part, Integer> other = new HashMap<>(sizes);
+    other.put(part, size);
+    return new Parts(lstm, other);
   }
 
   public Parts withLstm() {
-    return new Parts(true, gate, window);
+    return new Parts(true, sizes);
   }
 
   /**
@@ -57,20 +56,32 @@ public record Parts(boolean lstm, boolean gate, int window) {
    * @throws InvalidArchitectureException if there is no such part, or it is named twice
    */
   Parts plus(String text) {
-    String name = text.strip().toLowerCase(Locale.ROOT);
-    Matcher copying = WINDOW.matcher(name);
-    if (copying.matches() && !copies()) {
-      return new Parts(lstm, gate, Integer.parseInt(copying.group(1)));
-    } else if (name.equals(GATE) && !gate) {
-      return new Parts(lstm, true, window);
+    for (Part part : Part.values()) {
+      OptionalInt named = part.read(text.strip().toLowerCase(Locale.ROOT));
+      if (named.isPresent() && size(part) == 0) {
+        return with(part, named.getAsInt());
+      }
     }
     throw new InvalidArchitectureException(
-        "the part '%s' is unknown or repeated: expected 'gate' and a window such as 'copying 1600', each at most once"
-            .formatted(text.strip()));
+        "the part '%s' is unknown or repeated: expected %s, each at most once"
+            .formatted(
+                text.strip(),
+                Stream.of(Part.values()).map(Part::example).collect(Collectors.joining(" and "))));
   }
 
   /** The text that follows the cell; empty without parts. */
   String suffix() {
-    return (gate ? " + " + GATE : "") + (copies() ? " + " + COPYING + " " + window : "");
+    return joined(" + ", Part::text);
+  }
+
+  /** The words that follow "an LSTM" or "a cell"; empty without parts. */
+  String phrases() {
+    return joined(" ", Part::phrase);
+  }
+
+  private String joined(String beforeEach, BiFunction<Part, Integer, String> words) {
+    return sizes.entrySet().stream()
+        .map(part -> beforeEach + words.apply(part.getKey(), part.getValue()))
+        .collect(Collectors.joining());
   }
 }

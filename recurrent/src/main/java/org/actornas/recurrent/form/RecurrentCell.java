@@ -3,7 +3,6 @@ package org.actornas.recurrent.form;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.InvalidArchitectureException;
@@ -61,18 +60,6 @@ public record RecurrentCell(Architecture architecture, CellOutput output, Parts 
   /** An LSTM with some parts. */
   public static RecurrentCell lstm(Parts parts) {
     return new RecurrentCell(Architecture.of(0), CellOutput.LEAVES, parts.withLstm());
-  }
-
-  /** Whether an architecture is from a search space with parts. */
-  public static boolean decidesParts(Architecture architecture) {
-    return PartsSpace.has(architecture);
-  }
-
-  /** Reads an architecture of a search, whose space may have parts. */
-  public static RecurrentCell ofSearch(Architecture architecture, CellOutput output) {
-    return PartsSpace.has(architecture)
-        ? PartsSpace.cell(architecture, output)
-        : new RecurrentCell(architecture, output);
   }
 
   /** Makes a cell from its 2N-1 decisions. Its output is the mean of its leaves. */
@@ -166,10 +153,7 @@ public record RecurrentCell(Architecture architecture, CellOutput output, Parts 
   /** Describes the model for people, as in "an LSTM that copies from its last 400 tokens". */
   public String description() {
     return (parts.lstm() ? "an LSTM" : "a cell of " + nodes() + (nodes() == 1 ? " node" : " nodes"))
-        + (parts.gate() ? " with a gated state" : "")
-        + (parts.copies()
-            ? String.format(Locale.ROOT, " that copies from its last %,d tokens", parts.window())
-            : "");
+        + parts.phrases();
   }
 
   /** The decisions, separated by spaces, or {@code lstm}. Any parts follow. */

@@ -1,13 +1,13 @@
 package org.actornas.recurrent.model;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.recurrent.cell.CellBlocks;
 import org.actornas.recurrent.cell.WeightsShape;
 
 /**
@@ -22,14 +22,19 @@ public record InitialWeights(CounterRandom random, float range) {
   /** Every block at version 0. One thread would need seconds to initialize large blocks. */
   public List<BlockValue> of(WeightsShape shape) {
     return shape.blocks().entrySet().parallelStream()
-        .map(block -> new BlockValue(block.getKey(), 0, of(block.getKey(), block.getValue())))
+        .map(
+            block -> new BlockValue(block.getKey(), 0, of(shape, block.getKey(), block.getValue())))
         .toList();
   }
 
   /** A block's initial values, row-major. */
-  public float[] of(BlockName block, BlockSize size) {
+  public float[] of(WeightsShape shape, BlockName block) {
+    return of(shape, block, Objects.requireNonNull(shape.blocks().get(block)));
+  }
+
+  private float[] of(WeightsShape shape, BlockName block, BlockSize size) {
     float[] values = new float[size.size()];
-    if (CellBlocks.isBias(block)) {
+    if (shape.isBias(block)) {
       return values;
     }
     RandomGenerator draws = random.at(Purpose.INITIAL_WEIGHTS, block.text().hashCode());

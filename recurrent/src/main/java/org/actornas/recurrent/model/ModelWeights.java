@@ -12,6 +12,7 @@ import org.actornas.recurrent.cell.CellBlocks;
 import org.actornas.recurrent.cell.CellVariables;
 import org.actornas.recurrent.cell.CellWeights;
 import org.actornas.recurrent.cell.Optimizer;
+import org.actornas.recurrent.cell.WeightSpec;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.Variable;
@@ -53,7 +54,7 @@ final class ModelWeights {
             (block, size) -> {
               if (!edgeNames.contains(block)) {
                 Shape dimensions =
-                    CellBlocks.isBias(block)
+                    shape.isBias(block)
                         ? Shape.of(size.columns())
                         : Shape.of(size.rows(), size.columns());
                 blocks.put(block, Variable.create(tf, prefix + block.text(), dimensions));
@@ -119,7 +120,8 @@ final class ModelWeights {
           value(own.apply(CellBlocks.INPUT)),
           value(own.apply(CellBlocks.INPUT_BIAS)),
           byNode,
-          shape.partWeights().keySet().stream()
+          shape.partWeights().stream()
+              .map(WeightSpec::name)
               .collect(Collectors.toMap(name -> name, name -> value(CellBlocks.ofPart(name)))));
     }
 

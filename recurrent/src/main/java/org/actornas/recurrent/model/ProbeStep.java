@@ -41,7 +41,7 @@ public record ProbeStep(double loss, List<float[]> changes, double tokensPerSeco
   public static ProbeStep on(SessionSettings session, LongSupplier nanoTime) {
     CounterRandom random = new CounterRandom(1);
     List<BlockValue> initial = new InitialWeights(random, 0.1f).of(SHAPE);
-    List<BlockName> used = SHAPE.touchedBy(List.of(CELL.architecture()));
+    List<BlockName> used = SHAPE.touchedBy(List.of(CELL));
     Minibatch text = new Minibatch(STEPS, BATCH, words(random, 0), words(random, 1));
     float[] state = new float[BATCH * SHAPE.hidden()];
     ModelSettings settings = new ModelSettings(SHAPE, BATCH, STEPS, Regularization.none(25, 100));

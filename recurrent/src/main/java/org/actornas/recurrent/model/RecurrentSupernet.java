@@ -2,13 +2,14 @@ package org.actornas.recurrent.model;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.work.StreamCursor;
+import org.actornas.recurrent.form.CellOutput;
+import org.actornas.recurrent.form.Layout;
 
 /**
  * The language model as a supernet. A cursor has the step at which training continues in every
@@ -16,7 +17,8 @@ import org.actornas.protocol.work.StreamCursor;
  *
  * @param streamLength the number of positions in a training stream
  */
-public record RecurrentSupernet(ModelSettings model, InitialWeights initial, int streamLength)
+public record RecurrentSupernet(
+    ModelSettings model, Layout layout, InitialWeights initial, int streamLength)
     implements Supernet {
 
   @Override
@@ -31,12 +33,15 @@ public record RecurrentSupernet(ModelSettings model, InitialWeights initial, int
 
   @Override
   public BlockValue initialValue(BlockName name) {
-    return new BlockValue(name, 0, initial.of(name, Objects.requireNonNull(blocks().get(name))));
+    return new BlockValue(name, 0, initial.of(model.shape(), name));
   }
 
   @Override
   public List<BlockName> touchedBy(List<Architecture> architectures) {
-    return model.shape().touchedBy(architectures);
+    return model
+        .shape()
+        .touchedBy(
+            architectures.stream().map(one -> layout.model(one, CellOutput.LEAVES)).toList());
   }
 
   /** Starts at 0, 1/2, 1/4, 3/4, 1/8 ... of the stream (van der Corput), at a multiple of T. */

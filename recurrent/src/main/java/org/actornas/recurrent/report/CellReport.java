@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.actornas.analysis.evidence.DecisionKind;
 import org.actornas.analysis.evidence.PairMeasure;
 import org.actornas.analysis.evidence.ReportAdditions;
@@ -65,7 +64,7 @@ public class CellReport implements ReportAdditions {
             "corpora",
             corpus.map(CorpusFacts::hash).orElse(""),
             "numbers of nodes",
-            cells.nodes() + (cells.hasParts() ? " with parts" : "")));
+            cells.nodes() + cells.layout().wording().qualifier()));
   }
 
   @Override
@@ -78,8 +77,7 @@ public class CellReport implements ReportAdditions {
         the bottom. A leaf is a node that no other node reads. As text, in sampling order (the activation of the first \
         node, then for each further node the node that it reads and its activation):""";
     String caption =
-        (cells.hasParts() ? "The model is " + cell.description() + ". " : "")
-            + (cell.parts().lstm() ? "As text:" : ofCell);
+        cells.layout().introduction(cell) + (cell.parts().lstm() ? "As text:" : ofCell);
     return Optional.of(
         """
         <figure class="cell">
@@ -102,18 +100,23 @@ public class CellReport implements ReportAdditions {
                 common("common connections (published code)", CommonParts::edges),
                 editDistance("edit distance", Labels.COUNTED),
                 editDistance("edit distance (no labels)", Labels.IGNORED)));
-    if (cells.hasParts()) {
-      measures.add(
-          PairMeasure.of(
-              "common parts around the cell", (a, b) -> cells.leading() - otherParts(a, b)));
-    }
+    cells
+        .layout()
+        .group()
+        .ifPresent(
+            group ->
+                measures.add(
+                    PairMeasure.of(
+                        "common " + group.title(), (a, b) -> group.size() - otherParts(a, b))));
     return measures;
   }
 
   /** The number of decisions before the cell's in which two architectures differ. */
   private int otherParts(Architecture a, Architecture b) {
     return (int)
-        IntStream.range(0, cells.leading()).filter(i -> a.decision(i) != b.decision(i)).count();
+        IntStream.range(0, cells.layout().leading())
+            .filter(i -> a.decision(i) != b.decision(i))
+            .count();
   }
 
   private PairMeasure common(String title, ToIntFunction<CommonParts> count) {
@@ -150,10 +153,22 @@ public class CellReport implements ReportAdditions {
    */
   @Override
   public List<DecisionKind> decisionKinds(SearchSpace space) {
-    int first = cells.leading();
+    int first = cells.layout().leading();
     IntFunction<String> node = step -> Integer.toString(RecurrentCell.nodeOf(step - first));
-    return Stream.of(
-            DecisionKind.of("parts", "decision", IntStream.range(0, first).toArray(), space::name),
+    List<DecisionKind> kinds = new ArrayList<>();
+    cells
+        .layout()
+        .group()
+        .ifPresent(
+            group ->
+                kinds.add(
+                    DecisionKind.of(
+                        group.name(),
+                        "decision",
+                        IntStream.range(0, first).toArray(),
+                        space::name)));
+    kinds.addAll(
+        List.of(
             DecisionKind.of(
                 "activations",
                 "node",
@@ -163,9 +178,8 @@ public class CellReport implements ReportAdditions {
                 "parents",
                 "node",
                 IntStream.range(2, cells.nodes()).map(j -> first + 2 * j - 1).toArray(),
-                node))
-        .skip(cells.hasParts() ? 0 : 1)
-        .toList();
+                node)));
+    return kinds;
   }
 
   @Override
@@ -176,9 +190,8 @@ public class CellReport implements ReportAdditions {
     List<List<String>> rows = new ArrayList<>();
     for (List<String> row : TABLE_1.rows()) {
       List<String> wider = new ArrayList<>(row);
-      if (cells.hasParts()) {
-        wider.add(row.size() - 1, "–"); // the performance stays last
-      }
+      // the paper has no such decisions, and the performance stays last
+      cells.layout().group().ifPresent(group -> wider.add(row.size() - 1, "–"));
       rows.add(wider);
     }
     return new Published(rows, TABLE_1.remark());

@@ -86,15 +86,13 @@ public final class LanguageModelReport extends CellReport {
     texts.put(
         Passage.CHOICES,
         " Activations have 4 choices. The parent of node j, the node that it reads, has j choices."
-            + (cells.hasParts()
-                ? " The parts are the window of copying, the gate, and the LSTM or the number of nodes."
-                : ""));
+            + cells.layout().wording().choices());
     texts.put(
         Passage.UNIFORM,
         "A uniform controller of "
             + cells.nodes()
             + " nodes"
-            + (cells.hasParts() ? " with parts" : ""));
+            + cells.layout().wording().qualifier());
     return texts;
   }
 

@@ -10,13 +10,13 @@ import org.actornas.recurrent.corpus.CorpusException;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.model.AdamRecipe;
 import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.recurrent.scratch.model.Sizing;
+import org.actornas.recurrent.scratch.model.TrainingMethod;
 
 /**
  * The settings of a training run from scratch.
  *
- * @param weightsRange the bound r of the initial weights, which are uniform in [-r, r]
  * @param descent the settings for the learning rate and for weight averaging
  * @param limits the conditions that end the training
  * @param testStreams the number of parallel streams used to score the validation and test splits
@@ -24,7 +24,6 @@ import org.actornas.recurrent.scratch.model.CellShape;
  */
 public record ScratchSettings(
     Sizes sizes,
-    float weightsRange,
     Regularization regularization,
     Descent descent,
     Limits limits,
@@ -34,30 +33,14 @@ public record ScratchSettings(
   /**
    * The sizes of the model and of a minibatch.
    *
-   * @param embedding the embedding size E. If it equals the hidden size, the softmax reuses the
-   *     embedding matrix
-   * @param hidden the hidden size H
    * @param batch B, the number of parallel streams in a minibatch
    * @param steps T, the number of time steps to backpropagate through
-   * @param parameters the most weights; 0 for no bound. With a bound the shape is projected, and a
-   *     size of 0 follows from the bound
    * @param memory see {@link WeightsShape#memory}
    */
-  public record Sizes(
-      int embedding, int hidden, int batch, int steps, int parameters, boolean memory) {
+  public record Sizes(Sizing sizing, int batch, int steps, boolean memory) {
     /** The sizes of a model without bound and memory. */
     public Sizes(int embedding, int hidden, int batch, int steps) {
-      this(embedding, hidden, batch, steps, 0, false);
-    }
-
-    /** E. Unless it is given, it balances the embedding and the cell within the bound. */
-    public int embeddingFor(int vocabulary) {
-      if (embedding > 0) {
-        return embedding;
-      }
-      // A large vocabulary takes two thirds of the bound. With a small one, E grows as H does.
-      double balanced = parameters / (1.5 * vocabulary + 2.6 * Math.sqrt(parameters));
-      return (int) Math.max(1, Math.min(balanced, vocabulary / 2.0));
+      this(new Sizing.Given(embedding, hidden), batch, steps, false);
     }
 
     /** The number of tokens in a minibatch. */
@@ -67,7 +50,7 @@ public record ScratchSettings(
   }
 
   /**
-   * The settings of stochastic gradient descent. When validation stops improving, the trainer
+   * The method, and what the end of an epoch changes. When validation stops improving, the trainer
    * starts to keep a running average of the weights (NT-ASGD: Merity et al., "Regularizing and
    * Optimizing LSTM Language Models").
    *
@@ -80,7 +63,6 @@ public record ScratchSettings(
    * @param averageAfter how many epochs in a row must fail to improve the validation perplexity
    *     before averaging starts; 0 disables averaging. During averaging, the learning rate is
    *     constant. The averaged weights are then used for scoring and export
-   * @param adamW empty for SGD
    */
   public record Descent(
       float learningRate,
@@ -88,24 +70,14 @@ public record ScratchSettings(
       int decayAfterEpoch,
       boolean decayOnPlateau,
       int averageAfter,
-      Optional<AdamRecipe> adamW) {
-    /** SGD. */
-    public Descent(
-        float learningRate,
-        float decay,
-        int decayAfterEpoch,
-        boolean decayOnPlateau,
-        int averageAfter) {
-      this(learningRate, decay, decayAfterEpoch, decayOnPlateau, averageAfter, Optional.empty());
-    }
-
-    /** AdamW. Its rate falls with each step, so the end of an epoch changes nothing. */
-    public Descent(float learningRate, AdamRecipe recipe) {
-      this(learningRate, 1, 0, false, 0, Optional.of(recipe));
+      TrainingMethod method) {
+    /** A descent whose rate falls with each step, so that the end of an epoch changes nothing. */
+    public Descent(float learningRate, TrainingMethod method) {
+      this(learningRate, 1, 0, false, 0, method);
     }
 
     Descent at(float rate) {
-      return new Descent(rate, decay, decayAfterEpoch, decayOnPlateau, averageAfter, adamW);
+      return new Descent(rate, decay, decayAfterEpoch, decayOnPlateau, averageAfter, method);
     }
   }
 
@@ -127,6 +99,14 @@ public record ScratchSettings(
     }
   }
 
+  public Sizing sizing() {
+    return sizes.sizing();
+  }
+
+  public TrainingMethod method() {
+    return descent.method();
+  }
+
   /**
    * Checks that a corpus is long enough for these settings.
    *
@@ -140,8 +120,7 @@ public record ScratchSettings(
 
   /** Returns a copy with the given limits. */
   public ScratchSettings within(Limits other) {
-    return new ScratchSettings(
-        sizes, weightsRange, regularization, descent, other, testStreams, seed);
+    return new ScratchSettings(sizes, regularization, descent, other, testStreams, seed);
   }
 
   /** The weights of a cell with these sizes. */
@@ -150,35 +129,23 @@ public record ScratchSettings(
   }
 
   public CellShape shape(RecurrentCell cell, NodeForm nodeForm, int vocabulary) {
-    int embedding = sizes.embeddingFor(vocabulary);
     WeightsShape ofCell =
-        new WeightsShape(vocabulary, embedding, Math.max(1, sizes.hidden()), cell.nodes(), nodeForm)
+        new WeightsShape(vocabulary, 1, 1, cell.nodes(), nodeForm)
             .withMemory(sizes.memory())
             .with(cell.parts());
-    WeightsShape given = cell.parts().lstm() ? ofCell.asLstm() : ofCell;
-    if (sizes.hidden() == 0) {
-      return new CellShape(cell, given).filling(embedding, sizes.parameters());
-    }
-    return new CellShape(
-        cell,
-        sizes.parameters() == 0 || given.tied()
-            ? given
-            : given.projecting(embedding, sizes.hidden()));
+    return sizing().sized(new CellShape(cell, cell.parts().lstm() ? ofCell.asLstm() : ofCell));
   }
 
   /** Returns a copy with the values that the finals have chosen. Other names are ignored. */
   public ScratchSettings with(Map<String, Double> chosen) {
-    int embedding =
-        Choice.EMBEDDING_SIZE.in(chosen).map(Double::intValue).orElse(sizes.embedding());
+    Sizing sizing =
+        Choice.EMBEDDING_SIZE
+            .in(chosen)
+            .map(Double::intValue)
+            .map(sizing()::withEmbedding)
+            .orElse(sizing());
     return new ScratchSettings(
-        new Sizes(
-            embedding,
-            sizes.hidden(),
-            sizes.batch(),
-            sizes.steps(),
-            sizes.parameters(),
-            sizes.memory()),
-        weightsRange,
+        new Sizes(sizing, sizes.batch(), sizes.steps(), sizes.memory()),
         new Regularization(
             Choice.DROPOUT
                 .in(chosen)
@@ -196,7 +163,6 @@ public record ScratchSettings(
   /** Returns a copy whose initial learning rate is multiplied by a factor. */
   public ScratchSettings slowed(float factor) {
     Descent slower = descent.at(factor * descent.learningRate());
-    return new ScratchSettings(
-        sizes, weightsRange, regularization, slower, limits, testStreams, seed);
+    return new ScratchSettings(sizes, regularization, slower, limits, testStreams, seed);
   }
 }

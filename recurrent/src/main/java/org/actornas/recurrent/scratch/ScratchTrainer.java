@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -22,7 +21,6 @@ import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.model.AdamRecipe;
 import org.actornas.recurrent.scratch.model.CellModel;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.scratch.model.WeightSet;
@@ -86,14 +84,14 @@ public final class ScratchTrainer implements AutoCloseable {
         nanoTime);
   }
 
-  /** The rate of AdamW falls in a straight line to 0 at the end of the last epoch. */
+  /** A rate that falls does so in a straight line, to 0 at the end of the last epoch. */
   private static LongToDoubleFunction cooling(ScratchSettings settings, Corpus corpus) {
     ScratchSettings.Sizes sizes = settings.sizes();
     double total =
         (double) settings.limits().maxEpochs()
             * Streams.minibatchCount(
                 corpus.tokens(Split.TRAIN).length, sizes.batch(), sizes.steps());
-    return step -> settings.descent().adamW().isPresent() ? 1 - step / total : 1;
+    return settings.method().cooling(step -> 1 - step / total);
   }
 
   /**
@@ -124,19 +122,11 @@ public final class ScratchTrainer implements AutoCloseable {
             shape,
             settings.sizes().batch(),
             settings.regularization(),
-            settings.descent().adamW(),
+            settings.method(),
             session,
             random);
     try {
-      WeightSet initial;
-      if (settings.descent().adamW().isPresent()) {
-        initial = AdamRecipe.initialWeights(shape, random, corpus.logFrequencies());
-        model.writeMoments(Collections.nCopies(2, shape.initialWeights(random, 0)));
-      } else {
-        initial = shape.initialWeights(random, settings.weightsRange());
-      }
-      model.write(CellModel.Weights.CURRENT, initial);
-      model.write(CellModel.Weights.AVERAGED, initial);
+      model.initialize(random, corpus::logFrequencies);
     } catch (RuntimeException | Error e) {
       model.close();
       throw e;
@@ -168,11 +158,7 @@ public final class ScratchTrainer implements AutoCloseable {
   public void join(Work.TrainFromScratch work, Engine.Listener worker) {
     joint =
         new JointSteps(
-            work,
-            model,
-            progress.steps().taken(),
-            settings.descent().adamW().map(AdamRecipe::teamMomentum).orElse(0f),
-            worker);
+            work, model, progress.steps().taken(), settings.method().teamMomentum(), worker);
     if (work.assists()) { // the saved state belongs to another place in the text
       carry = new float[carry.length];
     }
@@ -256,7 +242,7 @@ public final class ScratchTrainer implements AutoCloseable {
     Minibatch minibatch =
         joint == null ? training.at(position, steps) : joint.minibatch(training, position, steps);
     long taken = progress.steps().taken();
-    double warming = settings.descent().adamW().map(adam -> adam.warming(taken)).orElse(1.0);
+    double warming = settings.method().warming(taken);
     float rate = progress.learningRate() * (float) (warming * cooling.applyAsDouble(taken));
     TrainingStep step = model.train(minibatch, carry, rate, taken);
     int positions = joint == null ? minibatch.steps() : joint.positions(steps);

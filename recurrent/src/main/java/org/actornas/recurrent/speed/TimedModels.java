@@ -52,7 +52,10 @@ final class TimedModels implements ProbeTiming.Stopwatch, AutoCloseable {
           ServingModel.constants(
               scope.tf(),
               shape,
-              shape.initialWeights(new CounterRandom(0), settings.weightsRange()));
+              settings
+                  .method()
+                  .initialWeights(
+                      shape, new CounterRandom(0), () -> new float[shape.sizes().vocabulary()]));
       session = worker.sequential().open(graph);
     } catch (RuntimeException | Error e) {
       graph.close();

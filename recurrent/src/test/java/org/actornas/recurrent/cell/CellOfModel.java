@@ -48,7 +48,7 @@ record CellOfModel(
             new ModelSettings(shape, Drawn.BATCH, Drawn.STEPS, regularization),
             session,
             Drawn.RANDOM);
-    List<BlockName> blocks = shape.touchedBy(List.of(cell.architecture()));
+    List<BlockName> blocks = shape.touchedBy(List.of(cell));
     return new CellOfModel(
         weights -> blocks.forEach(b -> model.write(b, weights.get(blocks.indexOf(b)))),
         () -> blocks.stream().map(model::read).toList(),

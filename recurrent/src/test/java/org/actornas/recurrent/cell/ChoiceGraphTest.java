@@ -88,7 +88,7 @@ class ChoiceGraphTest {
   private static ReferenceModel.Outcome reference(
       WeightsShape shape, RecurrentCell cell, @Nullable Detour detour) {
     List<double[]> weights =
-        shape.touchedBy(List.of(cell.architecture())).stream()
+        shape.touchedBy(List.of(cell)).stream()
             .map(block -> ReferenceModel.doubles(weights(shape, block)))
             .toList();
     return new ReferenceModel(shape, cell, BARE, detour)

@@ -101,7 +101,7 @@ class GradientTest {
   private static List<float[]> weights(WeightsShape shape, RecurrentCell cell) {
     Map<BlockName, BlockSize> sizes = shape.blocks();
     List<float[]> weights = new ArrayList<>();
-    for (BlockName block : shape.touchedBy(List.of(cell.architecture()))) {
+    for (BlockName block : shape.touchedBy(List.of(cell))) {
       weights.add(Drawn.weights(weights.size(), Objects.requireNonNull(sizes.get(block)).size()));
     }
     return weights;
@@ -231,7 +231,7 @@ class GradientTest {
         .isCloseTo(norm(gradients), within(1e-5 * (1 + norm(gradients))));
     assertThat(ReferenceModel.doubles(step.carry()))
         .containsExactly(expected.carry(), within(1e-5));
-    List<BlockName> blocks = shape.touchedBy(List.of(cell.architecture()));
+    List<BlockName> blocks = shape.touchedBy(List.of(cell));
     for (int i = 0; i < blocks.size(); i++) {
       double largest = Arrays.stream(gradients.get(i)).map(Math::abs).max().orElseThrow();
       // checks every seventh weight, which samples both halves of a highway node's matrix

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.Part;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.ModelSettings;
@@ -56,7 +57,7 @@ class MixedPrecisionTest {
   }
 
   static List<CellShape> withParts() {
-    WeightsShape sizes = SHAPE.with(new Parts(false, true, 32));
+    WeightsShape sizes = SHAPE.with(Parts.NONE.with(Part.GATE, 1).with(Part.COPYING, 32));
     return List.of(new CellShape(CELL, sizes), new CellShape(RecurrentCell.of(0), sizes.asLstm()));
   }
 
@@ -113,7 +114,7 @@ class MixedPrecisionTest {
             results.add(
                 ReferenceModel.doubles(
                     model.train(CELL, Drawn.minibatch(1), Drawn.state(1), 64, 1).carry()));
-            SHAPE.touchedBy(List.of(CELL.architecture())).stream()
+            SHAPE.touchedBy(List.of(CELL)).stream()
                 .map(model::read)
                 .forEach(
                     after ->

@@ -14,8 +14,8 @@ import org.actornas.protocol.weights.BlockName;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.form.ArchitectureText;
+import org.actornas.recurrent.form.Layout;
 import org.actornas.recurrent.form.NodeForm;
-import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.SharedModel;
@@ -110,7 +110,8 @@ class PartsTest {
   void shared_weights_train_a_model_as_its_own_graph_does(String text, Device device) {
     CellShape own = shape(text);
     WeightSet weights = weights(own);
-    WeightsShape all = Drawn.shape(NodeForm.HIGHWAY, 3, true).with(Parts.ALL);
+    WeightsShape all =
+        Drawn.shape(NodeForm.HIGHWAY, 3, true).with(Layout.withParts().sharedParts());
     Regularization plain = Regularization.none(25, 100);
     SessionSettings session = new SessionSettings(device, 1, 1);
     try (SharedModel shared =

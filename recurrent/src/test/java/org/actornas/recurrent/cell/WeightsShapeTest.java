@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
-import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.RecurrentCell;
 import org.junit.jupiter.api.Test;
 
 class WeightsShapeTest {
@@ -87,7 +87,7 @@ class WeightsShapeTest {
   void one_cell_touches_the_common_blocks_and_one_edge_a_node() {
     WeightsShape shape = new WeightsShape(100, 8, 8, 4, NodeForm.HIGHWAY);
 
-    assertThat(shape.touchedBy(List.of(Architecture.of(0, 0, 0, 1, 0, 0, 0))))
+    assertThat(shape.touchedBy(List.of(RecurrentCell.of(0, 0, 0, 1, 0, 0, 0))))
         .containsExactly(
             CellBlocks.EMBEDDING,
             CellBlocks.SOFTMAX_BIAS,
@@ -105,14 +105,14 @@ class WeightsShapeTest {
 
     assertThat(
             shape.touchedBy(
-                List.of(Architecture.of(0, 0, 0, 1, 0), Architecture.of(1, 0, 1, 0, 1))))
+                List.of(RecurrentCell.of(0, 0, 0, 1, 0), RecurrentCell.of(1, 0, 1, 0, 1))))
         .endsWith(CellBlocks.edge(0, 1), CellBlocks.edge(0, 2), CellBlocks.edge(1, 2))
         .doesNotHaveDuplicates();
   }
 
   @Test
   void a_cell_of_another_size_is_rejected() {
-    assertThatThrownBy(() -> TIED.touchedBy(List.of(Architecture.of(0, 0, 0))))
+    assertThatThrownBy(() -> TIED.touchedBy(List.of(RecurrentCell.of(0, 0, 0))))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("a cell of 2 nodes does not fit weights for 12");
   }

@@ -23,19 +23,20 @@ import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.ArchitectureText;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.form.Layout;
 import org.actornas.recurrent.form.NodeForm;
-import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
-import org.actornas.recurrent.training.PartsCost;
+import org.actornas.recurrent.recipe.PartsCost;
 import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.api.Test;
 
 /** Shared weights with parts, on a text that repeats itself only after 300 tokens. */
 class PartsEngineTest {
-  private static final Cells CELLS = new Cells(2, NodeForm.HIGHWAY, CellOutput.LEAVES, true);
+  private static final Cells CELLS =
+      new Cells(2, NodeForm.HIGHWAY, CellOutput.LEAVES, Layout.withParts());
   private static final WeightsShape SHAPE =
-      new WeightsShape(50, 4, 4, 2, NodeForm.HIGHWAY).with(Parts.ALL);
+      new WeightsShape(50, 4, 4, 2, NodeForm.HIGHWAY).with(Layout.withParts().sharedParts());
   private static final CounterRandom RANDOM = new CounterRandom(3);
   private static final List<BlockValue> INITIAL = new InitialWeights(RANDOM, 0.1f).of(SHAPE);
   private static final List<Architecture> MODELS =
@@ -53,13 +54,7 @@ class PartsEngineTest {
     WorkerEngine engine =
         new WorkerEngine(
             new EngineSettings(
-                model,
-                CellOutput.LEAVES,
-                30,
-                100,
-                false,
-                new EngineSettings.Reward(80, cost),
-                false),
+                model, CELLS, 30, 100, false, new EngineSettings.Reward(80, cost), false),
             new Corpus("repeats", words, text, text, text),
             SessionSettings.singleThreaded(),
             RANDOM,

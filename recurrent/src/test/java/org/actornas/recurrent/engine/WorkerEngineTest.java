@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.actornas.checkpoint.Identity;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.random.CounterRandom;
@@ -46,13 +47,16 @@ import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.SharedModel;
+import org.actornas.recurrent.recipe.PartsCost;
+import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.LstmSize;
+import org.actornas.recurrent.scratch.model.SgdMethod;
 import org.actornas.recurrent.speed.TimeCost;
 import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.speed.TokenTimes;
 import org.actornas.recurrent.training.CellTrainee;
-import org.actornas.recurrent.training.PartsCost;
+import org.actornas.recurrent.training.Trainings;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
@@ -134,7 +138,7 @@ class WorkerEngineTest {
 
       assertThat(deltas)
           .extracting(BlockDelta::name)
-          .containsExactlyElementsOf(SHAPE.touchedBy(List.of(CHAIN)));
+          .containsExactlyElementsOf(SHAPE.touchedBy(List.of(RecurrentCell.of(CHAIN.decisions()))));
       assertThat(deltas).allMatch(delta -> delta.baseVersion() == 40);
     }
   }
@@ -445,7 +449,7 @@ class WorkerEngineTest {
 
     return new EngineSettings(
         MODEL,
-        output,
+        new Cells(MODEL.shape().nodes(), MODEL.shape().nodeForm(), output),
         4,
         scoringStreams,
         false,
@@ -455,21 +459,19 @@ class WorkerEngineTest {
 
   private CellTrainee.Bench bench(Corpus corpus) {
     return new CellTrainee.Bench(
-        new CellTrainee.Recipe(
-            new FinalsPlan.Limits(1, 0, 1, 1),
-            LstmSize.SAME_PARAMETERS,
-            List.of(),
+        Recipe.of(
+            new Cells(MODEL.shape().nodes(), MODEL.shape().nodeForm(), CellOutput.LEAVES),
             new ScratchSettings(
                 new ScratchSettings.Sizes(HIDDEN, HIDDEN, BATCH, STEPS),
-                0.1f,
                 new Regularization(new Dropouts(0, 0, 0, 0, 0), Penalties.NONE, 25, 0.25f),
-                new ScratchSettings.Descent(scratchRate, 1, 0, false, 0),
+                new ScratchSettings.Descent(scratchRate, new SgdMethod(0.1f)),
                 new ScratchSettings.Limits(2, 0, Optional.empty()),
                 2,
                 11),
-            2,
-            hash -> new Identity(hash, Map.of())),
-        new Cells(MODEL.shape().nodes(), MODEL.shape().nodeForm(), CellOutput.LEAVES),
+            LstmSize.SAME_PARAMETERS,
+            List.of(),
+            0),
+        new Trainings(new FinalsPlan.Limits(1, 0, 1, 1), 2, hash -> new Identity(hash, Map.of())),
         corpus,
         new Workload.Seat(
             SessionSettings.singleThreaded(), progress, Path.of("unused"), Optional.empty()),
@@ -512,8 +514,12 @@ class WorkerEngineTest {
     Map<BlockName, BlockSize> sizes = SHAPE.blocks();
     Map<BlockName, BlockValue> values = new LinkedHashMap<>();
     sizes.forEach(
-        (name, size) -> values.put(name, new BlockValue(name, 0, initial.of(name, size))));
-    values.keySet().retainAll(SHAPE.touchedBy(List.of(cells)));
+        (name, size) -> values.put(name, new BlockValue(name, 0, initial.of(SHAPE, name))));
+    values
+        .keySet()
+        .retainAll(
+            SHAPE.touchedBy(
+                Stream.of(cells).map(cell -> RecurrentCell.of(cell.decisions())).toList()));
     return List.copyOf(values.values());
   }
 

@@ -9,18 +9,20 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.weights.BlockName;
-import org.actornas.protocol.weights.BlockSize;
 import org.actornas.recurrent.cell.CellBlocks;
 import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.form.Layout;
 import org.actornas.recurrent.form.NodeForm;
 import org.junit.jupiter.api.Test;
 
 class InitialWeightsTest {
+  private static final WeightsShape SHAPE =
+      new WeightsShape(1_000, 100, 4, 1, NodeForm.PLAIN).with(Layout.withParts().sharedParts());
   private static final InitialWeights INITIAL = new InitialWeights(new CounterRandom(1), 0.04f);
 
   @Test
   void values_are_uniform_in_the_range() {
-    float[] values = INITIAL.of(CellBlocks.EMBEDDING, new BlockSize(1_000, 100));
+    float[] values = INITIAL.of(SHAPE, CellBlocks.EMBEDDING);
     double[] doubles = IntStream.range(0, values.length).mapToDouble(i -> values[i]).toArray();
     double variance = Arrays.stream(doubles).map(x -> x * x).average().orElseThrow();
 
@@ -33,30 +35,31 @@ class InitialWeightsTest {
 
   @Test
   void biases_are_zero() {
-    assertThat(INITIAL.of(CellBlocks.SOFTMAX_BIAS, new BlockSize(1, 10))).containsOnly(0f);
-    assertThat(INITIAL.of(CellBlocks.INPUT_BIAS, new BlockSize(1, 10))).containsOnly(0f);
+    assertThat(INITIAL.of(SHAPE, CellBlocks.SOFTMAX_BIAS)).containsOnly(0f);
+    assertThat(INITIAL.of(SHAPE, CellBlocks.INPUT_BIAS)).containsOnly(0f);
+    assertThat(INITIAL.of(SHAPE, new BlockName("b-copy"))).containsOnly(0f);
   }
 
   @Test
   void the_values_depend_on_the_seed() {
-    BlockSize size = new BlockSize(3, 4);
     InitialWeights again = new InitialWeights(new CounterRandom(1), 0.04f);
     InitialWeights other = new InitialWeights(new CounterRandom(2), 0.04f);
 
-    float[] values = INITIAL.of(CellBlocks.RECURRENT, size);
+    float[] values = INITIAL.of(SHAPE, CellBlocks.RECURRENT);
 
-    assertThat(again.of(CellBlocks.RECURRENT, size)).isEqualTo(values);
-    assertThat(other.of(CellBlocks.RECURRENT, size)).isNotEqualTo(values);
+    assertThat(again.of(SHAPE, CellBlocks.RECURRENT)).isEqualTo(values);
+    assertThat(other.of(SHAPE, CellBlocks.RECURRENT)).isNotEqualTo(values);
   }
 
   @Test
   void each_block_has_its_own_values() {
     Set<Integer> starts = new HashSet<>();
     int blocks = 0;
-    for (BlockName block : new WeightsShape(100, 8, 8, 64, NodeForm.PLAIN).blocks().keySet()) {
+    WeightsShape shape = new WeightsShape(100, 8, 8, 64, NodeForm.PLAIN);
+    for (BlockName block : shape.blocks().keySet()) {
       if (!block.equals(CellBlocks.SOFTMAX_BIAS) && !block.equals(CellBlocks.INPUT_BIAS)) {
         blocks++;
-        starts.add(Arrays.hashCode(INITIAL.of(block, new BlockSize(1, 4))));
+        starts.add(Arrays.hashCode(Arrays.copyOf(INITIAL.of(shape, block), 4)));
       }
     }
 

@@ -11,6 +11,7 @@ import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.form.Layout;
 import org.actornas.recurrent.form.NodeForm;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,10 @@ class RecurrentSupernetTest {
   private static final InitialWeights INITIAL = new InitialWeights(new CounterRandom(1), 0.1f);
   private static final Supernet SUPERNET =
       new RecurrentSupernet(
-          new ModelSettings(SHAPE, 3, 10, Regularization.none(25, 1)), INITIAL, 805);
+          new ModelSettings(SHAPE, 3, 10, Regularization.none(25, 1)),
+          Layout.ofCell(),
+          INITIAL,
+          805);
 
   @Test
   void new_cursors_halve_the_largest_parts_at_multiples_of_the_steps() {
@@ -43,7 +47,7 @@ class RecurrentSupernetTest {
     List<BlockValue> expected = new ArrayList<>();
     SHAPE
         .blocks()
-        .forEach((name, size) -> expected.add(new BlockValue(name, 0, INITIAL.of(name, size))));
+        .forEach((name, size) -> expected.add(new BlockValue(name, 0, INITIAL.of(SHAPE, name))));
 
     assertThat(SUPERNET.initialValues()).hasSize(6 + 3).isEqualTo(expected);
   }

@@ -91,7 +91,7 @@ class SharedModelTest {
   void edges_outside_the_architecture_do_not_change_by_a_bit() {
     WeightsShape shape = Drawn.shape(NodeForm.HIGHWAY, 12, true);
     RecurrentCell cell = Drawn.cell(12, 0);
-    List<BlockName> touched = shape.touchedBy(List.of(cell.architecture()));
+    List<BlockName> touched = shape.touchedBy(List.of(cell));
 
     try (SharedModel model = model(shape)) {
       for (int i = 0; i < 3; i++) {
@@ -145,7 +145,7 @@ class SharedModelTest {
     int[] text = {1, 3, 5, 2, 3, 7, 0, 4, 6};
 
     try (SharedModel model = new SharedModel(settings, SessionSettings.singleThreaded(), random)) {
-      shape.blocks().forEach((block, size) -> model.write(block, initial.of(block, size)));
+      shape.blocks().forEach((block, size) -> model.write(block, initial.of(shape, block)));
       float[] carry = new float[2 * 16];
       float loss = Float.NaN;
       for (int step = 0; step < 500; step++) {

@@ -20,8 +20,11 @@ import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.recipe.ModelNumbers;
+import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.recurrent.training.CellTrainee;
+import org.actornas.recurrent.training.Trainings;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.engine.Workload;
@@ -38,19 +41,19 @@ class CellTraineeTest {
   private Map<String, Double> chosen = Map.of();
 
   private Report train(String name, boolean lstm, int restarts, long from, long until) {
-    CellTrainee.Recipe recipe =
-        new CellTrainee.Recipe(
-            new FinalsPlan.Limits(1, 0, 1, 1),
-            LstmSize.SAME_PARAMETERS,
-            List.of(),
+    Recipe recipe =
+        Recipe.of(
+            new Cells(2, NodeForm.HIGHWAY, CellOutput.LEAVES),
             chosen.isEmpty() ? SmallTraining.settings(8, rate, 0) : SmallTraining.bounded(),
-            1,
-            hash -> new Identity(hash, Map.of()));
+            LstmSize.SAME_PARAMETERS,
+            chosen.isEmpty() ? List.of() : List.of(Choice.values()),
+            0);
     Workload.Seat seat =
         new Workload.Seat(SessionSettings.singleThreaded(), tokens, run, Optional.empty());
     return new CellTrainee.Bench(
             recipe,
-            new Cells(2, NodeForm.HIGHWAY, CellOutput.LEAVES),
+            new Trainings(
+                new FinalsPlan.Limits(1, 0, 1, 1), 1, hash -> new Identity(hash, Map.of())),
             SmallTraining.CORPUS,
             seat,
             () -> 0)
@@ -80,7 +83,7 @@ class CellTraineeTest {
 
     assertThat(train("finals-2", lstm, 0, 120, 150)).isEqualTo(whole);
     assertThat(tokens.get() / 24).isBetween(30L, 32L);
-    assertThat(whole.number(CellTrainee.TEST)).isLessThan(SmallTraining.WORDS / 2.0);
+    assertThat(whole.number(ModelNumbers.TEST)).isLessThan(SmallTraining.WORDS / 2.0);
 
     Path state = RunFile.copies(run).resolve("finals-2-120.zip");
     Files.write(state, Arrays.copyOf(Files.readAllBytes(state), 900));
@@ -93,7 +96,7 @@ class CellTraineeTest {
 
     assertThat(train("finals-1", false, 0, 0, 60).number("perplexity")).isInfinite();
     assertThat(RunFile.copies(run)).isEmptyDirectory();
-    assertThat(train("finals-1", false, 3, 0, 150).number(CellTrainee.LEARNING_RATE)).isEqualTo(1);
+    assertThat(train("finals-1", false, 3, 0, 150).number(ModelNumbers.LEARNING_RATE)).isEqualTo(1);
   }
 
   @Test
@@ -119,6 +122,6 @@ class CellTraineeTest {
         .containsAllEntriesOf(chosen)
         .containsEntry("hidden_size", lstm ? 9.0 : 10.0)
         .containsEntry("parameters", 600.0);
-    assertThat(whole.number(CellTrainee.TEST)).isLessThan(SmallTraining.WORDS / 2.0);
+    assertThat(whole.number(ModelNumbers.TEST)).isLessThan(SmallTraining.WORDS / 2.0);
   }
 }

@@ -15,7 +15,9 @@ import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.model.AdamRecipe;
+import org.actornas.recurrent.scratch.model.AdamWMethod;
+import org.actornas.recurrent.scratch.model.SgdMethod;
+import org.actornas.recurrent.scratch.model.Sizing;
 import org.actornas.tensorflow.SessionSettings;
 
 /** A training run of a few dozen steps on a text in which most words determine the next one. */
@@ -44,13 +46,12 @@ public final class SmallTraining {
   public static ScratchSettings settings(int epochs, float learningRate, int averageAfter) {
     return new ScratchSettings(
         new ScratchSettings.Sizes(8, 8, 4, 6),
-        0.3f,
         new Regularization(
             new Dropouts(0.05f, 0.1f, 0.1f, 0.1f, 0.1f),
             new Penalties(1e-5f, 0.01f, 0.01f),
             2.5f,
             0.5f),
-        new ScratchSettings.Descent(learningRate, 0.9f, 2, true, averageAfter),
+        new ScratchSettings.Descent(learningRate, 0.9f, 2, true, averageAfter, new SgdMethod(0.3f)),
         new ScratchSettings.Limits(epochs, 0, Optional.empty()),
         3,
         7);
@@ -59,10 +60,9 @@ public final class SmallTraining {
   /** Settings with AdamW, memory and a bound of 600 parameters. */
   public static ScratchSettings bounded() {
     return new ScratchSettings(
-        new ScratchSettings.Sizes(0, 0, 4, 6, 600, true),
-        0.3f,
+        new ScratchSettings.Sizes(new Sizing.Filling(0, 600), 4, 6, true),
         Regularization.none(1, 0.5f),
-        new ScratchSettings.Descent(0.02f, new AdamRecipe(0.1f, 5, 0.6f)),
+        new ScratchSettings.Descent(0.02f, new AdamWMethod(0.1f, 5, 0.6f)),
         new ScratchSettings.Limits(3, 0, Optional.empty()),
         3,
         7);

@@ -3,11 +3,12 @@ package org.actornas.recurrent.scratch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import org.actornas.recurrent.scratch.model.SgdMethod;
 import org.junit.jupiter.api.Test;
 
 class TrainingProgressTest {
   private static ScratchSettings.Descent descent(int decayAfter, boolean plateau, int average) {
-    return new ScratchSettings.Descent(16, 0.5f, decayAfter, plateau, average);
+    return new ScratchSettings.Descent(16, 0.5f, decayAfter, plateau, average, new SgdMethod(0.1f));
   }
 
   private static TrainingProgress after(ScratchSettings.Descent descent, double... perplexities) {

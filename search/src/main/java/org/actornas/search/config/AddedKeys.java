@@ -19,7 +19,7 @@ final class AddedKeys {
   /** Whether a file sets every other key of a search, as the config.conf of any release does. */
   static boolean areAllThatIsMissing(Config file) {
     return file.isResolved()
-        && NodeKeys.without(ConfigSources.REFERENCE).entrySet().stream()
+        && NodeKeys.without(Reference.VALUES).entrySet().stream()
             .map(Map.Entry::getKey)
             .allMatch(key -> file.hasPath(key) || VALUES.hasPath(key));
   }
@@ -29,7 +29,7 @@ final class AddedKeys {
     List<ConfigProblem> problems = new ArrayList<>();
     Map<String, String> texts =
         new TreeMap<>(
-            SearchKeys.read(VALUES.withFallback(ConfigSources.REFERENCE).resolve(), problems)
+            SearchKeys.read(VALUES.withFallback(Reference.VALUES).resolve(), problems)
                 .orElseThrow(() -> new IllegalStateException(FILE + " is invalid: " + problems))
                 .values());
     texts.keySet().removeIf(key -> !VALUES.hasPath(key));

@@ -3,38 +3,23 @@ package org.actornas.search.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigOrigin;
-import com.typesafe.config.ConfigOriginFactory;
-import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
-import com.typesafe.config.ConfigResolver;
 import com.typesafe.config.ConfigValue;
-import com.typesafe.config.ConfigValueFactory;
-import com.typesafe.config.ConfigValueType;
 import java.io.IOException;
-import java.net.MalformedURLException;
-import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.recurrent.ConfiguredCorpus;
-import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.corpus.Utf8;
 import org.actornas.search.text.FailureText;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Merges the sources of a configuration. Each source overrides those before it: reference.conf, a
+ * Reads the sources of a configuration. Each source overrides those before it: reference.conf, a
  * preset, a file, {@code --set key=value}, and the other command-line options. The configuration of
  * a run that is {@linkplain #continuing continued} comes directly after reference.conf.
  *
@@ -48,74 +33,29 @@ public final class ConfigSources {
   /** The built-in presets. A user may add others to {@code preset/} on the class path. */
   public static final List<String> PRESETS = List.of(DEFAULT_PRESET, "ptb-small", "paper");
 
-  /** The defaults of all keys of {@code nas}. Akka loads its own defaults. */
-  static final Config REFERENCE =
-      ConfigFactory.parseURL(
-              reference(), ConfigParseOptions.defaults().setOriginDescription("reference.conf"))
-          .withOnlyPath("nas");
-
-  /** Each key with its default, also where the default is the value of another key. */
-  private static final Set<Map.Entry<String, ConfigValue>> DEFAULTS =
-      REFERENCE.resolve().entrySet();
-
   /** The top-level groups allowed in a configuration file. */
   private static final Set<String> ROOTS = Set.of("nas", "akka");
 
-  /** A group of keys that is accepted and ignored, so that existing files keep working. */
-  private static final String JOURNAL = "nas.cluster.journal";
-
   private static final String RUN_DIRECTORY = "nas.run.directory";
   private static final String RUN_ID = "nas.run.id";
-  private static final String COMMAND = "nas.evaluation.command";
-  private static final String CORPUS = "nas.corpus.path";
-  private static final String TOKENS = "nas.corpus.tokens";
   private static final String REPEATS = "nas.evaluation.repeats";
-  private static final String DECISIONS = "nas.search-space.decisions";
 
-  private final HoconReader reader = new HoconReader();
-  private final List<ConfigProblem> problems = new ArrayList<>();
-  private final Set<String> notes = new LinkedHashSet<>();
-  private Config stored = ConfigFactory.empty();
-  private Config preset = ConfigFactory.empty();
-  private Config file = ConfigFactory.empty();
-  private Config assignments = ConfigFactory.empty();
-  private Config options = ConfigFactory.empty();
-  private ConfigResolveOptions resolving = ConfigResolveOptions.defaults();
+  private final ConfigLayers layers = new ConfigLayers();
+  private final ConfigMessages messages = new ConfigMessages();
+  private ConfigCheck.Origin fileOrigin = ConfigCheck.Origin.USER;
   private boolean forCluster;
-  private boolean hasFinals = true;
-  private boolean isDemo;
-  private boolean readsWords;
-  private boolean isAccepted;
 
   /** Whether the command in the config.conf of the continued run is the one that it runs. */
   private boolean storesItsCommand;
-
-  /**
-   * Whether the file belongs to an existing run, which opens even beyond the {@link ConfigLimits}.
-   */
-  private boolean isOfRun;
-
-  /**
-   * Locates this program's reference.conf. A lookup by name would also find Akka's many
-   * reference.conf files, which are slow to parse. The URL is therefore derived from another
-   * resource, whose name is unique.
-   */
-  private static URL reference() {
-    try {
-      return new URL(ConfigSources.class.getResource("/local-akka.conf"), "reference.conf");
-    } catch (MalformedURLException e) {
-      throw new IllegalStateException("the class path has no local-akka.conf", e);
-    }
-  }
 
   /** Adds a preset, which is a resource {@code preset/NAME.conf}. */
   public ConfigSources preset(String name) {
     ClassLoader resources = ConfigSources.class.getClassLoader();
     String resource = "preset/" + name + ".conf";
     if (name.matches("[A-Za-z0-9._-]+") && resources.getResource(resource) != null) {
-      preset = ConfigFactory.parseResources(resources, resource);
+      layers.preset = ConfigFactory.parseResources(resources, resource);
     } else {
-      report(
+      messages.report(
           "--preset " + name,
           "there is no such preset: expected one of "
               + String.join(", ", PRESETS)
@@ -131,23 +71,27 @@ public final class ConfigSources {
   public ConfigSources file(Path path) {
     String option = "--config " + path;
     if (Files.isDirectory(path)) {
-      report(option, "this is a folder; expected a file, such as a run's config.conf");
+      messages.report(option, "this is a folder; expected a file, such as a run's config.conf");
     } else if (!Files.isRegularFile(path)) {
-      report(option, "there is no such file");
+      messages.report(option, "there is no such file");
     } else {
       try {
-        file = reader.file(path);
-        if (file.root().isEmpty()) {
-          notes.add("warning: %s sets no key: it is empty or has only comments".formatted(path));
+        layers.file = messages.reader().file(path);
+        if (layers.file.root().isEmpty()) {
+          messages.note(
+              "warning: %s sets no key: it is empty or has only comments".formatted(path));
         }
         rejectOtherRoots();
-        if (AddedKeys.areAllThatIsMissing(file)) {
-          file = file.withFallback(AddedKeys.VALUES);
+        if (AddedKeys.areAllThatIsMissing(layers.file)) {
+          layers.file = layers.file.withFallback(AddedKeys.VALUES);
+        }
+        if (layers.file.isResolved()) { // the note of a repeated run explains another command
+          layers.file = layers.file.withoutPath(RecipeNote.KEY);
         }
       } catch (IOException e) {
-        report(option, FailureText.of(e));
+        messages.report(option, FailureText.of(e));
       } catch (ConfigException e) {
-        report(option, e);
+        messages.report(option, e);
       }
     }
     return this;
@@ -158,21 +102,26 @@ public final class ConfigSources {
    * #text} apply. The keys of Akka, which some stored runs have, are ignored.
    */
   public ConfigSources run(Path path) {
-    isOfRun = true;
+    fileOrigin = ConfigCheck.Origin.RUN;
     try {
       untrusted(Utf8.read(path), path.toString(), List.of("nas.cluster"));
-      if (file.root().containsKey("akka")) {
-        notes.add(
+      if (layers.file.root().containsKey("akka")) {
+        messages.note(
             "note: the akka keys in %s have no effect, because they can name code to execute"
                 .formatted(path));
       }
       // A release without this key stored a submitted text cut at commas, but ran it cut at blanks.
-      storesItsCommand = file.hasPath(REPEATS);
-      file = file.withoutPath("akka").withFallback(AddedKeys.VALUES).withFallback(WorkerCount.ONE);
+      storesItsCommand = layers.file.hasPath(REPEATS);
+      layers.file =
+          layers
+              .file
+              .withoutPath("akka")
+              .withFallback(AddedKeys.VALUES)
+              .withFallback(WorkerCount.ONE);
     } catch (IOException e) {
-      report(path.toString(), FailureText.of(e));
+      messages.report(path.toString(), FailureText.of(e));
     } catch (ConfigException e) {
-      report(path.toString(), e);
+      messages.report(path.toString(), e);
     }
     return this;
   }
@@ -185,17 +134,18 @@ public final class ConfigSources {
    */
   public ConfigSources resuming(Path path, Optional<Path> changes) {
     run(path);
-    stored = file;
-    file = ConfigFactory.empty();
-    if (changes.isPresent() && problems.isEmpty()) {
+    layers.stored = layers.file;
+    layers.file = ConfigFactory.empty();
+    if (changes.isPresent() && messages.problems().isEmpty()) {
       try { // only the user's own file may read the environment
-        stored = WorkerCount.resolve(stored.withFallback(REFERENCE), resolving);
-        resolving = ConfigResolveOptions.defaults();
+        layers.stored =
+            WorkerCount.resolve(layers.stored.withFallback(Reference.VALUES), layers.resolving);
+        layers.resolving = ConfigResolveOptions.defaults();
       } catch (ConfigException e) {
-        report(path.toString(), e);
+        messages.report(path.toString(), e);
       }
       file(changes.get());
-      file = withoutBeginning(file);
+      layers.file = withoutBeginning(layers.file);
     }
     return this;
   }
@@ -204,55 +154,25 @@ public final class ConfigSources {
     return file.withoutPath(RUN_DIRECTORY).withoutPath(RUN_ID).withoutPath("nas.run.warm-start");
   }
 
-  /**
-   * A user's changes to a run of a cluster, as HOCON. They stay apart because a budget on the
-   * command line replaces the epochs of a file.
-   */
-  public record Changes(String file, String commandLine) {
-    public static final Changes NONE = new Changes("", "");
-
-    /** Adds a text to the command line. */
-    public Changes with(String key, String value) {
-      return new Changes(
-          file,
-          WrittenValue.hocon(
-              ConfigFactory.parseString(commandLine).withValue(key, plain(value, key)).root()));
-    }
-  }
-
   /** Returns the file and the command line in a form that needs nothing of this machine. */
-  public Changes changes(Consumer<String> warnings) throws InvalidConfigException {
+  public ConfigChanges changes(Consumer<String> warnings) throws InvalidConfigException {
     rejectNodeKeys();
     try {
-      Config commandLine = options.withFallback(assignments);
-      Config all =
-          NodeKeys.without(
-              WorkerCount.resolve(
-                  commandLine.withFallback(file).withFallback(WorkerCount.ONE), resolving));
-      if (all.hasPath(CORPUS) && !all.getString(CORPUS).equals(ConfiguredCorpus.GLOSSES)) {
-        Path text = Path.of(all.getString(CORPUS)).toAbsolutePath().normalize();
-        all = all.withValue(CORPUS, plain(text.toString(), ResolvedConfig.MACHINE));
-      }
-      for (Map.Entry<String, ConfigValue> entry : commandLine.entrySet()) {
-        if (all.hasPath(entry.getKey())) {
-          commandLine = commandLine.withValue(entry.getKey(), all.getValue(entry.getKey()));
-        }
-      }
-      if (problems.isEmpty()) {
-        Stream.concat(notes.stream(), reader.warnings().stream()).forEach(warnings);
-        return new Changes(WrittenValue.hocon(all.root()), WrittenValue.hocon(commandLine.root()));
-      }
+      ConfigChanges changes = ConfigChanges.of(layers);
+      messages.requireNoMistake();
+      messages.notes().forEach(warnings);
+      return changes;
     } catch (ConfigException e) {
-      report("", e);
+      messages.report("", e);
+      throw messages.failure();
     }
-    throw new InvalidConfigException(problems, reader.warnings());
   }
 
   /** Like {@link #resuming}, but on a cluster. The rules of {@link #text} apply to the changes. */
-  public ConfigSources amending(Path path, Changes changes) {
+  public ConfigSources amending(Path path, ConfigChanges changes) {
     resuming(path, Optional.empty());
-    assignments = text(changes.commandLine(), "the command line").file;
-    file = withoutBeginning(text(changes.file(), "the submitted changes").file);
+    layers.assignments = text(changes.commandLine(), "the command line").layers.file;
+    layers.file = withoutBeginning(text(changes.file(), "the submitted changes").layers.file);
     return forCluster();
   }
 
@@ -262,19 +182,25 @@ public final class ConfigSources {
    */
   public ConfigSources continuing(Path path) {
     ConfigSources run = new ConfigSources().run(path);
-    problems.addAll(run.problems);
+    messages.problems().addAll(run.messages.problems());
     storesItsCommand = run.storesItsCommand;
     try {
-      stored =
-          run.file
-              .withFallback(REFERENCE)
-              .resolve(run.resolving)
+      layers.stored =
+          run.layers
+              .file
+              .withFallback(Reference.VALUES)
+              .resolve(run.layers.resolving)
               .withoutPath(RUN_DIRECTORY)
               .withoutPath(RUN_ID);
     } catch (ConfigException e) {
-      report(path.toString(), e);
+      messages.report(path.toString(), e);
     }
     return this;
+  }
+
+  /** Returns the values that a continued run gives; none if its config.conf cannot be read. */
+  static Config valuesOf(Path path) {
+    return new ConfigSources().continuing(path).layers.stored;
   }
 
   /**
@@ -282,14 +208,14 @@ public final class ConfigSources {
    * so, all that was chosen for it. Takes nothing if that file cannot be read.
    */
   public ConfigSources withModelOf(Path path) {
-    Config run = new ConfigSources().continuing(path).stored;
+    Config run = valuesOf(path);
     if (ScratchKeys.PARAMETERS
             .read(new SettingsReader(run.withFallback(AddedKeys.VALUES), new ArrayList<>()))
             .orElse(0)
         > 0) {
-      stored = run;
+      layers.stored = run;
     }
-    return withoutFinals();
+    return forTraining();
   }
 
   /**
@@ -298,7 +224,7 @@ public final class ConfigSources {
    */
   public ConfigSources continuingNamedRun() {
     try {
-      Config named = WorkerCount.resolve(merged(), resolving);
+      Config named = WorkerCount.resolve(layers.merged(), layers.resolving);
       String id = named.getString(RUN_ID);
       Path path = RunFile.CONFIG.in(Path.of(named.getString(RUN_DIRECTORY), id));
       return SearchConfig.Run.isId(id) && Files.isRegularFile(path) ? continuing(path) : this;
@@ -323,28 +249,29 @@ public final class ConfigSources {
    * not apply, and a command in one text is split at its blanks only.
    */
   public ConfigSources accepted(String hocon, String origin) {
-    isOfRun = true;
-    isAccepted = true;
+    fileOrigin = ConfigCheck.Origin.ACCEPTED;
     return text(hocon, origin);
   }
 
   private void untrusted(String hocon, String origin, List<String> forbidden) {
-    resolving = ConfigResolveOptions.noSystem();
+    layers.resolving = ConfigResolveOptions.noSystem();
     try {
-      file = new HoconReader().parse(hocon, origin, new NoIncludes(origin));
+      layers.file = new HoconReader().parse(hocon, origin, new NoIncludes(origin));
       rejectOtherRoots();
       for (String path : forbidden) {
-        if (file.hasPathOrNull(path)) {
-          problems.add(
-              new ConfigProblem(
-                  path,
-                  "",
-                  origin,
-                  "the configuration of a run can't set the keys of a node or of Akka"));
+        if (layers.file.hasPathOrNull(path)) {
+          messages
+              .problems()
+              .add(
+                  new ConfigProblem(
+                      path,
+                      "",
+                      origin,
+                      "the configuration of a run can't set the keys of a node or of Akka"));
         }
       }
     } catch (ConfigException e) {
-      report(origin, e);
+      messages.report(origin, e);
     }
   }
 
@@ -357,7 +284,7 @@ public final class ConfigSources {
     String option = "--set " + text;
     int equals = text.indexOf('=');
     if (equals < 1) {
-      report(option, "expected key=value, such as search.epochs=3");
+      messages.report(option, "expected key=value, such as search.epochs=3");
       return this;
     }
     String key = text.substring(0, equals).strip();
@@ -366,14 +293,18 @@ public final class ConfigSources {
       String path =
           ROOTS.stream().anyMatch(root -> key.startsWith(root + ".")) ? key : "nas." + key;
       boolean isHocon =
-          value.matches("(?s)[\\[{\"].*") && !(path.equals(COMMAND) && isCommandLine(value));
+          value.matches("(?s)[\\[{\"].*")
+              && !(path.equals(ConfigCheck.COMMAND) && isCommandLine(value));
       String start = path + " = ";
-      String checked = reader.checked(start + (isHocon ? value : "\"\""), "--set " + key);
+      String checked =
+          messages.reader().checked(start + (isHocon ? value : "\"\""), "--set " + key);
       ConfigValue parsed =
-          isHocon ? hocon(checked.substring(start.length()), option) : plain(value, option);
-      assignments = assignments.withValue(path, parsed);
+          isHocon
+              ? WrittenValue.parsed(checked.substring(start.length()), option)
+              : WrittenValue.plain(value, option);
+      layers.assignments = layers.assignments.withValue(path, parsed);
     } catch (ConfigException e) {
-      report(option, e);
+      messages.report(option, e);
     }
     return this;
   }
@@ -389,13 +320,13 @@ public final class ConfigSources {
    * @param option the option as the user wrote it, for error messages: {@code --epochs 3}
    */
   public ConfigSources option(String option, String key, Object value) {
-    options = options.withValue("nas." + key, plain(value, option));
+    layers.options = layers.options.withValue("nas." + key, WrittenValue.plain(value, option));
     return this;
   }
 
   /** Notes a mistake in the options, which {@link #resolve} reports. */
   public void reject(String option, String mistake) {
-    report(option, mistake);
+    messages.report(option, mistake);
   }
 
   /**
@@ -412,18 +343,24 @@ public final class ConfigSources {
    * Lets a search for cells read the glosses as raw text, unless a source sets a key of the corpus.
    */
   public ConfigSources demo() {
-    isDemo = true;
+    layers.isDemo = true;
     return this;
   }
 
   /** Reads words even if a file or a stored run has subwords, as the demo's config.conf does. */
   public void withoutSubwords() {
-    readsWords = true;
+    layers.readsWords = true;
   }
 
-  /** Chooses the defaults for work without finals: a study or a training run. */
-  public ConfigSources withoutFinals() {
-    hasFinals = false;
+  /** Chooses the defaults of a study, whose searches have no finals. */
+  public ConfigSources forStudy() {
+    layers.purpose = ConfigLayers.Purpose.STUDY;
+    return this;
+  }
+
+  /** Chooses the defaults of a training run. */
+  public ConfigSources forTraining() {
+    layers.purpose = ConfigLayers.Purpose.TRAINING;
     return this;
   }
 
@@ -434,80 +371,24 @@ public final class ConfigSources {
    *     value is checked, because defaults would stand in for the missing keys
    */
   public ResolvedConfig resolve() throws InvalidConfigException {
-    if (!problems.isEmpty()) {
-      throw new InvalidConfigException(problems, reader.warnings());
-    }
+    messages.requireNoMistake();
     if (forCluster) {
       rejectNodeKeys();
     }
-    Config merged;
-    try {
-      merged = WorkerCount.resolve(merged(), resolving.appendResolver(new HiddenDefaults()));
-    } catch (ConfigException e) {
-      report("", e);
-      throw new InvalidConfigException(problems, reader.warnings());
-    } catch (StackOverflowError e) {
-      report("the configuration", "its substitutions are nested too deeply");
-      throw new InvalidConfigException(problems, reader.warnings());
-    }
-    if (merged.hasPath(JOURNAL)) {
-      merged = merged.withoutPath(JOURNAL);
-      notes.add(
-          "note: %s has no effect, because each search is saved in the folder of its run"
-              .formatted(JOURNAL));
-    }
-    merged = withProgramDefaults(isAccepted ? merged : withCommandAsList(merged));
-    Optional<SearchConfig> settings = SearchKeys.read(merged, problems);
-    String place =
-        settings.isEmpty() ? "" : ConfigProblem.place(merged.getValue(DECISIONS).origin());
-    if ((!isOfRun && stored.isEmpty()) || (settings.isPresent() && changesDecisions(merged))) {
-      settings
-          .flatMap(ConfigLimits::exceededBy)
-          .ifPresent(excess -> problems.add(new ConfigProblem(DECISIONS, "", place, excess)));
-      problems.addAll(problems.isEmpty() ? SampleLimits.exceededBy(merged) : List.of());
-    }
-    if (!problems.isEmpty()) {
-      throw new InvalidConfigException(problems, reader.warnings());
-    }
-    Config typed = typed(merged);
-    notes.addAll(reader.warnings());
-    notes.addAll(Typos.neverActive(settings.orElseThrow().space(), place));
-    ResolvedConfig resolved = new ResolvedConfig(settings.orElseThrow(), typed, List.copyOf(notes));
+    ResolvedConfig resolved = new ConfigCheck(layers, messages, fileOrigin).resolved();
     if (forCluster) {
-      ConfigLimits.requireSubmittable(resolved.searchText(), place);
+      ConfigLimits.requireSubmittable(
+          resolved.searchText(), ConfigCheck.placeOfDecisions(resolved.merged()));
     }
     return resolved;
   }
 
   private void rejectNodeKeys() {
-    reject(
-        options.withFallback(assignments).entrySet(),
+    messages.reject(
+        layers.commandLine().entrySet(),
         NodeKeys::has,
         "each node of a cluster sets this key for itself, in the configuration that nas node was"
             + " started with; a submitted search can't set it");
-  }
-
-  private boolean changesDecisions(Config merged) {
-    return stored.isResolved()
-        && stored.hasPath(DECISIONS)
-        && !stored.getValue(DECISIONS).equals(merged.getValue(DECISIONS));
-  }
-
-  /** A resumed search reads the list in config.conf, so the identity must have the list too. */
-  private Config withCommandAsList(Config config) {
-    if (!config.hasPath(COMMAND) || WrittenValue.isNested(config.getValue(COMMAND))) {
-      return config;
-    }
-    String text = config.getString(COMMAND);
-    ConfigOrigin origin = config.getValue(COMMAND).origin();
-    String place = ConfigProblem.place(origin);
-    try {
-      List<String> words = CommandWords.split(text, doubt -> reader.warn(place, doubt));
-      return config.withValue(COMMAND, ConfigValueFactory.fromIterable(words).withOrigin(origin));
-    } catch (InvalidValueException e) {
-      problems.add(new ConfigProblem(COMMAND, text, place, String.valueOf(e.getMessage())));
-      return config;
-    }
   }
 
   /**
@@ -517,179 +398,20 @@ public final class ConfigSources {
    */
   public String searchAsWritten() throws InvalidConfigException {
     try {
-      Config submitted = WorkerCount.resolve(merged(), resolving);
-      for (Map.Entry<String, ConfigValue> entry : stored.entrySet()) {
-        String key = entry.getKey();
-        if (keepsSubmittedForm(key, submitted)) {
-          stored = stored.withValue(key, submitted.getValue(key));
-        }
-      }
+      Config submitted = WorkerCount.resolve(layers.merged(), layers.resolving);
+      layers.stored = new SubmittedForms(layers.stored, submitted, storesItsCommand).values();
     } catch (ConfigException e) {
-      report("", e);
+      messages.report("", e);
     }
-    file = ConfigFactory.empty();
+    layers.file = ConfigFactory.empty();
     var unused = resolve();
-    return ConfigText.of(NodeKeys.without(stored));
-  }
-
-  private boolean keepsSubmittedForm(String key, Config submitted) {
-    return switch (key) {
-      // The run's own digits are those that its program has received so far.
-      case DECISIONS -> false;
-      case COMMAND -> !storesItsCommand;
-      // each node resolves a relative path in its own folder
-      case CORPUS ->
-          Path.of(stored.getString(key))
-              .endsWith(submitted.getString(key).replaceFirst(".*\\./", ""));
-      default -> SearchConfig.isFixed(key) || submitted.getValue(key).equals(stored.getValue(key));
-    };
-  }
-
-  private Config withProgramDefaults(Config merged) {
-    if (isOfRun) {
-      merged = BoundedDefaults.reconciled(merged, options.withFallback(assignments));
-    }
-    return new ProgramDefaults(options.withFallback(assignments), file.withFallback(preset), stored)
-        .over(merged);
-  }
-
-  private boolean isRaw(Config given) {
-    Config all =
-        given.withFallback(REFERENCE).resolve(resolving.appendResolver(new HiddenDefaults()));
-    return all.hasPath(TOKENS) && all.getAnyRef(TOKENS).equals(Reading.Tokens.SUBWORDS.label());
-  }
-
-  /**
-   * A warm start needs the search space of the earlier run, and other defaults follow from that.
-   */
-  private Config partsOfWarmStart(Config given) {
-    try {
-      String run =
-          given
-              .withFallback(REFERENCE)
-              .resolve(resolving.appendResolver(new HiddenDefaults()))
-              .getString("nas.run.warm-start");
-      Config earlier =
-          run.isEmpty()
-              ? ConfigFactory.empty()
-              : new ConfigSources().continuing(RunFile.CONFIG.in(Path.of(run))).stored;
-      return earlier.withOnlyPath("nas." + SearchKeys.PARTS.path());
-    } catch (ConfigException | InvalidPathException e) {
-      return ConfigFactory.empty(); // resolve() reports the mistake
-    }
-  }
-
-  private Config merged() {
-    Config given =
-        options
-            .withFallback(assignments)
-            .withFallback(file)
-            .withFallback(preset)
-            .withFallback(stored);
-    if (readsWords && !ProgramDefaults.sets(assignments, TOKENS) && isRaw(given)) {
-      given = given.withValue(TOKENS, plain(Reading.Tokens.WORDS.label(), "--data"));
-    }
-    if (isDemo) {
-      given =
-          given
-              .withFallback(
-                  ProgramDefaults.ofDemo(given, resolving.appendResolver(new HiddenDefaults())))
-              .withFallback(partsOfWarmStart(given));
-    }
-    return given.withFallback(
-        ProgramDefaults.below(
-            hasFinals ? given : given.withValue("nas.finals.budget", plain(0, "a study")),
-            resolving.appendResolver(new HiddenDefaults())));
-  }
-
-  /**
-   * Converts string values from options or the environment to the types used in reference.conf.
-   * Numbers keep their original digits.
-   */
-  private Config typed(Config values) {
-    Config typed = values;
-    for (Map.Entry<String, ConfigValue> entry : DEFAULTS) {
-      String key = entry.getKey();
-      ConfigValue value = values.getValue(key);
-      if (value.valueType() == ConfigValueType.STRING && !key.equals(COMMAND)) {
-        String text = values.getString(key).strip();
-        ConfigValueType wanted = entry.getValue().valueType();
-        boolean isNumeric =
-            wanted == ConfigValueType.NUMBER || entry.getValue().unwrapped().equals(Key.AUTO);
-        if (isNumeric && WrittenValue.NUMBER.matcher(text).matches()) {
-          value = hocon(text, "").withOrigin(value.origin());
-        } else if (wanted == ConfigValueType.LIST) {
-          List<String> items = Stream.of(text.split(",", -1)).map(String::strip).toList();
-          value = ConfigValueFactory.fromIterable(items).withOrigin(value.origin());
-        }
-        typed = typed.withValue(key, value);
-      }
-    }
-    return typed;
+    return ConfigText.of(NodeKeys.without(layers.stored));
   }
 
   private void rejectOtherRoots() {
-    reject(
-        file.root().entrySet(),
+    messages.reject(
+        layers.file.root().entrySet(),
         root -> !ROOTS.contains(root),
         "unknown key; the keys of a search are inside nas { ... }");
-  }
-
-  private void reject(
-      Set<Map.Entry<String, ConfigValue>> entries, Predicate<String> isWrong, String mistake) {
-    entries.stream()
-        .filter(entry -> isWrong.test(entry.getKey()))
-        .sorted(Map.Entry.comparingByKey())
-        .forEach(
-            entry ->
-                problems.add(
-                    new ConfigProblem(
-                        entry.getKey(),
-                        "",
-                        ConfigProblem.place(entry.getValue().origin()),
-                        mistake)));
-  }
-
-  private static ConfigValue hocon(String value, String option) {
-    return ConfigFactory.parseString(
-            "value = " + value, ConfigParseOptions.defaults().setOriginDescription(option))
-        .getValue("value");
-  }
-
-  private static ConfigValue plain(Object value, String option) {
-    return ConfigValueFactory.fromAnyRef(value).withOrigin(ConfigOriginFactory.newSimple(option));
-  }
-
-  private void report(String place, String mistake) {
-    problems.add(new ConfigProblem("", "", place, mistake));
-  }
-
-  private void report(String source, ConfigException e) {
-    String message =
-        String.valueOf(e.getMessage())
-            // corrects Typesafe Config's misleading message for a missing brace
-            .replace("expecting a close parentheses ')' here, not", "expected '}' here, not");
-    if (e.origin() == null) {
-      report(source, message);
-    } else {
-      report(ConfigProblem.place(e.origin()), message.replace(e.origin().description() + ": ", ""));
-    }
-  }
-
-  /**
-   * Resolves a default whose group the user has replaced, as in {@code nas.model = 3}. The error
-   * then names that key and not the substitution in reference.conf.
-   */
-  private static final class HiddenDefaults implements ConfigResolver {
-    @Override
-    public @Nullable ConfigValue lookup(String path) {
-      Config defaults = REFERENCE.resolve();
-      return defaults.hasPath(path) ? defaults.getValue(path) : null;
-    }
-
-    @Override
-    public ConfigResolver withFallback(ConfigResolver fallback) {
-      return this;
-    }
   }
 }

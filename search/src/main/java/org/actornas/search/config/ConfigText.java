@@ -20,7 +20,7 @@ final class ConfigText {
   /** Writes all keys of {@code nas} that have a value. */
   static String of(Config values) {
     ConfigText writer = new ConfigText(values);
-    writer.write(ROOT, ROOT, ConfigSources.REFERENCE.getValue(ROOT), "");
+    writer.write(ROOT, ROOT, Reference.VALUES.getValue(ROOT), "");
     return writer.text.toString();
   }
 

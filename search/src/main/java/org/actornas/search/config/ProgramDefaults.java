@@ -35,18 +35,20 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
 
   /** Returns the defaults for the kind that the user's unresolved sources name. */
   static Config below(Config given, ConfigResolveOptions resolving) {
-    Config all = given.withFallback(ConfigSources.REFERENCE);
-    SettingsReader reader = new SettingsReader(all.resolve(resolving), new ArrayList<>());
+    SettingsReader reader = Reference.reader(given, resolving);
     if (SearchKeys.KIND.read(reader).filter(kind -> kind.reads(Keys.CORPUS)).isPresent()) {
-      return new BoundedDefaults(given, reader).values().withFallback(ConfigSources.REFERENCE);
+      return NamedRecipe.in(reader)
+          .map(NamedRecipe::defaults)
+          .orElseGet(() -> new AutoRecipe(given, reader).values())
+          .withFallback(Reference.VALUES);
     }
     if (SearchKeys.KIND.read(reader).filter(kind -> kind.reads(Keys.SUPERNET)).isEmpty()) {
-      return ConfigSources.REFERENCE;
+      return Reference.VALUES;
     }
     Config supernet =
         ConfigFactory.parseResources(
                 ProgramDefaults.class.getClassLoader(), "supernet-defaults.conf")
-            .withFallback(ConfigSources.REFERENCE);
+            .withFallback(Reference.VALUES);
     if (SearchKeys.PRETRAINED.read(reader).orElse(false)) {
       return with(
           with(supernet, "nas.search.shared-minibatches", 0),
@@ -63,8 +65,7 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
    * Returns the demo's way of reading, if the sources leave the text of a search for cells to it.
    */
   static Config ofDemo(Config given, ConfigResolveOptions resolving) {
-    Config all = given.withFallback(ConfigSources.REFERENCE).resolve(resolving);
-    Optional<ProblemKind> kind = SearchKeys.KIND.read(new SettingsReader(all, new ArrayList<>()));
+    Optional<ProblemKind> kind = SearchKeys.KIND.read(Reference.reader(given, resolving));
     return sets(given, "nas.corpus")
             || kind.filter(one -> one.toString().equals("shared")).isEmpty()
         ? ConfigFactory.empty()

@@ -76,8 +76,8 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
 
   /** Chooses the precision of a training from scratch if it is auto. */
   public ResolvedConfig withTrainingPrecision() {
-    int hidden = settings.scratch().sizes().hidden(); // 0 if it depends on the text and the cell
-    return withPrecision(hidden == 0 ? settings.trainedHidden() : hidden);
+    return withPrecision(
+        settings.scratch().sizing().givenHidden().orElseGet(settings::trainedHidden));
   }
 
   /** Makes the paths {@code corpus.path} and {@code run.warm-start} absolute. */
@@ -114,7 +114,7 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
 
   /** Whether a key has the default of a language model, which no preset or stored run has set. */
   public boolean isDefault(String key) {
-    return Stream.of("reference.conf", BoundedDefaults.FILE, BoundedDefaults.PARTS_FILE)
+    return Stream.of("reference.conf", NamedRecipe.BOUNDED_FILE, NamedRecipe.PARTS_FILE)
         .anyMatch(source(key)::startsWith);
   }
 

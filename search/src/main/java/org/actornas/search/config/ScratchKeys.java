@@ -7,7 +7,6 @@ import static org.actornas.search.config.Key.flag;
 import static org.actornas.search.config.Key.real;
 import static org.actornas.search.config.Key.whole;
 import static org.actornas.search.config.SearchKeys.MAX_SIZE;
-import static org.actornas.search.config.Setting.constant;
 import static org.actornas.search.config.Setting.orWhereZero;
 import static org.actornas.search.config.Setting.record;
 
@@ -20,9 +19,12 @@ import org.actornas.protocol.log.Labelled;
 import org.actornas.recurrent.cell.Dropouts;
 import org.actornas.recurrent.cell.Penalties;
 import org.actornas.recurrent.cell.Regularization;
+import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.recurrent.scratch.Choice;
 import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.model.AdamRecipe;
+import org.actornas.recurrent.scratch.model.AdamWMethod;
+import org.actornas.recurrent.scratch.model.SgdMethod;
+import org.actornas.recurrent.scratch.model.Sizing;
 import org.actornas.search.config.Key.Range;
 
 /** The keys of a cell's training from scratch. */
@@ -50,24 +52,30 @@ final class ScratchKeys {
               label -> !choices(List.of(label)).isEmpty())
           .as(ScratchKeys::choices);
 
-  /** Only a bound gives 0 a meaning. */
+  /** Only a bound gives 0 a meaning. If a named recipe lacks its bound, that is the mistake. */
   private static final Setting<Integer> SCRATCH_HIDDEN =
-      reader ->
-          whole("from-scratch.hidden-size", PARAMETERS.read(reader).orElse(1) > 0 ? 0 : 1, MAX_SIZE)
-              .read(reader);
+      reader -> {
+        boolean mayBeZero =
+            PARAMETERS.read(reader).orElse(1) > 0
+                || NamedRecipe.in(reader).filter(name -> name != RecipeName.FIXED).isPresent();
+        return whole("from-scratch.hidden-size", mayBeZero ? 0 : 1, MAX_SIZE).read(reader);
+      };
 
   static final Setting<ScratchSettings> ALL =
       record(
           ScratchSettings.class,
           record(
               ScratchSettings.Sizes.class,
-              orWhereZero(whole("from-scratch.embedding-size", 0, MAX_SIZE), SCRATCH_HIDDEN),
-              SCRATCH_HIDDEN,
+              record(
+                      SizeKeys.class,
+                      orWhereZero(
+                          whole("from-scratch.embedding-size", 0, MAX_SIZE), SCRATCH_HIDDEN),
+                      SCRATCH_HIDDEN,
+                      PARAMETERS)
+                  .as(SizeKeys::sizing),
               whole("from-scratch.batch-size", 1, MAX_SIZE),
               whole("from-scratch.bptt-steps", 1, MAX_SIZE),
-              PARAMETERS,
               flag("from-scratch.memory")),
-          real("from-scratch.initial-range", Range.POSITIVE),
           record(
               Regularization.class,
               record(
@@ -94,10 +102,10 @@ final class ScratchKeys {
                       whole("from-scratch.learning-rate.decay-after-epoch", 0),
                       flag("from-scratch.learning-rate.decay-on-plateau"),
                       whole("from-scratch.average-after", 0),
-                      constant(Optional.empty())),
+                      record(SgdMethod.class, real("from-scratch.initial-range", Range.POSITIVE))),
                   real("from-scratch.adamw.learning-rate", Range.POSITIVE),
                   record(
-                      AdamRecipe.class,
+                      AdamWMethod.class,
                       real("from-scratch.adamw.weight-decay", Range.NOT_NEGATIVE),
                       whole("from-scratch.adamw.warm-up", 0),
                       real("from-scratch.adamw.team-momentum", Range.BELOW_ONE)))
@@ -116,8 +124,20 @@ final class ScratchKeys {
     ADAMW
   }
 
+  /** The keys of the sizes, in which 0 means that a key is not given. */
+  public record SizeKeys(int embedding, int hidden, int bound) {
+    Sizing sizing() {
+      if (bound == 0) {
+        return new Sizing.Given(embedding, hidden);
+      }
+      return hidden == 0
+          ? new Sizing.Filling(embedding, bound)
+          : new Sizing.Capped(embedding, hidden, bound);
+    }
+  }
+
   /** The keys of both optimizers. */
-  public record Descents(Rule rule, ScratchSettings.Descent sgd, float adamRate, AdamRecipe adam) {
+  public record Descents(Rule rule, ScratchSettings.Descent sgd, float adamRate, AdamWMethod adam) {
     ScratchSettings.Descent chosen() {
       return rule == Rule.SGD ? sgd : new ScratchSettings.Descent(adamRate, adam);
     }

@@ -21,9 +21,8 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.LanguageModelSettings;
 import org.actornas.recurrent.cell.Regularization;
-import org.actornas.recurrent.scratch.Choice;
+import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.Plan;
 import org.actornas.runs.plan.FinalsPlan;
@@ -42,6 +41,7 @@ import org.slf4j.event.Level;
  * All settings of a run. reference.conf describes them, and {@link SearchKeys} validates them.
  *
  * @param writtenSpace the decisions, or else those of a cell. A problem may have its own
+ * @param recipe applies only to a search that has a {@link #text}
  * @param values the value of each key as text, except for the keys of {@code nas.cluster}
  */
 public record SearchConfig(
@@ -56,10 +56,9 @@ public record SearchConfig(
     SearchSettings search,
     PolicySettings policy,
     Evaluation evaluation,
-    ScratchSettings scratch,
+    Recipe recipe,
+    RecipeChoice recipeChoice,
     FinalsPlan.Limits finals,
-    LstmSize yardstick,
-    List<Choice> finalsChoose,
     Study study,
     Workers workers,
     Checkpoints checkpoints,
@@ -142,6 +141,16 @@ public record SearchConfig(
   /** What the search looks for. */
   public Problem problem() {
     return evaluation.kind().problem(this);
+  }
+
+  /** The settings for all training from scratch. */
+  public ScratchSettings scratch() {
+    return recipe.training();
+  }
+
+  /** The name of the recipe; empty if the search trains no language model. */
+  public Optional<String> recipeName() {
+    return text().map(any -> recipe.name().label());
   }
 
   public SearchSpace space() {
@@ -270,6 +279,14 @@ public record SearchConfig(
    * @param split when a whole split is scored
    */
   public record ValidationStreams(int batch, int split) {}
+
+  /**
+   * How the recipe was chosen.
+   *
+   * @param isNamed whether {@code run.recipe} names it
+   * @param note which key has changed the defaults of others, and how; may be empty
+   */
+  public record RecipeChoice(boolean isNamed, String note) {}
 
   /** A study's settings for training from scratch and for permutation tests. */
   public record Study(
@@ -404,24 +421,10 @@ public record SearchConfig(
   /** Returns a copy that uses the node's folders, devices, thread counts and log settings. */
   public SearchConfig onNode(SearchConfig node, String id, int cores) {
     String text = node.cluster().storage().corpusPath();
-    return new SearchConfig(
+    return with(
         new Run(node.run().directory(), id, run.seed(), run.strategy(), run.warmStart()),
         new ConfiguredCorpus(
             text.isEmpty() ? textOnNode() : text, corpus.reading(), corpus.maxScored()),
-        writtenSpace,
-        goals,
-        startWith,
-        ownYardstick,
-        model,
-        regularization,
-        search,
-        policy,
-        evaluation,
-        scratch,
-        finals,
-        yardstick,
-        finalsChoose,
-        study,
         new Workers(
             node.workers().givenCount(),
             node.workers().devices(),
@@ -431,8 +434,6 @@ public record SearchConfig(
             workers.leaseTimeout(),
             workers.recovery(),
             true),
-        checkpoints,
-        weights,
         node.threads().chosen(trainedHidden(), cores),
         node.gpuMath(),
         precision.onNode(
@@ -441,40 +442,16 @@ public record SearchConfig(
             node.gpuMath(),
             MatrixUnits::existOn),
         node.log(),
-        shipping,
-        node.cluster(),
-        values);
+        node.cluster());
   }
 
   /** Returns a copy that reads the text at another place. */
   public SearchConfig withText(Path path) {
-    return new SearchConfig(
-        run,
-        new ConfiguredCorpus(path.toString(), corpus.reading(), corpus.maxScored()),
-        writtenSpace,
-        goals,
-        startWith,
-        ownYardstick,
-        model,
-        regularization,
-        search,
-        policy,
-        evaluation,
-        scratch,
-        finals,
-        yardstick,
-        finalsChoose,
-        study,
-        workers,
-        checkpoints,
-        weights,
-        threads,
-        gpuMath,
-        precision,
-        log,
-        shipping,
-        cluster,
-        values);
+    return with(new ConfiguredCorpus(path.toString(), corpus.reading(), corpus.maxScored()));
+  }
+
+  private SearchConfig with(Object... components) {
+    return Setting.replacing(SearchConfig.class, this, components);
   }
 
   /**

@@ -39,8 +39,12 @@ import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.form.Layout;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.scratch.Choice;
+import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.runs.plan.Asynchrony;
 import org.actornas.runs.plan.EntropyUse;
@@ -73,6 +77,8 @@ final class SearchKeys {
   static final Key<StrategyName> STRATEGY = choice("run.strategy", StrategyName.class);
   static final Key<Reading.Tokens> TOKENS = choice("corpus.tokens", Reading.Tokens.class);
 
+  static final Key<Path> WARM_START = file("run.warm-start");
+
   private static final Setting<SearchConfig.Run> RUN =
       record(
           SearchConfig.Run.class,
@@ -80,7 +86,7 @@ final class SearchKeys {
           text("run.id", SearchConfig.Run.ID, id -> id.isEmpty() || SearchConfig.Run.isId(id)),
           anyWhole("run.seed"),
           STRATEGY,
-          file("run.warm-start"));
+          WARM_START);
 
   private static final Setting<ConfiguredCorpus> CORPUS =
       record(
@@ -107,7 +113,7 @@ final class SearchKeys {
           NODES,
           choice("search-space.node", NodeForm.class),
           choice("search-space.output", CellOutput.class),
-          PARTS);
+          PARTS.as(has -> has ? Layout.withParts() : Layout.ofCell()));
   private static final Key<List<Decision>> DECISIONS = decisions("search-space.decisions");
   private static final Key<Integer> HIDDEN = whole("model.hidden-size", 1, MAX_SIZE);
 
@@ -124,8 +130,17 @@ final class SearchKeys {
               LanguageModelSettings.Extras.class,
               choice("model.normalization", Normalization.class),
               flag("model.memory"),
-              flag("model.share-depth"),
-              real("search.time-weight", Range.BELOW_ONE)));
+              flag("model.share-depth")));
+
+  private static final Setting<Recipe> RECIPE =
+      record(
+              RecipeKeys.class,
+              CELLS,
+              ScratchKeys.ALL,
+              choice("finals.yardstick", LstmSize.class),
+              ScratchKeys.CHOICES,
+              real("search.time-weight", Range.BELOW_ONE))
+          .as(RecipeKeys::recipe);
 
   private static final Setting<Regularization> REGULARIZATION =
       record(
@@ -295,7 +310,11 @@ final class SearchKeys {
                   whole("evaluation.cores", 0, 4096),
                   choice("evaluation.timeout-counts", TrialSettings.TimeoutCounts.class)),
               flag("evaluation.keep-alive")),
-          ScratchKeys.ALL,
+          RECIPE,
+          record(
+              SearchConfig.RecipeChoice.class,
+              NamedRecipe.KEY.as(Optional::isPresent),
+              Key.text("run.recipe-note", "a text", any -> true)),
           record(
               FinalsPlan.Limits.class,
               real("finals.budget", Range.NOT_NEGATIVE),
@@ -305,8 +324,6 @@ final class SearchKeys {
               Key.wholeOrAuto("finals.minibatches", 1, 1_000_000_000),
               BudgetKeys.ROUNDS,
               record(FinalsPlan.Front.class, whole("finals.front", 1, 16), BOUNDS)),
-          choice("finals.yardstick", LstmSize.class),
-          ScratchKeys.CHOICES,
           record(
               SearchConfig.Study.class,
               whole("study.retrained-cells", 0),
@@ -346,6 +363,18 @@ final class SearchKeys {
           ClusterKeys.ALL,
           reader -> Optional.of(reader.texts())); // must be last: it collects the keys read above
 
+  /** The keys from which the recipe is built. */
+  public record RecipeKeys(
+      Cells cells,
+      ScratchSettings training,
+      LstmSize lstm,
+      List<Choice> choices,
+      float timeWeight) {
+    Recipe recipe() {
+      return Recipe.of(cells, training, lstm, choices, timeWeight);
+    }
+  }
+
   private SearchKeys() {}
 
   /**
@@ -355,6 +384,7 @@ final class SearchKeys {
   static Optional<SearchConfig> read(Config config, List<ConfigProblem> problems) {
     SettingsReader reader = new SettingsReader(config, problems);
     Optional<SearchConfig> settings = ALL.read(reader);
+    NamedRecipe.check(reader);
     SearchRules.check(reader);
     ScratchKeys.check(reader);
     ClusterKeys.compare(reader);

@@ -4,6 +4,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -55,6 +56,33 @@ interface Setting<T> {
       }
       return complete ? Optional.of(create(type, values)) : Optional.empty();
     };
+  }
+
+  /**
+   * Returns a copy of a record. Each replacement takes the place of the one component of its type.
+   */
+  static <T extends Record> T replacing(Class<T> type, T original, Object... replacements) {
+    RecordComponent[] components = type.getRecordComponents();
+    Object[] values = new Object[components.length];
+    try {
+      for (int i = 0; i < components.length; i++) {
+        values[i] = components[i].getAccessor().invoke(original);
+      }
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("the components of " + type + " cannot be read", e);
+    }
+    for (Object replacement : replacements) {
+      int[] places =
+          IntStream.range(0, components.length)
+              .filter(i -> components[i].getType().isInstance(replacement))
+              .toArray();
+      if (places.length != 1) {
+        throw new IllegalArgumentException(
+            "%s has %d components for a %s".formatted(type, places.length, replacement.getClass()));
+      }
+      values[places[0]] = replacement;
+    }
+    return create(type, values);
   }
 
   private static <T extends Record> T create(Class<T> type, Object[] values) {

@@ -28,7 +28,6 @@ import org.actornas.protocol.work.Report;
 import org.actornas.recurrent.form.ArchitectureText;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.Choice;
 import org.actornas.runs.results.NamedChoices;
 import org.actornas.runs.results.NamedResult;
 import org.actornas.search.text.Printable;
@@ -138,7 +137,7 @@ final class StartWith {
                 start.addCell(
                     String.valueOf(value.unwrapped()),
                     config.model().cells(),
-                    config.finalsChoose().contains(Choice.NODES));
+                    config.recipe().contest().fewestNodes() == 1);
               } else if (name.equals(OWN)
                   && value instanceof ConfigObject own
                   && !own.isEmpty()
@@ -229,7 +228,7 @@ final class StartWith {
   private void addCell(String text, Cells cells, boolean mayBeShort) {
     RecurrentCell cell = ArchitectureText.parse(text).architecture();
     int nodes = cells.nodes();
-    if ((mayBeShort || cells.hasParts()) ? cell.nodes() > nodes : cell.nodes() != nodes) {
+    if (mayBeShort ? cell.nodes() > nodes : cell.nodes() != nodes) {
       throw new IllegalArgumentException(
           "the cell has %d nodes, but nas.search-space.nodes is %d".formatted(cell.nodes(), nodes));
     }

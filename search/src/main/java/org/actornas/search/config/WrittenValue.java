@@ -2,11 +2,15 @@ package org.actornas.search.config;
 
 import static java.util.stream.Collectors.joining;
 
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigOriginFactory;
+import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import java.math.BigDecimal;
 import java.util.Map;
@@ -25,6 +29,18 @@ final class WrittenValue {
   private static final Pattern INTEGER = Pattern.compile("-?(0|[1-9]\\d*)");
 
   private WrittenValue() {}
+
+  /** Reads one value of HOCON. */
+  static ConfigValue parsed(String value, String option) {
+    return ConfigFactory.parseString(
+            "value = " + value, ConfigParseOptions.defaults().setOriginDescription(option))
+        .getValue("value");
+  }
+
+  /** Returns a value that an option has set. */
+  static ConfigValue plain(Object value, String option) {
+    return ConfigValueFactory.fromAnyRef(value).withOrigin(ConfigOriginFactory.newSimple(option));
+  }
 
   /** Returns the text of a value that is neither a list nor an object, without quotes. */
   static String text(ConfigValue value) {

@@ -330,6 +330,8 @@ public final class FinishedRun {
             RunFacts.VERSION,
             id,
             summary.result().plan().strategy().label(),
+            parts.config().recipeName(),
+            Optional.of(parts.config().recipeChoice().note()).filter(note -> !note.isEmpty()),
             summary.result().plan().seed(),
             code,
             summary.run().complete(),

@@ -1,10 +1,12 @@
 package org.actornas.search.lifecycle;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.TextFit;
 import org.actornas.recurrent.corpus.Reading;
 import org.actornas.runs.SearchFailedException;
+import org.actornas.search.config.RecipeLines;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.warmstart.WarmStart;
@@ -23,7 +25,7 @@ public final class FittedDefaults implements TextFit.Keys {
    * Returns the fitted configuration.
    *
    * @param workers the number of workers that the search will have
-   * @param lines receives the line that says what was chosen
+   * @param lines receives the lines that say what was chosen
    * @throws SearchFailedException if the text cannot be read
    */
   public static ResolvedConfig of(ResolvedConfig written, int workers, Consumer<String> lines)
@@ -31,11 +33,13 @@ public final class FittedDefaults implements TextFit.Keys {
     SearchConfig settings = written.settings();
     FittedDefaults defaults = new FittedDefaults(written);
     WarmStart.earlier(settings).ifPresent(defaults::follow);
-    if (settings.problem() instanceof RecurrentProblem) {
-      new TextFit(defaults, System::nanoTime)
-          .apply(workers, settings.workers().device(0).isGpu())
-          .ifPresent(lines);
-    }
+    Optional<String> fit =
+        settings.problem() instanceof RecurrentProblem
+            ? new TextFit(defaults, System::nanoTime)
+                .apply(workers, settings.workers().device(0).isGpu())
+            : Optional.empty();
+    RecipeLines.ofSearch(defaults.config.settings()).forEach(lines);
+    fit.ifPresent(lines);
     return defaults.config;
   }
 
@@ -43,7 +47,9 @@ public final class FittedDefaults implements TextFit.Keys {
    * A warm start needs the nodes and the text of the earlier search, so the demo reads as it did.
    */
   private void follow(SearchConfig earlier) {
-    set("nas.search-space.nodes", earlier.model().cells().nodes());
+    if (!areIndependent()) {
+      set("nas.search-space.nodes", earlier.model().cells().nodes());
+    }
     if (isDefault(TOKENS) && !earlier.corpus().reading().isRaw()) {
       config = config.with(TOKENS, Reading.Tokens.WORDS.label());
     }
@@ -62,6 +68,11 @@ public final class FittedDefaults implements TextFit.Keys {
   @Override
   public boolean isDefault(String key) {
     return config.isDefault(key);
+  }
+
+  @Override
+  public boolean areIndependent() {
+    return config.settings().recipeChoice().isNamed();
   }
 
   @Override

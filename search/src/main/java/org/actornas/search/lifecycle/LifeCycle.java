@@ -24,6 +24,7 @@ import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.SearchActors;
 import org.actornas.search.Version;
 import org.actornas.search.Widening;
+import org.actornas.search.config.ConfigChanges;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
@@ -240,7 +241,7 @@ public final class LifeCycle {
    */
   public static void amendHosted(
       RunDirectory run,
-      ConfigSources.Changes changes,
+      ConfigChanges changes,
       Fence fence,
       Function<SearchConfig, SearchConfig> onNode,
       Loader loader)
@@ -275,7 +276,7 @@ public final class LifeCycle {
   }
 
   /** Checks that a cluster's run takes these changes and then has work left. Writes nothing. */
-  public static void requireAmendable(RunDirectory run, ConfigSources.Changes changes)
+  public static void requireAmendable(RunDirectory run, ConfigChanges changes)
       throws SearchFailedException, InvalidConfigException {
     ResolvedConfig stored = stored(run.path());
     ResolvedConfig wanted =

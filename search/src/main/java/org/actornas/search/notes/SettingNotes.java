@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -16,6 +17,7 @@ import org.actornas.programs.command.CommandPaths;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.command.ProgramSettings.WorkingDirectory;
 import org.actornas.programs.trial.TrialSettings;
+import org.actornas.recurrent.scratch.model.Sizing;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
@@ -25,6 +27,7 @@ import org.actornas.search.config.ProblemKind.Keys;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.config.TrialResources;
+import org.actornas.search.config.UnusedKeys;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.MatrixUnits;
 
@@ -182,15 +185,12 @@ public final class SettingNotes {
   }
 
   private void addRecipe() {
-    boolean hasAdamW = config.scratch().descent().adamW().isPresent();
-    idle(
-        hasAdamW,
-        "from-scratch.learning-rate from-scratch.average-after from-scratch.initial-range",
-        "with from-scratch.optimizer = adamw");
-    idle(!hasAdamW, "from-scratch.adamw", "with from-scratch.optimizer = sgd");
+    UnusedKeys.of(config)
+        .forEach(unused -> idle(true, String.join(" ", unused.groups()), unused.condition()));
+    Sizing sizing = config.scratch().sizing();
     if (config.text().isPresent()
-        && config.scratch().sizes().parameters() > 0
-        && config.scratch().sizes().hidden() > 0) {
+        && sizing.bound().isPresent()
+        && sizing.givenHidden().isPresent()) {
       notes.add(
           new SettingNote(
               "from-scratch.parameters",
@@ -244,6 +244,7 @@ public final class SettingNotes {
         withStrategy + ", but only with enas-memory");
     if (strategy.learnsFromGradients()
         && config.corpus().reading().isRaw()
+        && !config.recipeChoice().isNamed()
         && resolved.isDefault("nas.search-space.parts")) {
       notes.add(
           new SettingNote(
@@ -322,7 +323,7 @@ public final class SettingNotes {
     return resolved
             .source("nas.from-scratch.hidden-size")
             .equals(resolved.source("nas.model.hidden-size"))
-        && config.scratch().sizes().hidden() == config.model().hidden();
+        && config.scratch().sizing().givenHidden().equals(OptionalInt.of(config.model().hidden()));
   }
 
   /** Whether a key comes from a file that sets most keys, as the config.conf of a run does. */

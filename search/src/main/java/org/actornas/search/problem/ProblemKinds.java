@@ -14,7 +14,7 @@ import org.actornas.recurrent.CorpusWorkload;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.speed.TimeGoal;
-import org.actornas.recurrent.training.CellTrainee;
+import org.actornas.recurrent.training.Trainings;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
@@ -95,13 +95,8 @@ public final class ProblemKinds {
               config.evaluation().splitStreams(),
               config.run().strategy().learnsFromGradients(),
               timeGoal(config)),
-          new CellTrainee.Recipe(
-              config.finals(),
-              config.yardstick(),
-              config.finalsChoose(),
-              config.scratch(),
-              config.study().retrainEpochs(),
-              config::trainingOf));
+          config.recipe(),
+          new Trainings(config.finals(), config.study().retrainEpochs(), config::trainingOf));
     }
   }
 
@@ -128,7 +123,7 @@ public final class ProblemKinds {
 
     @Override
     protected int trainedHidden(SearchConfig config) {
-      return config.scratch().sizes().hidden();
+      return config.scratch().sizing().givenHidden().orElse(0);
     }
 
     @Override

@@ -133,7 +133,12 @@ public final class SearchParts {
         config.run().seed(),
         corpusFacts().map(CorpusFacts::name),
         corpusFacts().map(CorpusFacts::vocabulary),
-        workers);
+        workers,
+        config.recipeName());
+    if (!config.recipeChoice().note().isEmpty()) {
+      LogEvent.DEFAULTS_CHANGED.log(
+          LoggerFactory.getLogger(SearchParts.class), config.recipeChoice().note());
+    }
     if (config.hasCommand() && runsTrials()) {
       LogEvent.TRIALS_LIMITED.log(
           LoggerFactory.getLogger(SearchParts.class),

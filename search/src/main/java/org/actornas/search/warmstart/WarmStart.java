@@ -140,12 +140,12 @@ public final class WarmStart {
     SearchConfig before = settings(earlier);
     boolean isSame = EarlierResults.isSame(before.space(), config.space());
     if (!isSame && !takesResults) {
-      boolean hadParts = before.model().cells().hasParts();
+      String parts = "nas.search-space.parts";
+      boolean hasOtherLayout =
+          !before.model().cells().layout().equals(config.model().cells().layout());
       throw new IOException(
           "that search had another search space"
-              + (hadParts == config.model().cells().hasParts()
-                  ? ""
-                  : ". Set search-space.parts = " + hadParts));
+              + (hasOtherLayout ? ". Set search-space.parts = " + before.values().get(parts) : ""));
     }
     if (hasPopulation || !isSame) {
       History history = history(RunFile.HISTORY.in(earlier), Optional.of(before.space()), config);

@@ -29,7 +29,7 @@ class AddedKeysTest {
   void every_key_that_a_stored_run_lacks_has_a_value_for_that_run() throws IOException {
     Set<String> lacking = new TreeSet<>();
     for (StoredRuns release : StoredRuns.all()) {
-      Set<String> keys = keys(ConfigSources.REFERENCE.withoutPath("nas.cluster"));
+      Set<String> keys = keys(Reference.VALUES.withoutPath("nas.cluster"));
       for (Path file : StoredRuns.configurations(release.folder())) {
         keys.removeAll(keys(ConfigFactory.parseFile(file.toFile())));
       }

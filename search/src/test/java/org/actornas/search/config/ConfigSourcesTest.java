@@ -56,7 +56,7 @@ class ConfigSourcesTest {
 
   @Test
   void reference_conf_has_exactly_the_keys_that_are_read_each_with_a_comment() {
-    Config reference = ConfigSources.REFERENCE;
+    Config reference = Reference.VALUES;
     Set<String> written = new LinkedHashSet<>();
     reference.entrySet().forEach(entry -> written.add(entry.getKey()));
 

@@ -18,6 +18,7 @@ import org.actornas.protocol.work.Report;
 import org.actornas.runs.SearchBook;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.runs.results.HistoryFile;
+import org.actornas.search.config.ConfigChanges;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
@@ -82,7 +83,7 @@ class LifeCycleTest {
             Instant.EPOCH));
   }
 
-  private void amend(ConfigSources.Changes changes) throws Exception {
+  private void amend(ConfigChanges changes) throws Exception {
     LifeCycle.amendHosted(run, changes, fence, same -> same, LOADER);
   }
 
@@ -185,7 +186,7 @@ class LifeCycleTest {
   void a_former_host_changes_no_setting() throws Exception {
     var unused = SearchBook.open(runs);
 
-    assertThatThrownBy(() -> amend(new ConfigSources.Changes("nas.budget.evaluations = 9", "")))
+    assertThatThrownBy(() -> amend(new ConfigChanges("nas.budget.evaluations = 9", "")))
         .hasCauseInstanceOf(FencedOffException.class);
     assertThat(led()).containsEntry("nas.budget.evaluations", "2");
   }
@@ -201,9 +202,9 @@ class LifeCycleTest {
         "nas {"
       })
   void changes_obey_the_rules_of_a_submission(String text) {
-    assertThatThrownBy(() -> amend(new ConfigSources.Changes(text, "")))
+    assertThatThrownBy(() -> amend(new ConfigChanges(text, "")))
         .isInstanceOf(InvalidConfigException.class);
-    assertThatThrownBy(() -> amend(new ConfigSources.Changes("", text)))
+    assertThatThrownBy(() -> amend(new ConfigChanges("", text)))
         .isInstanceOf(InvalidConfigException.class);
   }
 

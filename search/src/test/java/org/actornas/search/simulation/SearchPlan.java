@@ -22,6 +22,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.form.Layout;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
@@ -137,6 +138,7 @@ record SearchPlan(ControllerSettings settings) {
     WeightsShape shape = new WeightsShape(vocabulary, 1, 1, 3, NodeForm.PLAIN);
     return new RecurrentSupernet(
         new ModelSettings(shape, 1, STEPS_OF_A_MINIBATCH, Regularization.none(1, 1)),
+        Layout.ofCell(),
         new InitialWeights(new CounterRandom(1), 1),
         STREAM);
   }

@@ -13,15 +13,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.actornas.recurrent.cell.CellWeights;
-import org.actornas.recurrent.cell.CopySources;
 import org.actornas.recurrent.cell.FixedArchitecture;
 import org.actornas.recurrent.cell.GraphScope;
-import org.actornas.recurrent.cell.InputGate;
 import org.actornas.recurrent.cell.LanguageModel;
 import org.actornas.recurrent.cell.PartInputs;
+import org.actornas.recurrent.cell.PartModel;
 import org.actornas.recurrent.cell.Prediction;
 import org.actornas.recurrent.cell.TextInput;
 import org.actornas.recurrent.form.Parts;
@@ -102,7 +100,7 @@ public final class ServingModel {
     Ops tf = scope.tf();
     Parts parts = shape.sizes().parts();
     int hidden = shape.sizes().state();
-    int size = hidden + CopySources.remembered(parts.window());
+    int size = hidden + PartModel.remembered(parts);
     Shape anyBatchAndSteps = Shape.of(Shape.UNKNOWN_SIZE, Shape.UNKNOWN_SIZE);
     Placeholder<TInt32> tokens =
         tf.withName(TOKENS).placeholder(TInt32.class, Placeholder.shape(anyBatchAndSteps));
@@ -121,12 +119,7 @@ public final class ServingModel {
             tf,
             tf.slice(state, tf.array(0, hidden), tf.array(-1, -1)),
             tf.math.add(ids, tf.constant(1f)));
-    PartInputs inputs =
-        new PartInputs(
-            parts.gate() ? Optional.of(tf.constant(InputGate.STEEPNESS)) : Optional.empty(),
-            parts.copies()
-                ? Optional.of(CopySources.inGraph(tf, text, steps, parts.window()))
-                : Optional.empty());
+    PartInputs inputs = PartInputs.exported(tf, parts, text, steps);
     Operand<TFloat32> carry = tf.slice(state, tf.array(0, 0), tf.array(-1, hidden));
     Prediction prediction =
         new LanguageModel(
@@ -137,7 +130,7 @@ public final class ServingModel {
                 new FixedArchitecture(shape.cell()))
             .predict(new TextInput(shape.sizes(), steps, timeMajor, timeMajor, carry, inputs));
     Operand<TFloat32> nextState = prediction.carry();
-    if (parts.copies()) {
+    if (size > hidden) {
       Operand<TFloat32> last =
           tf.slice(text, tf.stack(List.of(tf.constant(0), steps)), tf.array(-1, -1));
       nextState =

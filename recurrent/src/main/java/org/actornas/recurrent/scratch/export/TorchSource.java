@@ -7,9 +7,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import org.actornas.recurrent.cell.CopySources;
-import org.actornas.recurrent.cell.Copying;
-import org.actornas.recurrent.cell.InputGate;
+import org.actornas.recurrent.cell.PartModel;
+import org.actornas.recurrent.cell.WeightSpec;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.form.Activation;
 import org.actornas.recurrent.form.NodeForm;
@@ -19,23 +18,19 @@ import org.actornas.recurrent.scratch.model.CellShape;
 /** Writes {@code model.py}: a PyTorch module with the equations of one cell, node by node. */
 final class TorchSource {
   private static final String TEMPLATE = "model.py.template";
-  private static final String COPYING = "copying.py.template";
 
   private static final List<String> SPLIT_STATE =
       List.of(
           "text = torch.cat([state[:, -REMEMBERED:].long(), tokens + 1], dim=1)",
           "state = state[:, :-REMEMBERED]");
 
-  private static final List<String> RETURN_MIXTURE =
-      List.of(
-          "mixed = self.copy(logits.log_softmax(dim=-1), torch.stack(states, dim=1), text)",
-          "return mixed, torch.cat([state, text[:, -REMEMBERED:]], dim=1)");
-
   /** Keeps a sum within the 88 columns that Python's formatters allow. */
   private static final int TERMS_PER_LINE = 11;
 
   private final RecurrentCell cell;
   private final WeightsShape sizes;
+  private final List<PartModel.Torch> parts;
+  private final int remembered;
   private final float maxHiddenNorm;
 
   /**
@@ -44,23 +39,56 @@ final class TorchSource {
   TorchSource(CellShape shape, float maxHiddenNorm) {
     this.cell = shape.cell();
     this.sizes = shape.sizes();
+    this.parts =
+        sizes.parts().sizes().entrySet().stream()
+            .map(part -> PartModel.of(part.getKey()).torch(part.getValue()))
+            .toList();
+    this.remembered = PartModel.remembered(sizes.parts());
     this.maxHiddenNorm = maxHiddenNorm;
   }
 
   String text() throws IOException {
-    boolean copies = sizes.parts().copies();
+    StringBuilder end = new StringBuilder(methodBody(prediction()));
+    for (PartModel.Torch part : parts) {
+      for (String template : part.templates()) {
+        end.append('\n').append(resource(template).stripTrailing());
+      }
+    }
     return resource(TEMPLATE)
         .replace("@CONSTANTS@", String.join("\n", constants()))
         .replace("@WEIGHTS@", methodBody(weights()))
         .replace("@CELL@", methodBody(equations()))
-        .replace("@SPLIT@", copies ? "\n" + methodBody(SPLIT_STATE) : "")
+        .replace("@SPLIT@", remembered > 0 ? "\n" + methodBody(SPLIT_STATE) : "")
         .replace("@PROJECTION@", sizes.projected() ? " @ self.projection" : "")
         .replace("@DECODER@", sizes.tied() ? "embedding" : "decoder")
-        .replace(
-            "@RETURN@",
-            copies
-                ? methodBody(RETURN_MIXTURE) + "\n" + resource(COPYING).stripTrailing()
-                : methodBody(List.of("return logits.log_softmax(dim=-1), state")));
+        .replace("@RETURN@", end);
+  }
+
+  /**
+   * Adds a line for each part at a place, which assigns its result to a variable. Returns the
+   * expression for the last result.
+   */
+  private String through(PartModel.Place place, String value, String variable, List<String> lines) {
+    String result = value;
+    for (PartModel.Torch part : parts) {
+      if (part.place() == place) {
+        lines.add(variable + " = " + part.expression().formatted(result));
+        result = variable;
+      }
+    }
+    return result;
+  }
+
+  private List<String> prediction() {
+    List<String> lines = new ArrayList<>();
+    String result =
+        through(PartModel.Place.PREDICTION, "logits.log_softmax(dim=-1)", "mixed", lines);
+    lines.add(
+        "return %s, %s"
+            .formatted(
+                result,
+                remembered > 0 ? "torch.cat([state, text[:, -REMEMBERED:]], dim=1)" : "state"));
+    return lines;
   }
 
   private static String resource(String name) throws IOException {
@@ -79,15 +107,9 @@ final class TorchSource {
     lines.add("VOCABULARY = " + sizes.vocabulary());
     lines.add("EMBEDDING = " + sizes.embedding());
     lines.add("HIDDEN = " + sizes.hidden());
-    int window = sizes.parts().window();
-    lines.add("STATE = " + (sizes.state() + CopySources.remembered(window)));
-    lines.add("REMEMBERED = " + CopySources.remembered(window));
-    if (window > 0) {
-      lines.add("WINDOW = " + window);
-      lines.add("MATCHES = " + Copying.MATCHES);
-      lines.add("RECENT = " + Math.min(window, Copying.RECENT));
-      lines.add("COPY_PRIOR = " + Copying.PRIOR);
-    }
+    lines.add("STATE = " + (sizes.state() + remembered));
+    lines.add("REMEMBERED = " + remembered);
+    parts.forEach(part -> lines.addAll(part.constants()));
     if (Float.isFinite(maxHiddenNorm) && !sizes.isLstm()) {
       lines.add("MAX_HIDDEN_NORM = " + maxHiddenNorm);
     }
@@ -113,14 +135,12 @@ final class TorchSource {
     if (sizes.projected()) {
       lines.add("self.projection = matrix(HIDDEN, EMBEDDING)");
     }
-    sizes
-        .partWeights()
-        .forEach(
-            (name, size) ->
-                lines.add(
-                    size.length == 1
-                        ? "self.%s = nn.Parameter(torch.zeros(%s))".formatted(name, size[0])
-                        : "self.%s = matrix(%s, %s)".formatted(name, size[0], size[1])));
+    for (WeightSpec one : sizes.partWeights()) {
+      lines.add(
+          one.role() == WeightSpec.Role.BIAS
+              ? "self.%s = nn.Parameter(torch.zeros(%s))".formatted(one.name(), one.columns())
+              : "self.%s = matrix(%s, %s)".formatted(one.name(), one.rows(), one.columns()));
+    }
     lines.add("self.softmax_bias = nn.Parameter(torch.zeros(VOCABULARY))");
     return lines;
   }
@@ -130,13 +150,8 @@ final class TorchSource {
     if (sizes.state() > sizes.hidden()) {
       lines.add("state, memory = torch.chunk(state, 2, dim=-1)");
     }
-    if (sizes.parts().gate()) {
-      lines.add(
-          "gated = 2 * state * torch.sigmoid(%s * x @ self.w_gate)".formatted(InputGate.STEEPNESS));
-    }
-    lines.add(
-        "z = x @ self.w_input + self.b_input + %s @ self.w_recurrent"
-            .formatted(sizes.parts().gate() ? "gated" : "state"));
+    String read = through(PartModel.Place.STATE, "state", "gated", lines);
+    lines.add("z = x @ self.w_input + self.b_input + %s @ self.w_recurrent".formatted(read));
     if (sizes.isLstm()) {
       lines.add("write, keep, update, read = torch.chunk(z, 4, dim=-1)");
       lines.add("memory = keep.sigmoid() * memory + write.sigmoid() * update.tanh()");

@@ -2,7 +2,7 @@ package org.actornas.recurrent.scratch.model;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Supplier;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.recurrent.cell.EvaluationGraph;
 import org.actornas.recurrent.cell.FixedArchitecture;
@@ -28,9 +28,9 @@ import org.tensorflow.types.TFloat32;
  * The language model of one fixed cell: its weights, their running average, and a graph that trains
  * and scores them.
  *
- * <p>Close the model to free its native memory. Initialize the current and averaged weights with
- * {@link #write} before use. Only one thread may use the model at a time. Results are bit-for-bit
- * reproducible, given the same weights, calls and thread count.
+ * <p>Close the model to free its native memory. Call {@link #initialize} or {@link #write} before
+ * use. Only one thread may use the model at a time. Results are bit-for-bit reproducible, given the
+ * same weights, calls and thread count.
  */
 public final class CellModel implements AutoCloseable {
   private final CellShape shape;
@@ -38,7 +38,8 @@ public final class CellModel implements AutoCloseable {
   private final Session session;
   private final NamedVariables weights;
   private final NamedVariables averages;
-  private final Optional<AdamVariables> adam;
+  private final TrainingMethod method;
+  private final TrainedVariables trained;
   private final TrainingGraph training;
   private final EvaluationGraph scoring;
   private final EvaluationGraph scoringOfAverages;
@@ -53,7 +54,7 @@ public final class CellModel implements AutoCloseable {
   }
 
   /**
-   * Builds the graph and opens a session on it.
+   * Builds the graph for SGD, and opens a session on it.
    *
    * @param batch the number of streams in each minibatch of training
    * @param random the run's seeded generator, used for dropout masks
@@ -64,38 +65,32 @@ public final class CellModel implements AutoCloseable {
       Regularization regularization,
       SessionSettings sessionSettings,
       CounterRandom random) {
-    this(shape, batch, regularization, Optional.empty(), sessionSettings, random);
+    this(shape, batch, regularization, new SgdMethod(0.1f), sessionSettings, random);
   }
 
-  /**
-   * Builds a model with either optimizer.
-   *
-   * @param recipe empty for SGD
-   */
+  /** Builds a model that any method trains. */
   public CellModel(
       CellShape shape,
       int batch,
       Regularization regularization,
-      Optional<AdamRecipe> recipe,
+      TrainingMethod method,
       SessionSettings sessionSettings,
       CounterRandom random) {
     this.shape = shape;
+    this.method = method;
     try {
       GraphScope scope = GraphScope.of(graph, sessionSettings);
       FixedArchitecture wiring = new FixedArchitecture(shape.cell());
       weights = new NamedVariables(scope.named("weights").tf(), shape, wiring, "weights");
       averages = new NamedVariables(scope.named("averages").tf(), shape, wiring, "averages");
-      NamedVariables trained = weights;
-      adam =
-          recipe.map(
-              rule -> new AdamVariables(scope.named("adam").tf(), shape, wiring, trained, rule));
+      trained = new TrainedVariables(scope.named("method").tf(), shape, wiring, weights, method);
       training =
           new TrainingGraph(
               scope.named("training"),
               shape.sizes(),
               batch,
               regularization,
-              adam.isPresent() ? adam.get() : weights,
+              trained,
               wiring,
               random);
       float maxHiddenNorm = regularization.maxHiddenNorm();
@@ -140,7 +135,7 @@ public final class CellModel implements AutoCloseable {
    */
   public TrainingStep train(Minibatch minibatch, float[] carry, float learningRate, long counter) {
     try (Feeds run = new Feeds(session)) {
-      adam.ifPresent(moments -> moments.feed(run, counter));
+      trained.feed(run, counter);
       return training.train(run, minibatch, carry, shape.sizes().parts(), learningRate, counter);
     }
   }
@@ -185,14 +180,25 @@ public final class CellModel implements AutoCloseable {
     variables(which).write(session, values);
   }
 
-  /** Returns the first and the second moments of AdamW; nothing with SGD. */
+  /** Returns the {@linkplain TrainingMethod#moments moments} of the method. */
   public List<WeightSet> moments() {
-    return adam.map(moments -> moments.read(session)).orElse(List.of());
+    return trained.read(session);
   }
 
-  /** Replaces the moments, which AdamW needs before its first step. Does nothing with SGD. */
   public void writeMoments(List<WeightSet> values) {
-    adam.ifPresent(moments -> moments.write(session, values));
+    trained.write(session, values);
+  }
+
+  /**
+   * Gives all weights and moments the values with which a training begins.
+   *
+   * @param logFrequencies gives those of the tokens in the training split, [V]
+   */
+  public void initialize(CounterRandom random, Supplier<float[]> logFrequencies) {
+    WeightSet initial = method.initialWeights(shape, random, logFrequencies);
+    write(Weights.CURRENT, initial);
+    write(Weights.AVERAGED, initial);
+    writeMoments(method.moments().stream().map(name -> shape.initialWeights(random, 0)).toList());
   }
 
   private NamedVariables variables(Weights which) {

@@ -1,6 +1,8 @@
 package org.actornas.recurrent.scratch.model;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -9,6 +11,7 @@ import java.util.stream.IntStream;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
 import org.actornas.recurrent.cell.CellWeights;
+import org.actornas.recurrent.cell.WeightSpec;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
@@ -52,29 +55,43 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
     return node == 0 ? "w_recurrent" : "edge_" + node;
   }
 
+  /**
+   * All weights, in the order of the file weights.npz. The matrices outside the recurrence need
+   * large values, and large steps do them no harm.
+   */
+  List<WeightSpec> specs() {
+    List<WeightSpec> specs = new ArrayList<>();
+    specs.add(WeightSpec.words(EMBEDDING, sizes.vocabulary(), sizes.embedding(), 3));
+    specs.add(WeightSpec.bias(SOFTMAX_BIAS, sizes.vocabulary()));
+    if (!sizes.tied()) {
+      specs.add(WeightSpec.words(DECODER, sizes.vocabulary(), sizes.hidden(), 3));
+    }
+    specs.add(WeightSpec.matrix(INPUT, sizes.embedding(), sizes.cellColumns(), 2));
+    specs.add(WeightSpec.bias(INPUT_BIAS, sizes.cellColumns()));
+    for (int node = 0; node < cell.nodes(); node++) {
+      specs.add(WeightSpec.matrix(matrix(node), sizes.hidden(), sizes.cellColumns(), 1));
+    }
+    specs.addAll(furtherWeights());
+    return specs;
+  }
+
+  private List<WeightSpec> furtherWeights() {
+    List<WeightSpec> specs = new ArrayList<>();
+    if (sizes.projected()) {
+      specs.add(WeightSpec.matrix(PROJECTION, sizes.hidden(), sizes.embedding(), 3));
+    }
+    specs.addAll(sizes.partWeights());
+    return specs;
+  }
+
+  WeightSpec spec(String name) {
+    return specs().stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
+  }
+
   /** The names and dimensions of all weights, in the order of the file weights.npz. */
   public Map<String, int[]> weights() {
     Map<String, int[]> weights = new LinkedHashMap<>();
-    weights.put(EMBEDDING, new int[] {sizes.vocabulary(), sizes.embedding()});
-    weights.put(SOFTMAX_BIAS, new int[] {sizes.vocabulary()});
-    if (!sizes.tied()) {
-      weights.put(DECODER, new int[] {sizes.vocabulary(), sizes.hidden()});
-    }
-    weights.put(INPUT, new int[] {sizes.embedding(), sizes.cellColumns()});
-    weights.put(INPUT_BIAS, new int[] {sizes.cellColumns()});
-    for (int node = 0; node < cell.nodes(); node++) {
-      weights.put(matrix(node), new int[] {sizes.hidden(), sizes.cellColumns()});
-    }
-    weights.putAll(furtherWeights());
-    return weights;
-  }
-
-  private Map<String, int[]> furtherWeights() {
-    Map<String, int[]> weights = new LinkedHashMap<>();
-    if (sizes.projected()) {
-      weights.put(PROJECTION, new int[] {sizes.hidden(), sizes.embedding()});
-    }
-    weights.putAll(sizes.partWeights());
+    specs().forEach(one -> weights.put(one.name(), one.dimensions()));
     return weights;
   }
 
@@ -87,7 +104,9 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
         byName.apply(INPUT),
         byName.apply(INPUT_BIAS),
         IntStream.range(0, cell.nodes()).mapToObj(node -> byName.apply(matrix(node))).toList(),
-        furtherWeights().keySet().stream().collect(Collectors.toMap(name -> name, byName)));
+        furtherWeights().stream()
+            .map(WeightSpec::name)
+            .collect(Collectors.toMap(name -> name, byName)));
   }
 
   /**
@@ -103,7 +122,7 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
 
   /** The number of weights. */
   public long parameters() {
-    return weights().values().stream().mapToLong(FloatArray::size).sum();
+    return specs().stream().mapToLong(one -> (long) one.rows() * one.columns()).sum();
   }
 
   /**
@@ -111,24 +130,22 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
    * biases are zero. A matrix's values depend only on its name and the seed.
    */
   public WeightSet initialWeights(CounterRandom random, float range) {
-    return initialWeights(random, name -> range);
+    return initialWeights(random, one -> range);
   }
 
-  WeightSet initialWeights(CounterRandom random, Function<String, Float> ranges) {
+  WeightSet initialWeights(CounterRandom random, Function<WeightSpec, Float> ranges) {
     Map<String, FloatArray> arrays = new LinkedHashMap<>();
-    weights()
-        .forEach(
-            (name, shape) -> {
-              float[] values = new float[Math.toIntExact(FloatArray.size(shape))];
-              if (shape.length > 1) {
-                float range = ranges.apply(name);
-                RandomGenerator draws = random.at(Purpose.INITIAL_WEIGHTS, name.hashCode());
-                for (int i = 0; i < values.length; i++) {
-                  values[i] = (2 * draws.nextFloat() - 1) * range;
-                }
-              }
-              arrays.put(name, new FloatArray(shape, values));
-            });
+    for (WeightSpec one : specs()) {
+      float[] values = new float[Math.multiplyExact(one.rows(), one.columns())];
+      if (one.role() != WeightSpec.Role.BIAS) {
+        float range = ranges.apply(one);
+        RandomGenerator draws = random.at(Purpose.INITIAL_WEIGHTS, one.name().hashCode());
+        for (int i = 0; i < values.length; i++) {
+          values[i] = (2 * draws.nextFloat() - 1) * range;
+        }
+      }
+      arrays.put(one.name(), new FloatArray(one.dimensions(), values));
+    }
     return new WeightSet(arrays);
   }
 }

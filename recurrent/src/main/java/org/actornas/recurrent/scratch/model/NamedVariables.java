@@ -4,9 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.actornas.recurrent.cell.CellVariables;
 import org.actornas.recurrent.cell.CellWeights;
-import org.actornas.recurrent.cell.Optimizer;
 import org.actornas.recurrent.cell.Wiring;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.Variable;
@@ -16,7 +14,7 @@ import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 
 /** All weights of one cell as TensorFlow variables. */
-final class NamedVariables implements CellVariables {
+final class NamedVariables {
   private final CellShape shape;
   private final Wiring wiring;
   private final Map<String, Variable> variables = new LinkedHashMap<>();
@@ -40,14 +38,8 @@ final class NamedVariables implements CellVariables {
     return Objects.requireNonNull(variables.get(name), name);
   }
 
-  @Override
-  public CellWeights weights() {
+  CellWeights weights() {
     return shape.tensors(name -> get(name).value());
-  }
-
-  @Override
-  public void addTo(Optimizer optimizer, CellWeights gradients) {
-    byName(gradients).forEach((name, gradient) -> optimizer.add(get(name), gradient));
   }
 
   Map<String, Operand<TFloat32>> byName(CellWeights gradients) {

@@ -34,6 +34,7 @@ import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.ScratchTrainer;
 import org.actornas.recurrent.scratch.TrainedCell;
 import org.actornas.recurrent.scratch.TrainingListener;
+import org.actornas.recurrent.scratch.model.SgdMethod;
 import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,11 +84,10 @@ class BestCellFolderTest {
     ScratchSettings settings =
         new ScratchSettings(
             new ScratchSettings.Sizes(embedding, 7, 4, 5),
-            0.4f,
             new Regularization(
                 new Dropouts(0, 0.1f, 0, 0.1f, 0), Penalties.NONE, maxHiddenNorm, 0.5f),
             // with a higher learning rate, rounding errors decide whether a plain cell learns
-            new ScratchSettings.Descent(1, 1, 0, false, 0),
+            new ScratchSettings.Descent(1, new SgdMethod(0.4f)),
             new ScratchSettings.Limits(3, 0, Optional.empty()),
             3,
             11);

@@ -11,8 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class PartsSpaceTest {
-  private static final Cells CELLS = new Cells(4, NodeForm.HIGHWAY, CellOutput.LEAVES, true);
+class PartsLayoutTest {
+  private static final Cells CELLS =
+      new Cells(4, NodeForm.HIGHWAY, CellOutput.LEAVES, Layout.withParts());
 
   private static RecurrentCell read(String text) {
     return ArchitectureText.parse(text).architecture();

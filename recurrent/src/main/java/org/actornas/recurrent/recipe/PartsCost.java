@@ -1,6 +1,8 @@
-package org.actornas.recurrent.training;
+package org.actornas.recurrent.recipe;
 
-import org.actornas.recurrent.form.Parts;
+import java.util.Map;
+import org.actornas.recurrent.cell.PartModel;
+import org.actornas.recurrent.form.Part;
 import org.actornas.recurrent.form.RecurrentCell;
 
 /**
@@ -14,19 +16,15 @@ import org.actornas.recurrent.form.RecurrentCell;
 public record PartsCost(long parameters, double weight) {
   public static final PartsCost FREE = new PartsCost(1, 0);
 
-  // Each of these takes as long as so many further parameters.
-  private static final double COPYING = 45_000;
-  private static final double WINDOW_TOKEN = 2;
-  private static final double GATE = 8_000;
+  /** A further node takes as long as so many further parameters. */
   private static final double FURTHER_NODE = 6_000;
 
   /** Returns the factor on a model's perplexity, which is 1 for the plain LSTM. */
   public double handicap(RecurrentCell model) {
-    Parts parts = model.parts();
-    double extra =
-        (parts.copies() ? COPYING + WINDOW_TOKEN * parts.window() : 0)
-            + (parts.gate() ? GATE : 0)
-            + FURTHER_NODE * (model.nodes() - 1);
+    double extra = FURTHER_NODE * (model.nodes() - 1);
+    for (Map.Entry<Part, Integer> part : model.parts().sizes().entrySet()) {
+      extra += PartModel.of(part.getKey()).cost(part.getValue());
+    }
     return StrictMath.pow(1 + extra / (double) parameters, weight);
   }
 }

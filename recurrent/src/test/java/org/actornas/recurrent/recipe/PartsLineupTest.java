@@ -1,4 +1,4 @@
-package org.actornas.recurrent.training;
+package org.actornas.recurrent.recipe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,11 +10,13 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.recurrent.form.ArchitectureText;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.form.Layout;
 import org.actornas.recurrent.form.NodeForm;
 import org.junit.jupiter.api.Test;
 
 class PartsLineupTest {
-  private static final Cells CELLS = new Cells(4, NodeForm.HIGHWAY, CellOutput.LEAVES, true);
+  private static final Cells CELLS =
+      new Cells(4, NodeForm.HIGHWAY, CellOutput.LEAVES, Layout.withParts());
 
   /** Each sample is a model, a colon and its perplexity. */
   private static List<String> finalists(PartsCost cost, String... samples) {

@@ -1,14 +1,16 @@
-package org.actornas.recurrent.training;
+package org.actornas.recurrent.recipe;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.form.Part;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.runs.plan.Lineup;
@@ -25,11 +27,10 @@ record PartsLineup(Cells cells, PartsCost cost, boolean hasPlainLstm) implements
   private static final double DOUBT = 1.05;
 
   private static final List<Function<RecurrentCell, Object>> DECISIONS =
-      List.of(
-          model -> model.parts().gate(),
-          model -> model.parts().window(),
-          RecurrentCell::nodes,
-          RecurrentCell::architecture);
+      Stream.<Function<RecurrentCell, Object>>concat(
+              Stream.of(Part.values()).map(part -> model -> model.parts().size(part)),
+              Stream.of(RecurrentCell::nodes, RecurrentCell::architecture))
+          .toList();
 
   @Override
   public List<Trial> finalists(List<Trial> ranked) {
@@ -48,8 +49,8 @@ record PartsLineup(Cells cells, PartsCost cost, boolean hasPlainLstm) implements
           .ifPresent(finalists::add);
     } else {
       // They cannot tell whether its gate pays either.
-      for (boolean gate : List.of(true, false)) {
-        Parts parts = new Parts(true, gate, leader.parts().window());
+      for (int gate : List.of(1, 0)) {
+        Parts parts = leader.parts().with(Part.GATE, gate);
         finalists.add(best.with(cells.architecture(RecurrentCell.lstm(parts))));
       }
     }

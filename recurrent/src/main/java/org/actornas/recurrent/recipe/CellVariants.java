@@ -1,4 +1,4 @@
-package org.actornas.recurrent.training;
+package org.actornas.recurrent.recipe;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntUnaryOperator;
 import org.actornas.protocol.work.Report;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
@@ -18,9 +19,9 @@ import org.actornas.runs.plan.Variants;
 
 /**
  * The depths, sizes and settings that the finals try. Each variant departs from the usual model in
- * one way, so that few finalists say much. With parts, the controller has decided the depth.
+ * one way, so that few finalists say much.
  */
-public record CellVariants(CellTrainee.Recipe recipe, Cells cells, int vocabulary) {
+record CellVariants(Contest contest, Cells cells, ScratchSettings usual, int vocabulary) {
   /**
    * @param embedding a factor on the usual embedding size
    * @param rate a factor on the learning rate
@@ -49,51 +50,42 @@ public record CellVariants(CellTrainee.Recipe recipe, Cells cells, int vocabular
           new Departure(1, 1, 1, 0));
 
   /**
-   * Returns the variants that keep the bound.
+   * Returns the variants that keep the bound; only the usual one if the contest has no choices.
    *
-   * @param sharedWork the weights of a cell in shared training, times the tokens of its minibatch
-   * @param tested the tokens that a trained model reads in its last tests, at twice the speed of
-   *     training
+   * @param decisions gives the number of a finalist's decisions for that of its nodes
    */
-  public Variants all(double sharedWork, double tested, PartsCost cost) {
-    ScratchSettings settings = recipe.settings();
+  List<Variant> all(IntUnaryOperator decisions) {
     List<Variant> all = new ArrayList<>();
-    List<Departure> least = cells.hasParts() ? List.of(USUAL) : List.of();
-    for (Departure one : recipe.choices().isEmpty() ? least : DEPARTURES) {
+    for (Departure one : contest.choices().isEmpty() ? List.of(USUAL) : DEPARTURES) {
       Map<String, Double> values = values(one);
       int nodes = decides(Choice.NODES) ? Math.min(one.nodes, cells.nodes()) : cells.nodes();
-      while (nodes > fewestNodes() && !fits(settings.with(values), nodes)) {
+      while (nodes > contest.fewestNodes() && !fits(usual.with(values), nodes)) {
         nodes--;
       }
-      if (fits(settings.with(values), nodes)) {
+      if (fits(usual.with(values), nodes)) {
         all.add(
-            new Variant(
-                all.size(),
-                cells.hasParts() ? cells.space().size() : 2 * nodes - 1,
-                Report.NamedNumber.all(values)));
+            new Variant(all.size(), decisions.applyAsInt(nodes), Report.NamedNumber.all(values)));
       }
     }
-    return new Variants(
-        all,
-        shape(settings, fewestNodes()).parameters() * settings.sizes().tokens() / sharedWork,
-        tested / 2 / settings.sizes().tokens(),
-        cells.hasParts()
-            ? new PartsLineup(cells, cost, recipe.fillsBound() && settings.sizes().hidden() == 0)
-            : Lineup.RANKED);
+    return all;
   }
 
-  /** The fewest nodes that a finalist may have. */
-  public int fewestNodes() {
-    return cells.hasParts() || decides(Choice.NODES) ? 1 : cells.nodes();
+  /** Adds the time that finalists take; see {@link Contest#variants}. */
+  Variants priced(List<Variant> all, double sharedWork, double tested, Lineup lineup) {
+    long tokens = usual.sizes().tokens();
+    return new Variants(
+        all,
+        shape(usual, contest.fewestNodes()).parameters() * tokens / sharedWork,
+        tested / 2 / tokens,
+        lineup);
   }
 
   private Map<String, Double> values(Departure one) {
-    ScratchSettings usual = recipe.settings();
     Map<String, Double> values = new LinkedHashMap<>();
-    if (decides(Choice.EMBEDDING_SIZE) && usual.sizes().hidden() == 0) {
+    if (decides(Choice.EMBEDDING_SIZE) && usual.sizing().givenHidden().isEmpty()) {
       values.put(
           Choice.EMBEDDING_SIZE.key(),
-          Math.rint(one.embedding * usual.sizes().embeddingFor(vocabulary)));
+          Math.rint(one.embedding * usual.sizing().embeddingFor(vocabulary)));
     }
     values.put(
         Choice.LEARNING_RATE.key(),
@@ -111,12 +103,11 @@ public record CellVariants(CellTrainee.Recipe recipe, Cells cells, int vocabular
   }
 
   private boolean decides(Choice choice) {
-    return recipe.choices().contains(choice);
+    return contest.choices().contains(choice);
   }
 
   private boolean fits(ScratchSettings settings, int nodes) {
-    int bound = settings.sizes().parameters();
-    return bound == 0 || shape(settings, nodes).parameters() <= bound;
+    return settings.sizing().allows(shape(settings, nodes));
   }
 
   private CellShape shape(ScratchSettings settings, int nodes) {

@@ -1,7 +1,6 @@
 package org.actornas.recurrent.scratch.model;
 
 import java.util.List;
-import org.actornas.recurrent.cell.AdamW;
 import org.actornas.recurrent.cell.CellVariables;
 import org.actornas.recurrent.cell.CellWeights;
 import org.actornas.recurrent.cell.Optimizer;
@@ -14,21 +13,21 @@ import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Placeholder;
 import org.tensorflow.types.TFloat32;
 
-/** The weights of a model together with the moments of AdamW. */
-final class AdamVariables implements CellVariables {
+/** The weights of a model together with the moments of its {@link TrainingMethod}. */
+final class TrainedVariables implements CellVariables {
   private final CellShape shape;
-  private final AdamRecipe recipe;
+  private final TrainingMethod method;
   private final NamedVariables weights;
-  private final NamedVariables first;
-  private final NamedVariables second;
+  private final List<NamedVariables> moments;
   private final Operand<TFloat32> step;
 
-  AdamVariables(Ops tf, CellShape shape, Wiring wiring, NamedVariables weights, AdamRecipe recipe) {
+  TrainedVariables(
+      Ops tf, CellShape shape, Wiring wiring, NamedVariables weights, TrainingMethod method) {
     this.shape = shape;
-    this.recipe = recipe;
+    this.method = method;
     this.weights = weights;
-    this.first = new NamedVariables(tf, shape, wiring, "first-moments");
-    this.second = new NamedVariables(tf, shape, wiring, "second-moments");
+    this.moments =
+        method.moments().stream().map(name -> new NamedVariables(tf, shape, wiring, name)).toList();
     this.step = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
   }
 
@@ -43,15 +42,13 @@ final class AdamVariables implements CellVariables {
         .byName(gradients)
         .forEach(
             (name, gradient) ->
-                optimizer.add(
+                method.add(
+                    optimizer,
+                    shape.spec(name),
                     weights.get(name),
                     gradient,
-                    new AdamW(
-                        first.get(name),
-                        second.get(name),
-                        step,
-                        AdamRecipe.scale(shape, name),
-                        recipe.decay(name))));
+                    moments.stream().map(set -> set.get(name)).toList(),
+                    step));
   }
 
   void feed(Feeds run, long stepsBefore) {
@@ -59,11 +56,12 @@ final class AdamVariables implements CellVariables {
   }
 
   List<WeightSet> read(Session session) {
-    return List.of(first.read(session), second.read(session));
+    return moments.stream().map(set -> set.read(session)).toList();
   }
 
-  void write(Session session, List<WeightSet> moments) {
-    first.write(session, moments.get(0));
-    second.write(session, moments.get(1));
+  void write(Session session, List<WeightSet> values) {
+    for (int i = 0; i < moments.size(); i++) {
+      moments.get(i).write(session, values.get(i));
+    }
   }
 }

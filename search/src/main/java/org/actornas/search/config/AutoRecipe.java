@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.recurrent.corpus.Reading;
+import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.runs.plan.StrategyName;
 
 /**
- * The defaults of a search that spends a budget of parameters. Whatever the user sets is left out
- * of the search.
+ * The released rules that choose a recipe if none is named. They never change. A key that a recipe
+ * would not use leads to another recipe, and the finals leave alone what the user sets.
  *
  * @param given the user's sources, with the preset and any stored run
  * @param reader reads them over reference.conf
  */
-record BoundedDefaults(Config given, SettingsReader reader) {
-  static final String FILE = "bounded-defaults.conf";
-  static final String PARTS_FILE = "parts-defaults.conf";
+record AutoRecipe(Config given, SettingsReader reader) {
+  private static final String FILE = NamedRecipe.BOUNDED_FILE;
 
   private static final String HIDDEN = "model.hidden-size from-scratch.hidden-size";
   private static final String SIZES = HIDDEN + " from-scratch.embedding-size";
@@ -33,14 +33,13 @@ record BoundedDefaults(Config given, SettingsReader reader) {
   /** Returns the defaults. A model with fixed sizes only gets its parts. */
   Config values() {
     boolean hasParts = hasParts();
-    Config parts = ConfigFactory.parseResources(getClass().getClassLoader(), PARTS_FILE);
+    Config parts = NamedRecipe.defaults(RecipeName.PARTS);
     if (!applies()) {
       return hasParts
           ? parts.withOnlyPath("nas." + SearchKeys.PARTS.path())
           : ConfigFactory.empty();
     }
-    Config bounded = ConfigFactory.parseResources(getClass().getClassLoader(), FILE);
-    Config values = hasParts ? parts.withFallback(bounded) : bounded;
+    Config values = hasParts ? parts : NamedRecipe.defaults(RecipeName.BOUNDED);
     List<String> choices = new ArrayList<>(values.getStringList("nas.finals.choose"));
     if (sets("search-space.nodes") || countsTime()) {
       choices.remove("nodes");
@@ -62,8 +61,7 @@ record BoundedDefaults(Config given, SettingsReader reader) {
       values = values.withoutPath("nas.from-scratch.optimizer");
     }
     for (ConfigObject entry : StartWith.KEY.read(reader).orElse(List.of())) {
-      int needed =
-          StartWith.nodes(entry).orElse(hasParts ? 1 : ConfigSources.REFERENCE.getInt(NODES));
+      int needed = StartWith.nodes(entry).orElse(hasParts ? 1 : Reference.VALUES.getInt(NODES));
       values =
           values.withValue(
               NODES, ConfigValueFactory.fromAnyRef(Math.max(needed, values.getInt(NODES)), FILE));
@@ -78,7 +76,8 @@ record BoundedDefaults(Config given, SettingsReader reader) {
     boolean setsBound = ProgramDefaults.sets(commandLine, bound);
     if (setsBound == ProgramDefaults.sets(commandLine, hidden)
         || !merged.hasPath(hidden)
-        || !merged.hasPath(bound)) {
+        || !merged.hasPath(bound)
+        || NamedRecipe.isIn(new SettingsReader(merged, new ArrayList<>()))) {
       return merged;
     }
     ConfigValue zero = ConfigValueFactory.fromAnyRef(0, FILE);

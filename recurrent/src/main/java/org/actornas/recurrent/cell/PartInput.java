@@ -1,0 +1,35 @@
+package org.actornas.recurrent.cell;
+
+import java.util.Optional;
+import org.actornas.recurrent.corpus.Minibatch;
+import org.actornas.tensorflow.Feeds;
+import org.tensorflow.Operand;
+import org.tensorflow.op.Ops;
+import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.family.TFloating;
+
+/** The tensors that a part reads in one graph, and the layer that it builds from them. */
+interface PartInput {
+  /**
+   * Feeds one shard of a minibatch.
+   *
+   * @param size the part's size in the model that is computed. With 0, the part must have no effect
+   */
+  void feed(Feeds feeds, Shard shard, Minibatch minibatch, int size, int vocabulary);
+
+  /**
+   * @param words x, [T*B, E]
+   */
+  default Optional<StateFactor> factor(
+      Recurrence cell, CellWeights weights, TextInput text, Operand<TFloating> words) {
+    return Optional.empty();
+  }
+
+  /**
+   * @param outputs o, [T*B, H]
+   */
+  default Optional<Mixture> mixture(
+      Ops tf, CellWeights weights, TextInput text, Operand<TFloat32> outputs) {
+    return Optional.empty();
+  }
+}

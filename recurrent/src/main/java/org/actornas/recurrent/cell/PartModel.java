@@ -1,0 +1,74 @@
+package org.actornas.recurrent.cell;
+
+import java.util.List;
+import org.actornas.recurrent.form.Part;
+import org.actornas.recurrent.form.Parts;
+import org.tensorflow.Operand;
+import org.tensorflow.op.Ops;
+import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.TInt32;
+
+/**
+ * All that the code must know about one {@link Part}: its weights, its cost and its equations.
+ * Shared blocks, the optimizer, checkpoints and exports follow from these.
+ */
+public abstract class PartModel {
+  /** The places in a model at which a part can work. */
+  public enum Place {
+    /** The part is a {@link StateFactor}. */
+    STATE,
+    /** The part is a {@link Mixture}. */
+    PREDICTION
+  }
+
+  /**
+   * The part in {@code model.py}.
+   *
+   * @param constants lines at the top of the file
+   * @param expression the part's result. In it, {@code %s} stands for the previous state or for the
+   *     log probabilities, as the place says
+   * @param templates the resources with further methods of the class {@code Model}
+   */
+  public record Torch(
+      List<String> constants, Place place, String expression, List<String> templates) {}
+
+  PartModel() {}
+
+  public static PartModel of(Part part) {
+    return switch (part) {
+      case GATE -> new InputGate();
+      case COPYING -> new CopyingPart();
+    };
+  }
+
+  /** The number of last tokens that the state of an exported model holds for its parts, K. */
+  public static int remembered(Parts parts) {
+    return parts.sizes().entrySet().stream()
+        .mapToInt(part -> of(part.getKey()).remembered(part.getValue()))
+        .max()
+        .orElse(0);
+  }
+
+  /** The number of last tokens that this part reads. */
+  int remembered(int size) {
+    return 0;
+  }
+
+  abstract List<WeightSpec> weights(WeightsShape shape);
+
+  /** The work of this part that needs no weights, as the number of parameters that take as long. */
+  public abstract double cost(int size);
+
+  /** Adds the part to a graph that is fed minibatches, and may be fed another size each time. */
+  abstract PartInput fed(Ops tf);
+
+  /**
+   * Adds the part to an exported graph.
+   *
+   * @param text the last tokens that this part reads and the inputs, as ids plus 1: [B, K+T]
+   * @param steps T, a scalar
+   */
+  abstract PartInput exported(Ops tf, Operand<TFloat32> text, Operand<TInt32> steps, int size);
+
+  public abstract Torch torch(int size);
+}

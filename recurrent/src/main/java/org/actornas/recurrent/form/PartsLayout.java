@@ -1,0 +1,174 @@
+package org.actornas.recurrent.form;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.InvalidArchitectureException;
+import org.actornas.protocol.architecture.SearchSpace;
+
+/**
+ * The decisions of cells with parts: one for each part, then {@code recurrence}, and then those of
+ * a cell of N nodes. The recurrence is the LSTM or the number of nodes. The decisions of further
+ * nodes are inactive.
+ *
+ * <p>Stored runs hold the indices of decisions and choices. So a released layout never changes, and
+ * a new part comes with a new layout.
+ *
+ * @param description lists the decisions before those of the cell, for a report
+ */
+record PartsLayout(List<Offer> offers, String description) implements Layout {
+  static final PartsLayout COPYING_AND_GATE =
+      new PartsLayout(
+          List.of(
+              new Offer(Part.COPYING, List.of(0, 400, 1600, 6400)),
+              new Offer(Part.GATE, List.of(0, 1))),
+          "the window of copying, the gate, and the LSTM or the number of nodes");
+
+  private static final int FEWEST_TYPED = 10;
+
+  /** A part, and the sizes among which a search chooses. */
+  record Offer(Part part, List<Integer> sizes) {}
+
+  private int recurrence() {
+    return offers.size();
+  }
+
+  @Override
+  public SearchSpace space(int nodes) {
+    List<Object> cells = new ArrayList<>(List.of(Parts.LSTM, "1 node"));
+    IntStream.rangeClosed(2, nodes).forEach(count -> cells.add(count + " nodes"));
+    List<SearchSpace.Decision> decisions = new ArrayList<>();
+    for (Offer offer : offers) {
+      decisions.add(
+          new SearchSpace.Decision(
+              offer.part.label(), offer.sizes.stream().<Object>map(offer.part::choice).toList()));
+    }
+    decisions.add(new SearchSpace.Decision("recurrence", cells));
+    for (SearchSpace.Decision ofCell : RecurrentCell.space(nodes).decisions()) {
+      int node = RecurrentCell.nodeOf(decisions.size() - leading());
+      Set<Integer> depths =
+          IntStream.rangeClosed(node + 1, nodes).boxed().collect(Collectors.toSet());
+      decisions.add(
+          new SearchSpace.Decision(
+              ofCell.name(),
+              ofCell.choices(),
+              List.of(new SearchSpace.Condition(recurrence(), depths))));
+    }
+    return new SearchSpace(decisions);
+  }
+
+  @Override
+  public RecurrentCell model(Architecture architecture, CellOutput output) {
+    int[] decisions = architecture.decisions();
+    int leading = leading();
+    if (decisions.length <= leading
+        || decisions[recurrence()] > RecurrentCell.nodeOf(decisions.length - leading)
+        || IntStream.range(0, offers.size())
+            .anyMatch(i -> decisions[i] >= offers.get(i).sizes.size())) {
+      throw new InvalidArchitectureException(architecture + " is no cell with parts");
+    }
+    Map<Part, Integer> sizes = new EnumMap<>(Part.class);
+    for (int i = 0; i < offers.size(); i++) {
+      sizes.put(offers.get(i).part, offers.get(i).sizes.get(decisions[i]));
+    }
+    int nodes = decisions[recurrence()];
+    Parts parts = new Parts(nodes == 0, sizes);
+    return nodes == 0
+        ? RecurrentCell.lstm(parts)
+        : new RecurrentCell(
+            Architecture.of(Arrays.copyOfRange(decisions, leading, leading + 2 * nodes - 1)),
+            output,
+            parts);
+  }
+
+  /**
+   * Reads decisions that a user has typed; empty unless a search can have made them. Their number
+   * is even, and that of a cell alone is odd. Fewer than those of the usual search are more likely
+   * a cell with a missing number.
+   */
+  static Optional<RecurrentCell> typed(Architecture architecture) {
+    if (architecture.size() % 2 != 0 || architecture.size() < FEWEST_TYPED) {
+      return Optional.empty();
+    }
+    try {
+      Layout layout = COPYING_AND_GATE;
+      layout
+          .space(RecurrentCell.nodeOf(architecture.size() - layout.leading()))
+          .require(architecture);
+      return Optional.of(layout.model(architecture, CellOutput.LEAVES));
+    } catch (InvalidArchitectureException e) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public Architecture architecture(RecurrentCell model, int nodes) {
+    int[] decisions = new int[leading() + 2 * nodes - 1];
+    model.parts().sizes().forEach((part, size) -> choose(part, size, decisions));
+    decisions[recurrence()] = model.parts().lstm() ? 0 : model.nodes();
+    System.arraycopy(
+        model.architecture().decisions(), 0, decisions, leading(), model.architecture().size());
+    return Architecture.of(decisions);
+  }
+
+  private void choose(Part part, int size, int[] decisions) {
+    int step = offers.stream().map(Offer::part).toList().indexOf(part);
+    List<Integer> sizes = step < 0 ? List.of(0) : offers.get(step).sizes;
+    if (!sizes.contains(size)) {
+      throw new InvalidArchitectureException(
+          "%s is %d, but a search has only %s"
+              .formatted(part.sizeName(), size, sizes.subList(1, sizes.size())));
+    }
+    decisions[step] = sizes.indexOf(size);
+  }
+
+  @Override
+  public Optional<Group> group() {
+    return Optional.of(new Group("parts", "parts around the cell", offers.size() + 1));
+  }
+
+  @Override
+  public Parts sharedParts() {
+    return new Parts(
+        true,
+        offers.stream().collect(Collectors.toMap(Offer::part, offer -> offer.part.largest())));
+  }
+
+  @Override
+  public boolean decidesDepth() {
+    return true;
+  }
+
+  @Override
+  public boolean hasGradients() {
+    return false;
+  }
+
+  @Override
+  public Wording wording() {
+    return new Wording(" with parts", " The parts are " + description + ".");
+  }
+
+  @Override
+  public String introduction(RecurrentCell model) {
+    return "The model is " + model.description() + ". ";
+  }
+
+  @Override
+  public Map<String, Object> json(RecurrentCell model) {
+    Map<String, Object> values = new LinkedHashMap<>(Map.of(Parts.LSTM, model.parts().lstm()));
+    offers.stream()
+        .map(Offer::part)
+        .sorted()
+        .forEach(part -> values.put(part.key(), part.json(model.parts().size(part))));
+    return values;
+  }
+}

@@ -1,0 +1,45 @@
+package org.actornas.recurrent.recipe;
+
+import java.util.List;
+import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.scratch.Choice;
+import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.runs.FinalsResult;
+import org.actornas.runs.plan.Lineup;
+import org.actornas.runs.plan.Variants;
+
+/**
+ * The finals of cells without parts. The candidates enter by their rank, each in some variants if
+ * there are choices.
+ */
+record CellContest(Cells cells, ScratchSettings training, List<Choice> choices) implements Contest {
+  @Override
+  public int fewestNodes() {
+    return choices.contains(Choice.NODES) ? 1 : cells.nodes();
+  }
+
+  @Override
+  public Variants variants(int vocabulary, double sharedWork, double tested) {
+    CellVariants variants = new CellVariants(this, cells, training, vocabulary);
+    return variants.priced(
+        choices.isEmpty() ? List.of() : variants.all(nodes -> 2 * nodes - 1),
+        sharedWork,
+        tested,
+        Lineup.RANKED);
+  }
+
+  @Override
+  public Ranking ranking() {
+    return choices.isEmpty() ? Ranking.RECENT_LOSS : Ranking.PREVIEW;
+  }
+
+  @Override
+  public PartsCost cost(int vocabulary) {
+    return PartsCost.FREE;
+  }
+
+  @Override
+  public FinalsModels models(FinalsResult finals) {
+    return new CellFinals(finals, cells);
+  }
+}

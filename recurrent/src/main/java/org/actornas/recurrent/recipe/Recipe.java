@@ -1,0 +1,79 @@
+package org.actornas.recurrent.recipe;
+
+import java.util.List;
+import org.actornas.recurrent.cell.PartModel;
+import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.form.Layout;
+import org.actornas.recurrent.scratch.Choice;
+import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.recurrent.scratch.model.LstmSize;
+
+/**
+ * How a language model is searched and trained. Other code asks the components, and never which
+ * recipe it has: the {@link Layout} of the cells, the {@link Sizing} and the {@link TrainingMethod}
+ * of the training, and the {@link Contest}.
+ *
+ * @param training the settings for all training from scratch
+ * @param lstm the size of the LSTM with which the winner is compared
+ */
+public record Recipe(
+    RecipeName name, Cells cells, ScratchSettings training, LstmSize lstm, Contest contest) {
+  /**
+   * Builds the recipe that some settings amount to.
+   *
+   * @param choices what the finals decide besides the wiring
+   * @param timeWeight how much a model is charged for the time of its parts
+   */
+  public static Recipe of(
+      Cells cells,
+      ScratchSettings training,
+      LstmSize lstm,
+      List<Choice> choices,
+      float timeWeight) {
+    boolean hasParts = !cells.layout().equals(Layout.ofCell());
+    return new Recipe(
+        RecipeName.of(training.sizing().bound().isPresent(), hasParts),
+        cells,
+        training,
+        lstm,
+        hasParts
+            ? new PartsContest(
+                cells, training, choices, timeWeight, training.sizing().sizesLstmAlike(lstm))
+            : new CellContest(cells, training, choices));
+  }
+
+  /** Returns the LSTM with which a model is compared. */
+  public CellShape lstmBeside(CellShape model) {
+    return training.sizing().lstmBeside(model, lstm);
+  }
+
+  /** Whether finalists may have other sizes than the configuration gives. */
+  public boolean choosesSizes() {
+    return !contest.choices().isEmpty() || training.sizing().givenHidden().isEmpty();
+  }
+
+  /**
+   * Whether a model may read earlier tokens again, and so predicts the beginning of a stream badly.
+   */
+  public boolean remembersTokens() {
+    return PartModel.remembered(cells.layout().sharedParts()) > 0;
+  }
+
+  /** Describes the components for people, as in "cells of 12 nodes, 64 hidden units, SGD". */
+  public String description() {
+    Layout layout = cells.layout();
+    return "cells of %s%d node%s%s, %s"
+        .formatted(
+            contest.fewestNodes() < cells.nodes() ? "up to " : "",
+            cells.nodes(),
+            cells.nodes() == 1 ? "" : "s",
+            layout.wording().qualifier(),
+            trainingDescription());
+  }
+
+  /** Describes what applies to the training of one given model. */
+  public String trainingDescription() {
+    return training.sizing().description() + ", " + training.method().title();
+  }
+}

@@ -1,0 +1,18 @@
+package org.actornas.recurrent.recipe;
+
+import org.actornas.protocol.log.Labelled;
+
+/** The names of the recipes, which docs/recipes.md compares. */
+public enum RecipeName implements Labelled {
+  /** The sizes are given. */
+  FIXED,
+  /** The model has a bound on its parameters. */
+  BOUNDED,
+  /** The model has a bound, and the controller decides its parts. */
+  PARTS;
+
+  /** A model with fixed sizes may have parts too. */
+  public static RecipeName of(boolean hasBound, boolean hasParts) {
+    return !hasBound ? FIXED : hasParts ? PARTS : BOUNDED;
+  }
+}

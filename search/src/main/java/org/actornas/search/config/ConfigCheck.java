@@ -1,0 +1,148 @@
+package org.actornas.search.config;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigOrigin;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
+import com.typesafe.config.ConfigValueType;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Resolves the {@link ConfigLayers} and validates the result.
+ *
+ * @param origin says which limits apply
+ */
+record ConfigCheck(ConfigLayers layers, ConfigMessages messages, Origin origin) {
+  /** A group of keys that is accepted and ignored, so that existing files keep working. */
+  private static final String JOURNAL = "nas.cluster.journal";
+
+  static final String COMMAND = "nas.evaluation.command";
+  static final String DECISIONS = "nas.search-space.decisions";
+
+  /** Where the file of a configuration comes from. */
+  enum Origin {
+    USER,
+    /** An existing run, which opens even beyond the {@link ConfigLimits}. */
+    RUN,
+    /** A search that a cluster has accepted. Its command is split already. */
+    ACCEPTED
+  }
+
+  /**
+   * @throws InvalidConfigException with all mistakes
+   */
+  ResolvedConfig resolved() throws InvalidConfigException {
+    List<ConfigProblem> problems = messages.problems();
+    Config merged = merged();
+    Config values =
+        withProgramDefaults(origin == Origin.ACCEPTED ? merged : withCommandAsList(merged));
+    Optional<SearchConfig> read = SearchKeys.read(values, problems);
+    if ((origin == Origin.USER && layers.stored.isEmpty())
+        || (read.isPresent() && changesDecisions(values))) {
+      read.flatMap(ConfigLimits::exceededBy)
+          .ifPresent(
+              excess ->
+                  problems.add(new ConfigProblem(DECISIONS, "", placeOfDecisions(values), excess)));
+      problems.addAll(problems.isEmpty() ? SampleLimits.exceededBy(values) : List.of());
+    }
+    read.ifPresent(
+        all -> problems.addAll(NamedRecipe.unusedKeys(all, values, layers::isWrittenByUser)));
+    messages.requireNoMistake();
+    SearchConfig settings = read.orElseThrow();
+    List<String> notes =
+        Stream.concat(
+                messages.notes().stream(),
+                Typos.neverActive(settings.space(), placeOfDecisions(values)).stream())
+            .distinct()
+            .toList();
+    ResolvedConfig resolved = new ResolvedConfig(settings, typed(values), notes);
+    return RecipeNote.of(layers, merged, settings)
+        .map(note -> resolved.with(RecipeNote.KEY, note))
+        .orElse(resolved);
+  }
+
+  static String placeOfDecisions(Config values) {
+    return ConfigProblem.place(values.getValue(DECISIONS).origin());
+  }
+
+  private Config merged() throws InvalidConfigException {
+    Config merged;
+    try {
+      merged = WorkerCount.resolve(layers.merged(), Reference.completing(layers.resolving));
+    } catch (ConfigException e) {
+      messages.report("", e);
+      throw messages.failure();
+    } catch (StackOverflowError e) {
+      messages.report("the configuration", "its substitutions are nested too deeply");
+      throw messages.failure();
+    }
+    if (merged.hasPath(JOURNAL)) {
+      messages.note(
+          "note: %s has no effect, because each search is saved in the folder of its run"
+              .formatted(JOURNAL));
+      return merged.withoutPath(JOURNAL);
+    }
+    return merged;
+  }
+
+  private Config withProgramDefaults(Config merged) {
+    return new ProgramDefaults(
+            layers.commandLine(), layers.file.withFallback(layers.preset), layers.stored)
+        .over(origin == Origin.USER ? merged : AutoRecipe.reconciled(merged, layers.commandLine()));
+  }
+
+  private boolean changesDecisions(Config merged) {
+    return layers.stored.isResolved()
+        && layers.stored.hasPath(DECISIONS)
+        && !layers.stored.getValue(DECISIONS).equals(merged.getValue(DECISIONS));
+  }
+
+  /** A resumed search reads the list in config.conf, so the identity must have the list too. */
+  private Config withCommandAsList(Config config) {
+    if (!config.hasPath(COMMAND) || WrittenValue.isNested(config.getValue(COMMAND))) {
+      return config;
+    }
+    String text = config.getString(COMMAND);
+    ConfigOrigin where = config.getValue(COMMAND).origin();
+    String place = ConfigProblem.place(where);
+    try {
+      List<String> words = CommandWords.split(text, doubt -> messages.reader().warn(place, doubt));
+      return config.withValue(COMMAND, ConfigValueFactory.fromIterable(words).withOrigin(where));
+    } catch (InvalidValueException e) {
+      messages
+          .problems()
+          .add(new ConfigProblem(COMMAND, text, place, String.valueOf(e.getMessage())));
+      return config;
+    }
+  }
+
+  /**
+   * Converts string values from options or the environment to the types used in reference.conf.
+   * Numbers keep their original digits.
+   */
+  private static Config typed(Config values) {
+    Config typed = values;
+    for (Map.Entry<String, ConfigValue> entry : Reference.ENTRIES) {
+      String key = entry.getKey();
+      ConfigValue value = values.getValue(key);
+      if (value.valueType() == ConfigValueType.STRING && !key.equals(COMMAND)) {
+        String text = values.getString(key).strip();
+        ConfigValueType wanted = entry.getValue().valueType();
+        boolean isNumeric =
+            wanted == ConfigValueType.NUMBER || entry.getValue().unwrapped().equals(Key.AUTO);
+        if (isNumeric && WrittenValue.NUMBER.matcher(text).matches()) {
+          value = WrittenValue.parsed(text, "").withOrigin(value.origin());
+        } else if (wanted == ConfigValueType.LIST) {
+          List<String> items = Stream.of(text.split(",", -1)).map(String::strip).toList();
+          value = ConfigValueFactory.fromIterable(items).withOrigin(value.origin());
+        }
+        typed = typed.withValue(key, value);
+      }
+    }
+    return typed;
+  }
+}

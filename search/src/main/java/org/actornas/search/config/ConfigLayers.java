@@ -1,0 +1,100 @@
+package org.actornas.search.config;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigResolveOptions;
+import java.util.Optional;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.recurrent.corpus.Reading;
+
+/**
+ * The sources of a configuration as {@link ConfigSources} has read them, and the defaults that lie
+ * below them. Each source overrides those before it.
+ */
+final class ConfigLayers {
+  private static final String TOKENS = "nas." + SearchKeys.TOKENS.path();
+  private static final String PARTS = "nas." + SearchKeys.PARTS.path();
+
+  /** The configuration of the run that is continued. */
+  Config stored = ConfigFactory.empty();
+
+  Config preset = ConfigFactory.empty();
+  Config file = ConfigFactory.empty();
+  Config assignments = ConfigFactory.empty();
+  Config options = ConfigFactory.empty();
+  ConfigResolveOptions resolving = ConfigResolveOptions.defaults();
+  Purpose purpose = Purpose.SEARCH;
+  boolean isDemo;
+  boolean readsWords;
+
+  /** What a configuration is for. Only a single search has finals. */
+  enum Purpose {
+    SEARCH,
+    STUDY,
+    TRAINING
+  }
+
+  Config commandLine() {
+    return options.withFallback(assignments);
+  }
+
+  /** Whether the user has written a key. A file that sets every key was written by nas. */
+  boolean isWrittenByUser(String key) {
+    return ProgramDefaults.sets(commandLine(), key)
+        || (ProgramDefaults.sets(file, key) && !AddedKeys.areAllThatIsMissing(file));
+  }
+
+  /** Returns all sources over their defaults. Substitutions are not resolved. */
+  Config merged() {
+    Config given = given();
+    return given.withFallback(ProgramDefaults.below(forPurpose(given), resolving));
+  }
+
+  /** Returns the sources, with the way of reading that they imply. */
+  Config given() {
+    Config given = over(preset);
+    boolean namesRecipe =
+        ProgramDefaults.sets(given, "nas." + NamedRecipe.KEY.path())
+            && NamedRecipe.isIn(Reference.reader(given, resolving));
+    if (namesRecipe) {
+      given = over(preset.withoutPath(PARTS));
+    }
+    if (readsWords && !ProgramDefaults.sets(assignments, TOKENS) && isRaw(given)) {
+      given = given.withValue(TOKENS, WrittenValue.plain(Reading.Tokens.WORDS.label(), "--data"));
+    }
+    if (!isDemo) {
+      return given;
+    }
+    return given
+        .withFallback(ProgramDefaults.ofDemo(given, resolving))
+        .withFallback(namesRecipe ? ConfigFactory.empty() : partsOfWarmStart(given));
+  }
+
+  /** Returns sources as they count for the choice of defaults. */
+  Config forPurpose(Config given) {
+    return purpose == Purpose.SEARCH
+        ? given
+        : given.withValue("nas.finals.budget", WrittenValue.plain(0, "a study"));
+  }
+
+  private Config over(Config ofPreset) {
+    return commandLine().withFallback(file).withFallback(ofPreset).withFallback(stored);
+  }
+
+  private boolean isRaw(Config given) {
+    return SearchKeys.TOKENS
+        .read(Reference.reader(given, resolving))
+        .equals(Optional.of(Reading.Tokens.SUBWORDS));
+  }
+
+  /**
+   * A warm start needs the search space of the earlier run, and other defaults follow from that.
+   */
+  private Config partsOfWarmStart(Config given) {
+    return SearchKeys.WARM_START
+        .read(Reference.reader(given, resolving))
+        .filter(run -> !run.toString().isEmpty())
+        .map(run -> ConfigSources.valuesOf(RunFile.CONFIG.in(run)).withOnlyPath(PARTS))
+        .orElse(ConfigFactory.empty());
+  }
+}

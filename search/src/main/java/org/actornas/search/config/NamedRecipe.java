@@ -1,0 +1,152 @@
+package org.actornas.search.config;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.actornas.recurrent.recipe.RecipeName;
+import org.actornas.runs.plan.StrategyName;
+
+/** The key {@code run.recipe}: the defaults of each recipe, and the keys that it cannot honour. */
+final class NamedRecipe {
+  static final String BOUNDED_FILE = "bounded-defaults.conf";
+  static final String PARTS_FILE = "parts-defaults.conf";
+
+  /** Empty if {@link AutoRecipe} chooses. */
+  static final Key<Optional<RecipeName>> KEY =
+      Key.choice(
+          "run.recipe",
+          Stream.concat(
+                  Stream.of(RecipeName.values()).map(Optional::of),
+                  Stream.of(Optional.<RecipeName>empty()))
+              .toList(),
+          name -> name.map(RecipeName::label).orElse(Key.AUTO));
+
+  private NamedRecipe() {}
+
+  static Optional<RecipeName> in(SettingsReader reader) {
+    return KEY.read(reader).flatMap(name -> name);
+  }
+
+  static boolean isIn(SettingsReader reader) {
+    return in(reader).isPresent();
+  }
+
+  /** Returns the defaults that override reference.conf. */
+  static Config defaults(RecipeName name) {
+    return switch (name) {
+      case FIXED -> ConfigFactory.empty();
+      case BOUNDED -> resource(BOUNDED_FILE);
+      case PARTS -> resource(PARTS_FILE).withFallback(resource(BOUNDED_FILE));
+    };
+  }
+
+  private static Config resource(String file) {
+    return ConfigFactory.parseResources(NamedRecipe.class.getClassLoader(), file);
+  }
+
+  /** Rejects the values that belong to another recipe. */
+  static void check(SettingsReader keys) {
+    keys.compare(
+        KEY.path(),
+        SearchKeys.KIND.path(),
+        (Optional<RecipeName> name, ProblemKind kind) ->
+            name.isEmpty() || kind.reads(ProblemKind.Keys.CORPUS),
+        "does not fit nas.evaluation.kind = %s: only the language model has recipes");
+    String bound = ScratchKeys.PARAMETERS.path();
+    String parts = SearchKeys.PARTS.path();
+    rule(
+        keys,
+        RecipeName.FIXED,
+        bound,
+        (Integer most) -> most == 0,
+        "has no bound. Set model.hidden-size, or choose bounded or parts");
+    for (RecipeName name : List.of(RecipeName.BOUNDED, RecipeName.PARTS)) {
+      rule(
+          keys,
+          name,
+          bound,
+          (Integer most) -> most > 0,
+          "needs a bound, such as 240k. For a model without one, choose fixed");
+    }
+    rule(
+        keys,
+        RecipeName.BOUNDED,
+        parts,
+        (Boolean has) -> !has,
+        "has no parts. For a bound with parts, choose parts");
+    rule(
+        keys,
+        RecipeName.PARTS,
+        parts,
+        (Boolean has) -> has,
+        "always has parts. For a bound without parts, choose bounded");
+    rule(
+        keys,
+        RecipeName.PARTS,
+        SearchKeys.STRATEGY.path(),
+        (StrategyName strategy) -> !strategy.learnsFromGradients(),
+        "has no gradient for the choice of a part, which this strategy needs. Choose another strategy, or the recipe bounded");
+    String noTime = "knows no time per token, because only cells have one. Choose fixed or bounded";
+    rule(keys, RecipeName.PARTS, "objectives", (List<?> all) -> all.size() <= 1, noTime);
+    rule(keys, RecipeName.PARTS, "constraints", (List<?> all) -> all.isEmpty(), noTime);
+    rule(
+        keys,
+        RecipeName.PARTS,
+        "finals.choose",
+        (List<String> all) -> !all.contains("nodes"),
+        "lets the controller decide the nodes. Remove nodes from the list");
+    rule(
+        keys,
+        RecipeName.FIXED,
+        "finals.choose",
+        (List<String> all) -> !all.contains("embedding-size"),
+        "keeps the given sizes. Remove embedding-size from the list, or choose bounded");
+  }
+
+  private static <T> void rule(
+      SettingsReader keys, RecipeName name, String key, Predicate<T> fits, String reason) {
+    keys.compare(
+        key,
+        KEY.path(),
+        (T value, Optional<RecipeName> named) ->
+            !named.equals(Optional.of(name)) || fits.test(value),
+        "the recipe %s " + reason);
+  }
+
+  /**
+   * Returns a mistake for each key that the user sets in vain, if the recipe is named.
+   *
+   * @param values the valid values behind the settings
+   */
+  static List<ConfigProblem> unusedKeys(
+      SearchConfig settings, Config values, Predicate<String> isWrittenByUser) {
+    List<ConfigProblem> problems = new ArrayList<>();
+    if (!settings.recipeChoice().isNamed()) {
+      return problems;
+    }
+    for (UnusedKeys unused : UnusedKeys.of(settings)) {
+      settings
+          .settings(unused.groups().stream().map(group -> "nas." + group).toList())
+          .forEach(
+              (key, value) -> {
+                if (isWrittenByUser.test(key)) {
+                  problems.add(
+                      new ConfigProblem(
+                          key,
+                          value,
+                          ConfigProblem.place(values.getValue(key).origin()),
+                          "the recipe %s does not use this key %s. %s"
+                              .formatted(
+                                  settings.recipe().name().label(),
+                                  unused.condition(),
+                                  unused.remedy())));
+                }
+              });
+    }
+    return problems;
+  }
+}

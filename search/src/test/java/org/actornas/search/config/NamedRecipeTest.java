@@ -1,0 +1,154 @@
+package org.actornas.search.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class NamedRecipeTest {
+  @TempDir private Path folder;
+
+  private static ConfigSources sources(String assignments) {
+    ConfigSources sources = new ConfigSources();
+    Stream.of(assignments.split(" ")).forEach(sources::assignment);
+    return sources;
+  }
+
+  /** The keys whose values differ, apart from those that record the choice of the recipe. */
+  private static List<String> differences(ConfigSources one, ConfigSources other)
+      throws InvalidConfigException {
+    Map<String, String> values = other.resolve().settings().values();
+    return one.resolve().settings().values().entrySet().stream()
+        .filter(entry -> !entry.getValue().equals(values.get(entry.getKey())))
+        .map(entry -> entry.getKey().substring("nas.".length()))
+        .filter(key -> !key.startsWith("run.recipe"))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "fixed, from-scratch.parameters=0",
+    "bounded, run.seed=1",
+    "parts, search-space.parts=true"
+  })
+  void a_name_gives_the_defaults_that_the_released_rules_give_its_recipe(String name, String key)
+      throws InvalidConfigException {
+    assertThat(sources(key).resolve().settings().recipeName()).contains(name);
+    assertThat(differences(sources("run.recipe=" + name), sources(key))).isEmpty();
+    assertThat(differences(sources("run.recipe=" + name + " corpus.tokens=subwords"), sources(key)))
+        .containsExactly("corpus.tokens");
+  }
+
+  static Stream<Arguments> keysOfTheReleasedRules() {
+    return Stream.of("bounded", "parts")
+        .flatMap(
+            name ->
+                Stream.of(
+                        "model.hidden-size=128",
+                        "model.embedding-size=32",
+                        "from-scratch.hidden-size=32",
+                        "from-scratch.embedding-size=32",
+                        "from-scratch.l2=0.001",
+                        "from-scratch.optimizer=sgd",
+                        "from-scratch.adamw.learning-rate=0.002",
+                        "from-scratch.dropout.input=0.3",
+                        "finals.yardstick=same-width",
+                        "finals.budget=0",
+                        "search-space.nodes=6",
+                        "evaluation.kind=scratch")
+                    .map(key -> Arguments.of(name, key)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("keysOfTheReleasedRules")
+  @CsvSource({
+    "fixed, search-space.parts=true",
+    "fixed, from-scratch.optimizer=adamw",
+    "bounded, run.strategy=darts"
+  })
+  void a_key_changes_only_itself(String name, String assignment) throws InvalidConfigException {
+    String recipe = "run.recipe=" + name;
+
+    assertThat(differences(sources(recipe + " " + assignment), sources(recipe)))
+        .containsExactly(assignment.replaceFirst("=.*", ""));
+    assertThat(sources(recipe + " " + assignment).resolve().settings().recipeName()).contains(name);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "fixed | from-scratch.parameters=1M | the recipe fixed has no bound",
+        "fixed | from-scratch.adamw.warm-up=3 | set from-scratch.optimizer = adamw",
+        "fixed | finals.choose=[embedding-size] | keeps the given sizes",
+        "bounded | from-scratch.parameters=0 | the recipe bounded needs a bound",
+        "bounded | search-space.parts=true | choose parts",
+        "bounded | search.time-weight=0.1 | Only parts are charged",
+        "bounded | from-scratch.learning-rate.initial=5 | The rate of AdamW is from-scratch.adamw.learning-rate",
+        "parts | from-scratch.parameters=0 | the recipe parts needs a bound",
+        "parts | from-scratch.average-after=2 | does not use this key with from-scratch.optimizer = adamw",
+        "parts | search-space.parts=false | choose bounded",
+        "parts | model.share-depth=true | The controller decides the depth",
+        "parts | finals.choose=[nodes] | lets the controller decide the nodes",
+        "parts | run.strategy=darts | has no gradient",
+        "parts | constraints=[{name=microseconds_per_token,max=40}] | knows no time per token"
+      })
+  void a_key_that_the_recipe_cannot_honour_is_rejected_with_the_reason(
+      String name, String assignment, String reason) {
+    assertThatThrownBy(() -> sources("run.recipe=" + name + " " + assignment).resolve())
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContainingAll("--set " + assignment, reason)
+        .hasMessageNotContaining("-defaults.conf");
+  }
+
+  @Test
+  void a_program_has_no_recipe_and_a_wrong_name_gets_a_suggestion() throws InvalidConfigException {
+    assertThat(sources("evaluation.kind=java").resolve().settings().recipeName()).isEmpty();
+    assertThatThrownBy(() -> sources("run.recipe=parts evaluation.kind=java").resolve())
+        .hasMessageContaining("only the language model has recipes");
+    assertThatThrownBy(() -> sources("run.recipe=part").resolve())
+        .hasMessageContainingAll("fixed, bounded, parts, auto", "did you mean parts");
+  }
+
+  @Test
+  void a_preset_gives_way_to_the_recipe_and_its_run_can_be_repeated() throws Exception {
+    ResolvedConfig first = sources("run.recipe=parts").preset("ptb-small").resolve();
+    Path stored = Files.writeString(folder.resolve("config.conf"), first.runText());
+
+    assertThat(first.settings().recipe().description())
+        .isEqualTo("cells of up to 4 nodes with parts, sizes that fill 240,000 parameters, AdamW");
+    assertThat(first.settings().model().hidden()).isEqualTo(200);
+    assertThat(
+            differences(
+                new ConfigSources().file(stored), sources("run.recipe=parts").preset("ptb-small")))
+        .isEmpty();
+  }
+
+  @Test
+  void a_size_lifts_the_bound_of_a_stored_run_only_without_a_name() throws Exception {
+    for (String name : List.of("auto", "bounded")) {
+      Path stored =
+          Files.writeString(
+              folder.resolve("config.conf"), sources("run.recipe=" + name).resolve().runText());
+
+      SearchConfig changed =
+          new ConfigSources()
+              .run(stored)
+              .assignment("from-scratch.hidden-size=32")
+              .resolve()
+              .settings();
+
+      assertThat(changed.recipeName()).contains(name.equals("auto") ? "fixed" : "bounded");
+    }
+  }
+}
