@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.Optional;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.cluster.hosting.HostedRuns;
 import org.actornas.cluster.hosting.NodeSettings;
-import org.actornas.cluster.hosting.RunsFolder;
 import org.actornas.cluster.hosting.UploadedCode;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.work.Lease;
@@ -43,9 +43,8 @@ final class SubmittedRuns {
   private static final long BYTES_OF_A_CELL = 64;
 
   private final NodeSettings node;
-  private final RunsFolder runs;
+  private final HostedRuns runs;
   private final String code;
-
   private final Clock clock;
   private final UploadedCode uploads;
 
@@ -65,7 +64,6 @@ final class SubmittedRuns {
     this.node = node;
     this.runs = node.folder();
     this.code = code;
-
     this.clock = clock;
     this.uploads = new UploadedCode(runs.path(), clock);
   }
@@ -74,7 +72,7 @@ final class SubmittedRuns {
     return node;
   }
 
-  RunsFolder folder() {
+  HostedRuns folder() {
     return runs;
   }
 

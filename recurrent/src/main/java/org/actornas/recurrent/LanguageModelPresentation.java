@@ -93,7 +93,6 @@ final class LanguageModelPresentation extends CellPresentation {
             });
     facts.put("recipe", recipe.name().label());
     facts.put("seed", Long.toString(run.plan().seed()));
-
     String whose = recipe.choosesSizes() ? " of the shared model" : "";
     facts.put("hidden size" + whose, Integer.toString(model.hidden()));
     facts.put("cell nodes" + whose, Integer.toString(model.cells().nodes()));

@@ -62,6 +62,7 @@ public final class TextFit {
   private final Duration time;
   private final boolean isRaw;
   private final boolean fitsVocabulary;
+  private final boolean fitsDropout;
 
   public TextFit(Keys keys, LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
@@ -71,6 +72,10 @@ public final class TextFit {
     this.isRaw = given.corpus().reading().isRaw();
     this.fitsVocabulary =
         keys.isDefault(VOCABULARY) && (isRaw || (!time.isZero() && !given.corpus().isGlosses()));
+    this.fitsDropout =
+        keys.areIndependent()
+            || Stream.of("embedding", "input", "state", "output", "weights")
+                .allMatch(place -> keys.isDefault(DROPOUT + place));
   }
 
   /**
@@ -80,8 +85,12 @@ public final class TextFit {
    * @throws SearchFailedException if the text cannot be read
    */
   public Optional<String> apply(int workers, boolean onGpu) throws SearchFailedException {
-    if (given.recipe().training().sizing().bound().isEmpty()
-        || given.trainings().finals().budget() == 0) {
+    boolean hasFinals = given.trainings().finals().budget() > 0;
+    if (given.recipe().fitsToText() && !hasFinals && keys.areIndependent()) {
+      return Optional.of(
+          "note: this search has no finals, so size, vocabulary and dropout are not fitted to the text");
+    }
+    if (!given.recipe().fitsToText() || !hasFinals) {
       return Optional.of(
               "note: this search has fixed sizes or no finals, so model and vocabulary do not follow from --time. See docs/recipes.md")
           .filter(any -> fitsVocabulary && !time.isZero() && !given.corpus().isGlosses());
@@ -160,9 +169,7 @@ public final class TextFit {
   }
 
   private void fitRegularization(TextRules rules) {
-    if (keys.areIndependent()
-        || Stream.of("embedding", "input", "state", "output", "weights")
-            .allMatch(place -> keys.isDefault(DROPOUT + place))) {
+    if (fitsDropout) {
       Dropouts rates = Dropouts.around(rules.dropout(parameters()));
       Map.of(
               "embedding",
@@ -195,7 +202,7 @@ public final class TextFit {
     ScratchSettings fitted = keys.problem().recipe().training();
     return String.format(
         Locale.ROOT,
-        "the model for %s%,d tokens and about %s passes: at most %,d parameters, %,d %s, dropout %s%s%s%s",
+        "the model for %s%,d tokens and about %s passes: at most %,d parameters, %,d %s, dropout %s%s%s%s%s",
         isRaw ? "about " : "",
         rules.tokens(),
         passes(rules.passes(parameters())),
@@ -204,6 +211,7 @@ public final class TextFit {
         text.units(),
         fitted.regularization().dropouts().output(),
         fitted.method().fitted(),
+        fitsDropout ? "" : ". A rate of dropout is set, so the others are not fitted",
         scored == given.corpus().maxScored()
             ? ""
             : String.format(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.Cells;
@@ -58,6 +59,7 @@ class FinalsModelsTest {
   /** Shows some finals as those of cells without parts. */
   static FinalsModels models(FinalsResult finals) {
     return Recipe.of(
+            Optional.empty(),
             new Cells(4, NodeForm.HIGHWAY, CellOutput.LEAVES),
             SmallTraining.bounded(),
             LstmSize.SAME_PARAMETERS,

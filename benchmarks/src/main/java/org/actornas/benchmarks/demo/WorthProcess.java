@@ -19,7 +19,7 @@ import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.NodeForm;
-import org.actornas.recurrent.form.Part;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
@@ -42,7 +42,7 @@ public final class WorthProcess {
 
   private static final int RANDOM_SAMPLES = 12;
   private static final RecurrentCell BY_HAND =
-      RecurrentCell.lstm(Parts.NONE.with(Part.COPYING, 6400));
+      RecurrentCell.lstm(Parts.NONE.with(PartKind.COPYING, 6400));
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private WorthProcess() {}

@@ -15,7 +15,7 @@ import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.form.NodeForm;
-import org.actornas.recurrent.form.Part;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.Choice;
@@ -85,7 +85,9 @@ public final class CopyingProcess {
     Steps(ScratchSettings settings, int window, Corpus corpus) {
       CellShape shape =
           settings.shape(
-              RecurrentCell.lstm(Parts.NONE.with(Part.COPYING, window)), NodeForm.HIGHWAY, corpus);
+              RecurrentCell.lstm(Parts.NONE.with(PartKind.COPYING, window)),
+              NodeForm.HIGHWAY,
+              corpus);
       CounterRandom random = new CounterRandom(1);
       int batch = settings.sizes().batch();
       this.settings = settings;

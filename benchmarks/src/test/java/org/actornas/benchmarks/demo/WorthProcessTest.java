@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.RawText;
 import org.actornas.recurrent.corpus.Reading;
-import org.actornas.recurrent.form.Part;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
@@ -42,7 +42,7 @@ class WorthProcessTest {
     double plain = WorthProcess.train(settings, RecurrentCell.lstm(Parts.NONE), corpus, 10);
     double copying =
         WorthProcess.train(
-            settings, RecurrentCell.lstm(Parts.NONE.with(Part.COPYING, 400)), corpus, 10);
+            settings, RecurrentCell.lstm(Parts.NONE.with(PartKind.COPYING, 400)), corpus, 10);
 
     assertThat(copying).isLessThan(plain / 2);
   }

@@ -21,8 +21,8 @@ import org.actornas.search.problem.SentText;
 public record NodeSettings(SearchConfig own, String name, int cores) {
   private static final String ORIGIN = "the submitted configuration";
 
-  public RunsFolder folder() {
-    return new RunsFolder(own.run().directory().toAbsolutePath().normalize());
+  public HostedRuns folder() {
+    return new HostedRuns(own.run().directory().toAbsolutePath().normalize());
   }
 
   /**

@@ -45,7 +45,10 @@ final class StudyOptions {
         && names.stream().anyMatch(StrategyName::learnsFromGradients)) {
       throw new CommandException(
           ExitCode.CONFIGURATION,
-          "darts cannot decide the parts, and all searches of a study need one search space. Add --set search-space.parts=false, or give a --recipe without parts");
+          "darts cannot decide the parts, and all searches of a study need one search space. "
+              + (settings.recipeChoice().isNamed()
+                  ? "Choose --recipe fixed or bounded, without parts"
+                  : "Add --set search-space.parts=false"));
     }
     return StudyRun.plan(
         names.isEmpty() ? usualStrategies : names.stream().distinct().toList(),

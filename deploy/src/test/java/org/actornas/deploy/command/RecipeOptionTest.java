@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +86,24 @@ class RecipeOptionTest {
     assertThat(usual.getDouble("output")).isGreaterThan(0.1);
     assertThat(changed.getDouble("input")).isEqualTo(0.45);
     assertThat(changed.withoutPath("input")).isEqualTo(usual.withoutPath("input"));
+  }
+
+  @Test
+  void the_fitted_configuration_of_a_bound_with_sgd_can_be_given_again() throws IOException {
+    String all =
+        SmallSearch.plain(
+                "validate",
+                "--data=glosses",
+                "--recipe=bounded",
+                "--time=1h",
+                "--set=from-scratch.optimizer=sgd")
+            .out();
+
+    Ended again =
+        SmallSearch.plain(
+            "validate", "--config=" + Files.writeString(folder.resolve("all.conf"), all));
+
+    assertThat(again.out()).as(again.err()).contains("optimizer = \"sgd\"").isEqualTo(all);
   }
 
   private static Config dropout(String... options) {

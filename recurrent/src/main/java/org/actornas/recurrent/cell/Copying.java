@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.actornas.recurrent.form.Part;
+import org.actornas.recurrent.form.PartKind;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
 import org.tensorflow.op.Ops;
@@ -91,7 +91,8 @@ public final class Copying implements Mixture {
     Operand<TFloat32> ofMatches =
         tf.math.add(ofEachInput(query, matchKeys, true), ofEachInput(heads.get(1), features, true));
     Operand<TFloat32> ofRecent =
-        tf.math.add(product(query, recentKeys, true), nearness(shape.parts().size(Part.COPYING)));
+        tf.math.add(
+            product(query, recentKeys, true), nearness(shape.parts().size(PartKind.COPYING)));
     this.shares = tf.nn.softmax(join(heads.get(0), ofMatches, ofRecent));
   }
 

@@ -6,7 +6,7 @@ import static org.actornas.recurrent.cell.Copying.RECENT;
 import java.nio.IntBuffer;
 import java.util.Arrays;
 import org.actornas.recurrent.corpus.Minibatch;
-import org.actornas.recurrent.form.Part;
+import org.actornas.recurrent.form.PartKind;
 
 /**
  * Finds the tokens that {@link Copying} can take from the text before each input. Its matches are
@@ -25,7 +25,8 @@ final class Matches {
   static final int CONTEXT = 8;
 
   /** The number of ranges of distances: 1, 2 to 3, 4 to 7, and so on. */
-  static final int OCTAVES = Integer.SIZE - Integer.numberOfLeadingZeros(Part.COPYING.largest());
+  static final int OCTAVES =
+      Integer.SIZE - Integer.numberOfLeadingZeros(PartKind.COPYING.largest());
 
   private static final int SPAN = 1 << OCTAVES;
 

@@ -30,12 +30,16 @@ interface Mixture {
     Operand<TFloat32> total();
 
     /**
+     * Backpropagates through the mixture.
+     *
      * @param factor a factor on each target's loss: a scalar, or [T*B, 1]
      */
     Gradients gradients(Operand<TFloat32> factor);
   }
 
   /**
+   * The gradients of a mixture.
+   *
    * @param ownShare the factor on each target's gradient in the prediction so far, [T*B, 1]
    * @param outputs the gradient of o, [T*B, H]
    */

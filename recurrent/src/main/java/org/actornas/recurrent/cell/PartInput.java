@@ -18,6 +18,8 @@ interface PartInput {
   void feed(Feeds feeds, Shard shard, Minibatch minibatch, int size, int vocabulary);
 
   /**
+   * Builds the layer on the previous state, if the part has one.
+   *
    * @param words x, [T*B, E]
    */
   default Optional<StateFactor> factor(
@@ -26,6 +28,8 @@ interface PartInput {
   }
 
   /**
+   * Builds the layer on the prediction, if the part has one.
+   *
    * @param outputs o, [T*B, H]
    */
   default Optional<Mixture> mixture(

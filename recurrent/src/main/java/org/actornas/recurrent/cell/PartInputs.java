@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.actornas.recurrent.corpus.Minibatch;
-import org.actornas.recurrent.form.Part;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
@@ -20,7 +20,7 @@ import org.tensorflow.types.TInt32;
  * these tensors turn off the ones that an architecture lacks.
  */
 public final class PartInputs {
-  private final Map<Part, PartInput> inputs = new EnumMap<>(Part.class);
+  private final Map<PartKind, PartInput> inputs = new EnumMap<>(PartKind.class);
 
   private PartInputs(Parts parts, BiFunction<PartModel, Integer, PartInput> input) {
     parts.sizes().forEach((part, size) -> inputs.put(part, input.apply(PartModel.of(part), size)));

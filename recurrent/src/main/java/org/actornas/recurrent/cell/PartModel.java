@@ -1,7 +1,7 @@
 package org.actornas.recurrent.cell;
 
 import java.util.List;
-import org.actornas.recurrent.form.Part;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
@@ -9,7 +9,7 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /**
- * All that the code must know about one {@link Part}: its weights, its cost and its equations.
+ * All that the code must know about one {@link PartKind}: its weights, its cost and its equations.
  * Shared blocks, the optimizer, checkpoints and exports follow from these.
  */
 public abstract class PartModel {
@@ -34,7 +34,7 @@ public abstract class PartModel {
 
   PartModel() {}
 
-  public static PartModel of(Part part) {
+  public static PartModel of(PartKind part) {
     return switch (part) {
       case GATE -> new InputGate();
       case COPYING -> new CopyingPart();

@@ -9,6 +9,8 @@ import org.tensorflow.types.TFloat32;
  */
 interface StateFactor {
   /**
+   * The gradients of a factor.
+   *
    * @param words the gradient of x, [T*B, E]
    */
   record Gradients(Operand<TFloat32> words, Map<String, Operand<TFloat32>> weights) {}
@@ -17,6 +19,8 @@ interface StateFactor {
   Operand<TFloat32> apply(TimeLoop loop, Operand<TFloat32> state);
 
   /**
+   * Backpropagates through the factors of all steps.
+   *
    * @param read the state after all factors, [T, H, B]
    * @param dRead its gradient, [T, H, B]
    */

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.actornas.recurrent.form.Part;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 
@@ -36,14 +36,15 @@ record ModelGraph(List<Box> boxes, List<Edge> edges) {
         graph.add(
             new Box("state", 0, 3, "recurrent memory", "the previous state", Palette.YELLOW), cell);
     Box read =
-        parts.size(Part.GATE) > 0
+        parts.size(PartKind.GATE) > 0
             ? graph.add(new Box("gate", 0, 2, "gate", "", Palette.PURPLE), state, embedding)
             : state;
     graph.edges.add(new Edge(read, cell));
     Box softmax = graph.add(new Box("softmax", 1, 3, "softmax", "", Palette.WHITE), cell);
     Box next = graph.add(new Box("next", 1, 4, "next token", "", Palette.WHITE), softmax);
-    if (parts.size(Part.COPYING) > 0) {
-      String length = String.format(Locale.ROOT, "the last %,d tokens", parts.size(Part.COPYING));
+    if (parts.size(PartKind.COPYING) > 0) {
+      String length =
+          String.format(Locale.ROOT, "the last %,d tokens", parts.size(PartKind.COPYING));
       Box window =
           graph.add(new Box("window", 2, 1, "memory of tokens", length, Palette.YELLOW), token);
       Box copying =

@@ -40,8 +40,8 @@ import org.actornas.protocol.architecture.InvalidArchitectureException;
  * same activations and parents again, in sampling order. A file is rejected if {@code decisions}
  * contradicts the other values.
  *
- * <p>Each {@link Part} adds a key, such as {@code "copying" : 1600}. An LSTM has {@code "lstm" :
- * true}, no nodes and no decisions.
+ * <p>Each {@link PartKind} adds a key, such as {@code "copying" : 1600}. An LSTM has {@code "lstm"
+ * : true}, no nodes and no decisions.
  */
 public record ArchitectureJson(RecurrentCell architecture, NodeForm nodeForm) {
   private static final int VERSION = 1;
@@ -129,8 +129,8 @@ public record ArchitectureJson(RecurrentCell architecture, NodeForm nodeForm) {
         StreamSupport.stream(file.path("decisions").spliterator(), false)
             .mapToInt(decision -> decision.asInt(-1))
             .toArray();
-    Map<Part, Integer> sizes = new EnumMap<>(Part.class);
-    for (Part part : Part.values()) {
+    Map<PartKind, Integer> sizes = new EnumMap<>(PartKind.class);
+    for (PartKind part : PartKind.values()) {
       sizes.put(part, part.read(file.path(part.label())));
     }
     Parts parts = new Parts(file.path(Parts.LSTM).asBoolean(), sizes);

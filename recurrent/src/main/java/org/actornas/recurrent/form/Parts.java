@@ -16,9 +16,9 @@ import org.actornas.protocol.architecture.InvalidArchitectureException;
  * gate + copying 1600}.
  *
  * @param lstm whether an LSTM takes the place of the cell
- * @param sizes the size of each part that the model has, in the order of {@link Part}
+ * @param sizes the size of each part that the model has, in the order of {@link PartKind}
  */
-public record Parts(boolean lstm, Map<Part, Integer> sizes) {
+public record Parts(boolean lstm, Map<PartKind, Integer> sizes) {
   public static final Parts NONE = new Parts(false, Map.of());
 
   static final String LSTM = "lstm";
@@ -29,19 +29,19 @@ public record Parts(boolean lstm, Map<Part, Integer> sizes) {
    * @throws InvalidArchitectureException if a part cannot have its size
    */
   public Parts {
-    Map<Part, Integer> present = new TreeMap<>(sizes);
+    Map<PartKind, Integer> present = new TreeMap<>(sizes);
     present.values().removeIf(size -> size == 0);
-    present.forEach(Part::require);
+    present.forEach(PartKind::require);
     sizes = Collections.unmodifiableMap(present);
   }
 
   /** The size of a part; 0 if the model lacks it. */
-  public int size(Part part) {
+  public int size(PartKind part) {
     return sizes.getOrDefault(part, 0);
   }
 
-  public Parts with(Part part, int size) {
-    Map<Part, Integer> other = new HashMap<>(sizes);
+  public Parts with(PartKind part, int size) {
+    Map<PartKind, Integer> other = new HashMap<>(sizes);
     other.put(part, size);
     return new Parts(lstm, other);
   }
@@ -56,7 +56,7 @@ public record Parts(boolean lstm, Map<Part, Integer> sizes) {
    * @throws InvalidArchitectureException if there is no such part, or it is named twice
    */
   Parts plus(String text) {
-    for (Part part : Part.values()) {
+    for (PartKind part : PartKind.values()) {
       OptionalInt named = part.read(text.strip().toLowerCase(Locale.ROOT));
       if (named.isPresent() && size(part) == 0) {
         return with(part, named.getAsInt());
@@ -66,20 +66,22 @@ public record Parts(boolean lstm, Map<Part, Integer> sizes) {
         "the part '%s' is unknown or repeated: expected %s, each at most once"
             .formatted(
                 text.strip(),
-                Stream.of(Part.values()).map(Part::example).collect(Collectors.joining(" and "))));
+                Stream.of(PartKind.values())
+                    .map(PartKind::example)
+                    .collect(Collectors.joining(" and "))));
   }
 
   /** The text that follows the cell; empty without parts. */
   String suffix() {
-    return joined(" + ", Part::text);
+    return joined(" + ", PartKind::text);
   }
 
   /** The words that follow "an LSTM" or "a cell"; empty without parts. */
   String phrases() {
-    return joined(" ", Part::phrase);
+    return joined(" ", PartKind::phrase);
   }
 
-  private String joined(String beforeEach, BiFunction<Part, Integer, String> words) {
+  private String joined(String beforeEach, BiFunction<PartKind, Integer, String> words) {
     return sizes.entrySet().stream()
         .map(part -> beforeEach + words.apply(part.getKey(), part.getValue()))
         .collect(Collectors.joining());

@@ -24,18 +24,18 @@ import org.actornas.protocol.architecture.SearchSpace;
  *
  * @param description lists the decisions before those of the cell, for a report
  */
-record PartsLayout(List<Offer> offers, String description) implements Layout {
+public record PartsLayout(List<Offer> offers, String description) implements Layout {
   static final PartsLayout COPYING_AND_GATE =
       new PartsLayout(
           List.of(
-              new Offer(Part.COPYING, List.of(0, 400, 1600, 6400)),
-              new Offer(Part.GATE, List.of(0, 1))),
+              new Offer(PartKind.COPYING, List.of(0, 400, 1600, 6400)),
+              new Offer(PartKind.GATE, List.of(0, 1))),
           "the window of copying, the gate, and the LSTM or the number of nodes");
 
   private static final int FEWEST_TYPED = 10;
 
   /** A part, and the sizes among which a search chooses. */
-  record Offer(Part part, List<Integer> sizes) {}
+  public record Offer(PartKind part, List<Integer> sizes) {}
 
   private int recurrence() {
     return offers.size();
@@ -75,7 +75,7 @@ record PartsLayout(List<Offer> offers, String description) implements Layout {
             .anyMatch(i -> decisions[i] >= offers.get(i).sizes.size())) {
       throw new InvalidArchitectureException(architecture + " is no cell with parts");
     }
-    Map<Part, Integer> sizes = new EnumMap<>(Part.class);
+    Map<PartKind, Integer> sizes = new EnumMap<>(PartKind.class);
     for (int i = 0; i < offers.size(); i++) {
       sizes.put(offers.get(i).part, offers.get(i).sizes.get(decisions[i]));
     }
@@ -119,7 +119,7 @@ record PartsLayout(List<Offer> offers, String description) implements Layout {
     return Architecture.of(decisions);
   }
 
-  private void choose(Part part, int size, int[] decisions) {
+  private void choose(PartKind part, int size, int[] decisions) {
     int step = offers.stream().map(Offer::part).toList().indexOf(part);
     List<Integer> sizes = step < 0 ? List.of(0) : offers.get(step).sizes;
     if (!sizes.contains(size)) {

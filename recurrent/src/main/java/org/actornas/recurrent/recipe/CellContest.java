@@ -29,11 +29,6 @@ record CellContest(Cells cells, ScratchSettings training, List<Choice> choices) 
   }
 
   @Override
-  public Ranking ranking() {
-    return choices.isEmpty() ? Ranking.RECENT_LOSS : Ranking.PREVIEW;
-  }
-
-  @Override
   public PartsCost cost(int vocabulary) {
     return PartsCost.FREE;
   }

@@ -5,7 +5,7 @@ import org.actornas.recurrent.scratch.Choice;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.plan.Variants;
 
-/** Who enters the finals, how the finalists rank, and how their results are shown. */
+/** Who enters the finals, in which variants, and how their results are shown. */
 public sealed interface Contest permits CellContest, PartsContest {
   /** What the finals decide besides the wiring. */
   List<Choice> choices();
@@ -21,8 +21,6 @@ public sealed interface Contest permits CellContest, PartsContest {
    *     training
    */
   Variants variants(int vocabulary, double sharedWork, double tested);
-
-  Ranking ranking();
 
   /** The charge for a model's time, in its reward and in the finals. */
   PartsCost cost(int vocabulary);

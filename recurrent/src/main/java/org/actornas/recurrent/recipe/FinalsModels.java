@@ -143,7 +143,6 @@ public abstract sealed class FinalsModels permits CellFinals, PartsFinals {
   }
 
   private String sentence(Model model) {
-
     return "The best %s %s and %s parameters."
         .formatted(
             model.yardstick() ? name(model) + " has" : introduction(model),

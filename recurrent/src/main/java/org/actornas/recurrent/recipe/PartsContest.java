@@ -40,11 +40,6 @@ record PartsContest(
   }
 
   @Override
-  public Ranking ranking() {
-    return Ranking.PREVIEW;
-  }
-
-  @Override
   public PartsCost cost(int vocabulary) {
     CellShape lstm = training.shape(RecurrentCell.lstm(Parts.NONE), cells.nodeForm(), vocabulary);
     return new PartsCost(lstm.parameters(), timeWeight);

@@ -2,7 +2,7 @@ package org.actornas.recurrent.recipe;
 
 import java.util.Map;
 import org.actornas.recurrent.cell.PartModel;
-import org.actornas.recurrent.form.Part;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.RecurrentCell;
 
 /**
@@ -22,7 +22,7 @@ public record PartsCost(long parameters, double weight) {
   /** Returns the factor on a model's perplexity, which is 1 for the plain LSTM. */
   public double handicap(RecurrentCell model) {
     double extra = FURTHER_NODE * (model.nodes() - 1);
-    for (Map.Entry<Part, Integer> part : model.parts().sizes().entrySet()) {
+    for (Map.Entry<PartKind, Integer> part : model.parts().sizes().entrySet()) {
       extra += PartModel.of(part.getKey()).cost(part.getValue());
     }
     return StrictMath.pow(1 + extra / (double) parameters, weight);

@@ -10,7 +10,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.recurrent.form.Cells;
-import org.actornas.recurrent.form.Part;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.runs.plan.Lineup;
@@ -28,7 +28,7 @@ record PartsLineup(Cells cells, PartsCost cost, boolean hasPlainLstm) implements
 
   private static final List<Function<RecurrentCell, Object>> DECISIONS =
       Stream.<Function<RecurrentCell, Object>>concat(
-              Stream.of(Part.values()).map(part -> model -> model.parts().size(part)),
+              Stream.of(PartKind.values()).map(part -> model -> model.parts().size(part)),
               Stream.of(RecurrentCell::nodes, RecurrentCell::architecture))
           .toList();
 
@@ -49,8 +49,8 @@ record PartsLineup(Cells cells, PartsCost cost, boolean hasPlainLstm) implements
           .ifPresent(finalists::add);
     } else {
       // They cannot tell whether its gate pays either.
-      for (int gate : List.of(1, 0)) {
-        Parts parts = leader.parts().with(Part.GATE, gate);
+      for (int gate = cells.layout().sharedParts().size(PartKind.GATE); gate >= 0; gate--) {
+        Parts parts = leader.parts().with(PartKind.GATE, gate);
         finalists.add(best.with(cells.architecture(RecurrentCell.lstm(parts))));
       }
     }

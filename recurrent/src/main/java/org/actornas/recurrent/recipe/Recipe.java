@@ -1,9 +1,11 @@
 package org.actornas.recurrent.recipe;
 
 import java.util.List;
+import java.util.Optional;
 import org.actornas.recurrent.cell.PartModel;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.Layout;
+import org.actornas.recurrent.form.PartsLayout;
 import org.actornas.recurrent.scratch.Choice;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.CellShape;
@@ -22,18 +24,20 @@ public record Recipe(
   /**
    * Builds the recipe that some settings amount to.
    *
+   * @param named the name that the user has given; empty if the settings give it
    * @param choices what the finals decide besides the wiring
    * @param timeWeight how much a model is charged for the time of its parts
    */
   public static Recipe of(
+      Optional<RecipeName> named,
       Cells cells,
       ScratchSettings training,
       LstmSize lstm,
       List<Choice> choices,
       float timeWeight) {
-    boolean hasParts = !cells.layout().equals(Layout.ofCell());
+    boolean hasParts = cells.layout() instanceof PartsLayout;
     return new Recipe(
-        RecipeName.of(training.sizing().bound().isPresent(), hasParts),
+        named.orElseGet(() -> RecipeName.of(training.sizing().bound().isPresent(), hasParts)),
         cells,
         training,
         lstm,
@@ -46,6 +50,11 @@ public record Recipe(
   /** Returns the LSTM with which a model is compared. */
   public CellShape lstmBeside(CellShape model) {
     return training.sizing().lstmBeside(model, lstm);
+  }
+
+  /** Whether size, vocabulary and regularization may follow from the text. */
+  public boolean fitsToText() {
+    return training.sizing().bound().isPresent();
   }
 
   /** Whether finalists may have other sizes than the configuration gives. */

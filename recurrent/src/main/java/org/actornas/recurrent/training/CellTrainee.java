@@ -20,6 +20,7 @@ import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.recipe.FinalistRanking;
 import org.actornas.recurrent.recipe.Heat;
 import org.actornas.recurrent.recipe.ModelNumbers;
 import org.actornas.recurrent.recipe.Recipe;
@@ -146,7 +147,7 @@ public final class CellTrainee implements Trainee {
     }
     return work.isRetraining()
         ? Objective.PERPLEXITY.report(retrain(heat), 0)
-        : bench.recipe.contest().ranking().compete(heat);
+        : FinalistRanking.of(work).compete(heat);
   }
 
   @Override

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.actornas.recurrent.form.NodeForm;
-import org.actornas.recurrent.form.Part;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.ModelSettings;
@@ -57,7 +57,7 @@ class MixedPrecisionTest {
   }
 
   static List<CellShape> withParts() {
-    WeightsShape sizes = SHAPE.with(Parts.NONE.with(Part.GATE, 1).with(Part.COPYING, 32));
+    WeightsShape sizes = SHAPE.with(Parts.NONE.with(PartKind.GATE, 1).with(PartKind.COPYING, 32));
     return List.of(new CellShape(CELL, sizes), new CellShape(RecurrentCell.of(0), sizes.asLstm()));
   }
 

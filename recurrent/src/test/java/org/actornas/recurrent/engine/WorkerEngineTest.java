@@ -460,6 +460,7 @@ class WorkerEngineTest {
   private CellTrainee.Bench bench(Corpus corpus) {
     return new CellTrainee.Bench(
         Recipe.of(
+            Optional.empty(),
             new Cells(MODEL.shape().nodes(), MODEL.shape().nodeForm(), CellOutput.LEAVES),
             new ScratchSettings(
                 new ScratchSettings.Sizes(HIDDEN, HIDDEN, BATCH, STEPS),

@@ -43,10 +43,11 @@ class CellTraineeTest {
   private Report train(String name, boolean lstm, int restarts, long from, long until) {
     Recipe recipe =
         Recipe.of(
+            Optional.empty(),
             new Cells(2, NodeForm.HIGHWAY, CellOutput.LEAVES),
             chosen.isEmpty() ? SmallTraining.settings(8, rate, 0) : SmallTraining.bounded(),
             LstmSize.SAME_PARAMETERS,
-            chosen.isEmpty() ? List.of() : List.of(Choice.values()),
+            List.of(),
             0);
     Workload.Seat seat =
         new Workload.Seat(SessionSettings.singleThreaded(), tokens, run, Optional.empty());

@@ -70,10 +70,15 @@ record AutoRecipe(Config given, SettingsReader reader) {
   }
 
   /** Lets a size on the command line lift the bound of a stored run, and the other way round. */
-  static Config reconciled(Config merged, Config commandLine) {
+  static Config reconciled(Config stored, Config commandLine) {
     String bound = "nas." + ScratchKeys.PARAMETERS.path();
     String hidden = "nas.from-scratch.hidden-size";
     boolean setsBound = ProgramDefaults.sets(commandLine, bound);
+    // the note explains the sizes with which the run began
+    Config merged =
+        setsBound || ProgramDefaults.sets(commandLine, hidden)
+            ? stored.withValue(RecipeNote.KEY, ConfigValueFactory.fromAnyRef("", FILE))
+            : stored;
     if (setsBound == ProgramDefaults.sets(commandLine, hidden)
         || !merged.hasPath(hidden)
         || !merged.hasPath(bound)

@@ -41,16 +41,15 @@ record ConfigCheck(ConfigLayers layers, ConfigMessages messages, Origin origin) 
     Config values =
         withProgramDefaults(origin == Origin.ACCEPTED ? merged : withCommandAsList(merged));
     Optional<SearchConfig> read = SearchKeys.read(values, problems);
-    if ((origin == Origin.USER && layers.stored.isEmpty())
-        || (read.isPresent() && changesDecisions(values))) {
+    boolean isNew = origin == Origin.USER && layers.stored.isEmpty();
+    if (isNew || (read.isPresent() && changesDecisions(values))) {
       read.flatMap(ConfigLimits::exceededBy)
           .ifPresent(
               excess ->
                   problems.add(new ConfigProblem(DECISIONS, "", placeOfDecisions(values), excess)));
       problems.addAll(problems.isEmpty() ? SampleLimits.exceededBy(values) : List.of());
     }
-    read.ifPresent(
-        all -> problems.addAll(NamedRecipe.unusedKeys(all, values, layers::isWrittenByUser)));
+
     messages.requireNoMistake();
     SearchConfig settings = read.orElseThrow();
     List<String> notes =
@@ -59,7 +58,10 @@ record ConfigCheck(ConfigLayers layers, ConfigMessages messages, Origin origin) 
                 Typos.neverActive(settings.space(), placeOfDecisions(values)).stream())
             .distinct()
             .toList();
-    ResolvedConfig resolved = new ResolvedConfig(settings, typed(values), notes);
+    ResolvedConfig resolved =
+        NamedRecipe.withoutUnusedKeys(
+            new ResolvedConfig(settings, typed(values), notes), layers, isNew, problems);
+    messages.requireNoMistake();
     return RecipeNote.of(layers, merged, settings)
         .map(note -> resolved.with(RecipeNote.KEY, note))
         .orElse(resolved);

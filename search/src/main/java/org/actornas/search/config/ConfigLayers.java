@@ -38,12 +38,6 @@ final class ConfigLayers {
     return options.withFallback(assignments);
   }
 
-  /** Whether the user has written a key. A file that sets every key was written by nas. */
-  boolean isWrittenByUser(String key) {
-    return ProgramDefaults.sets(commandLine(), key)
-        || (ProgramDefaults.sets(file, key) && !AddedKeys.areAllThatIsMissing(file));
-  }
-
   /** Returns all sources over their defaults. Substitutions are not resolved. */
   Config merged() {
     Config given = given();

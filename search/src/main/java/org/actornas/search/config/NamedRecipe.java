@@ -2,9 +2,9 @@ package org.actornas.search.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.actornas.recurrent.recipe.RecipeName;
@@ -63,7 +63,7 @@ final class NamedRecipe {
         RecipeName.FIXED,
         bound,
         (Integer most) -> most == 0,
-        "has no bound. Set model.hidden-size, or choose bounded or parts");
+        "has no bound. Set from-scratch.hidden-size instead, or begin a search with the recipe bounded or parts");
     for (RecipeName name : List.of(RecipeName.BOUNDED, RecipeName.PARTS)) {
       rule(
           keys,
@@ -90,7 +90,8 @@ final class NamedRecipe {
         SearchKeys.STRATEGY.path(),
         (StrategyName strategy) -> !strategy.learnsFromGradients(),
         "has no gradient for the choice of a part, which this strategy needs. Choose another strategy, or the recipe bounded");
-    String noTime = "knows no time per token, because only cells have one. Choose fixed or bounded";
+    String noTime =
+        "cannot search for a time per token, which is not measured for parts. Choose fixed or bounded";
     rule(keys, RecipeName.PARTS, "objectives", (List<?> all) -> all.size() <= 1, noTime);
     rule(keys, RecipeName.PARTS, "constraints", (List<?> all) -> all.isEmpty(), noTime);
     rule(
@@ -118,35 +119,44 @@ final class NamedRecipe {
   }
 
   /**
-   * Returns a mistake for each key that the user sets in vain, if the recipe is named.
+   * Rejects the unused keys that the user has changed, if the recipe is named. Those of a preset,
+   * and those of a file whose cause the command line overrides, get their defaults instead. So the
+   * config.conf of a new run has no such key.
    *
-   * @param values the valid values behind the settings
+   * @param isNew whether the layers describe a new run
    */
-  static List<ConfigProblem> unusedKeys(
-      SearchConfig settings, Config values, Predicate<String> isWrittenByUser) {
-    List<ConfigProblem> problems = new ArrayList<>();
+  static ResolvedConfig withoutUnusedKeys(
+      ResolvedConfig config, ConfigLayers layers, boolean isNew, List<ConfigProblem> problems) {
+    SearchConfig settings = config.settings();
     if (!settings.recipeChoice().isNamed()) {
-      return problems;
+      return config;
     }
+    RecipeName name = settings.recipe().name();
+    Config defaults = defaults(name).withFallback(Reference.VALUES).resolve();
+    ResolvedConfig result = config;
     for (UnusedKeys unused : UnusedKeys.of(settings)) {
-      settings
-          .settings(unused.groups().stream().map(group -> "nas." + group).toList())
-          .forEach(
-              (key, value) -> {
-                if (isWrittenByUser.test(key)) {
-                  problems.add(
-                      new ConfigProblem(
-                          key,
-                          value,
-                          ConfigProblem.place(values.getValue(key).origin()),
-                          "the recipe %s does not use this key %s. %s"
-                              .formatted(
-                                  settings.recipe().name().label(),
-                                  unused.condition(),
-                                  unused.remedy())));
-                }
-              });
+      boolean fileCounts =
+          isNew && !ProgramDefaults.sets(layers.commandLine(), "nas." + unused.cause());
+      for (String key : new TreeSet<>(settings.values().keySet())) {
+        if (!unused.contains(key)
+            || config.merged().getString(key).equals(defaults.getString(key))
+            || config.merged().getValue(key).equals(defaults.getValue(key))) {
+          continue;
+        }
+        if (ProgramDefaults.sets(layers.commandLine(), key)
+            || (fileCounts && ProgramDefaults.sets(layers.file, key))) {
+          problems.add(
+              new ConfigProblem(
+                  key,
+                  config.merged().getString(key),
+                  config.source(key),
+                  "the recipe %s does not use this key %s. %s"
+                      .formatted(name.label(), unused.condition(), unused.remedy())));
+        } else if (isNew) {
+          result = result.with(key, defaults.getAnyRef(key));
+        }
+      }
     }
-    return problems;
+    return result;
   }
 }

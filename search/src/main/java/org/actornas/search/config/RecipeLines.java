@@ -12,6 +12,8 @@ public final class RecipeLines {
   }
 
   /**
+   * Describes only what a training uses.
+   *
    * @param isNew whether the configuration is the training's own, and not that of an earlier run
    */
   public static List<String> ofTraining(SearchConfig config, boolean isNew) {

@@ -43,6 +43,7 @@ import org.actornas.recurrent.form.Layout;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.recurrent.scratch.Choice;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.LstmSize;
@@ -135,6 +136,7 @@ final class SearchKeys {
   private static final Setting<Recipe> RECIPE =
       record(
               RecipeKeys.class,
+              NamedRecipe.KEY,
               CELLS,
               ScratchKeys.ALL,
               choice("finals.yardstick", LstmSize.class),
@@ -365,13 +367,14 @@ final class SearchKeys {
 
   /** The keys from which the recipe is built. */
   public record RecipeKeys(
+      Optional<RecipeName> named,
       Cells cells,
       ScratchSettings training,
       LstmSize lstm,
       List<Choice> choices,
       float timeWeight) {
     Recipe recipe() {
-      return Recipe.of(cells, training, lstm, choices, timeWeight);
+      return Recipe.of(named, cells, training, lstm, choices, timeWeight);
     }
   }
 

@@ -1,48 +1,62 @@
 package org.actornas.search.config;
 
-import java.util.ArrayList;
 import java.util.List;
-import org.actornas.recurrent.form.Layout;
+import java.util.Map;
+import org.actornas.recurrent.form.PartsLayout;
 import org.actornas.recurrent.scratch.model.SgdMethod;
 
 /**
- * Keys that a recipe does not read, because of another key.
+ * Keys that a recipe does not read, because of the value of another key.
  *
  * @param groups keys or groups of keys, without {@code nas.}
- * @param condition names the other key, as in "with from-scratch.optimizer = sgd"
+ * @param cause the other key, without {@code nas.}
  */
-public record UnusedKeys(List<String> groups, String condition, String remedy) {
-  public static List<UnusedKeys> of(SearchConfig config) {
-    List<UnusedKeys> all = new ArrayList<>();
-    all.add(
-        config.scratch().method() instanceof SgdMethod
-            ? new UnusedKeys(
-                List.of("from-scratch.adamw"),
-                "with from-scratch.optimizer = sgd",
-                "The rate of SGD is from-scratch.learning-rate.initial. For AdamW, set from-scratch.optimizer = adamw")
-            : new UnusedKeys(
-                List.of(
-                    "from-scratch.learning-rate",
-                    "from-scratch.average-after",
-                    "from-scratch.initial-range"),
-                "with from-scratch.optimizer = adamw",
-                "The rate of AdamW is from-scratch.adamw.learning-rate. For SGD, set from-scratch.optimizer = sgd"));
-    boolean hasParts = !config.model().cells().layout().equals(Layout.ofCell());
-    if (hasParts && config.model().extras().sharesDepth()) {
-      all.add(
+public record UnusedKeys(List<String> groups, String cause, String value, String remedy) {
+  private static final String OPTIMIZER = "from-scratch.optimizer";
+
+  private static final List<UnusedKeys> ALL =
+      List.of(
+          new UnusedKeys(
+              List.of("from-scratch.adamw"),
+              OPTIMIZER,
+              "sgd",
+              "Set from-scratch.optimizer = adamw, or use from-scratch.learning-rate"),
+          new UnusedKeys(
+              List.of(
+                  "from-scratch.learning-rate",
+                  "from-scratch.average-after",
+                  "from-scratch.initial-range"),
+              OPTIMIZER,
+              "adamw",
+              "Set from-scratch.optimizer = sgd, or use the keys of from-scratch.adamw"),
           new UnusedKeys(
               List.of("model.share-depth"),
-              "with search-space.parts = true",
-              "The controller decides the depth"));
-    }
-    if (!hasParts
-        && Double.parseDouble(config.values().getOrDefault("nas.search.time-weight", "0")) > 0) {
-      all.add(
+              SearchKeys.PARTS.path(),
+              "true",
+              "The controller decides the depth"),
           new UnusedKeys(
               List.of("search.time-weight"),
-              "with search-space.parts = false",
+              SearchKeys.PARTS.path(),
+              "false",
               "Only parts are charged for their time"));
-    }
-    return all;
+
+  public static List<UnusedKeys> of(SearchConfig config) {
+    Map<String, String> causes =
+        Map.of(
+            OPTIMIZER,
+            config.scratch().method() instanceof SgdMethod ? "sgd" : "adamw",
+            SearchKeys.PARTS.path(),
+            String.valueOf(config.model().cells().layout() instanceof PartsLayout));
+    return ALL.stream().filter(unused -> unused.value.equals(causes.get(unused.cause))).toList();
+  }
+
+  /** Names the other key, as in "with from-scratch.optimizer = sgd". */
+  public String condition() {
+    return "with %s = %s".formatted(cause, value);
+  }
+
+  /** Whether these keys include one, which begins with {@code nas.}. */
+  public boolean contains(String key) {
+    return Key.isIn(groups.stream().map(group -> "nas." + group).toList(), key);
   }
 }

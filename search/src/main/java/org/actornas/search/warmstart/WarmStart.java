@@ -20,6 +20,7 @@ import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Ranking;
+import org.actornas.recurrent.form.Cells;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
@@ -140,12 +141,7 @@ public final class WarmStart {
     SearchConfig before = settings(earlier);
     boolean isSame = EarlierResults.isSame(before.space(), config.space());
     if (!isSame && !takesResults) {
-      String parts = "nas.search-space.parts";
-      boolean hasOtherLayout =
-          !before.model().cells().layout().equals(config.model().cells().layout());
-      throw new IOException(
-          "that search had another search space"
-              + (hasOtherLayout ? ". Set search-space.parts = " + before.values().get(parts) : ""));
+      throw new IOException("that search had another search space" + wayToSpaceOf(before, config));
     }
     if (hasPopulation || !isSame) {
       History history = history(RunFile.HISTORY.in(earlier), Optional.of(before.space()), config);
@@ -291,5 +287,22 @@ public final class WarmStart {
     } catch (InvalidConfigException e) {
       throw new IOException("expected the folder of a search: " + e.getMessage(), e);
     }
+  }
+
+  /**
+   * Says how a new search gets the cells of an earlier one, after a full stop; empty if it has
+   * them.
+   */
+  private static String wayToSpaceOf(SearchConfig before, SearchConfig now) {
+    Cells cells = before.model().cells();
+    boolean isNamed = now.recipeChoice().isNamed();
+    if (!cells.layout().equals(now.model().cells().layout())) {
+      return isNamed && now.recipe().name() != before.recipe().name()
+          ? ". It had the recipe " + before.recipe().name().label()
+          : ". Set search-space.parts = " + before.values().get("nas.search-space.parts");
+    }
+    return isNamed && cells.nodes() != now.model().cells().nodes()
+        ? ". Set search-space.nodes = " + cells.nodes()
+        : "";
   }
 }

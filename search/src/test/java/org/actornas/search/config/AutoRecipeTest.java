@@ -85,7 +85,10 @@ class AutoRecipeTest {
     }
     Map<String, String> values = sources.resolve().settings().values();
 
-    assertThat(keys.stream().skip(1).map(key -> values.get("nas." + key).replace("\"", "")))
+    assertThat(
+            keys.stream()
+                .skip(1)
+                .map(key -> String.valueOf(values.get("nas." + key)).replace("\"", "")))
         .containsExactlyElementsOf(row.subList(1, row.size()));
   }
 
@@ -122,8 +125,8 @@ class AutoRecipeTest {
   }
 
   @Test
-  void the_note_stays_with_its_run_and_a_repetition_does_not_inherit_it(@TempDir Path folder)
-      throws Exception {
+  void the_note_stays_with_its_run_until_a_size_changes_and_a_repetition_does_not_inherit_it(
+      @TempDir Path folder) throws Exception {
     ResolvedConfig first = new ConfigSources().assignment("model.hidden-size=8").resolve();
     Path stored = Files.writeString(folder.resolve("config.conf"), first.runText());
 
@@ -135,8 +138,11 @@ class AutoRecipeTest {
             same ->
                 assertThat(same.settings().recipeChoice().note())
                     .startsWith("model.hidden-size chose"));
-    assertThat(new ConfigSources().file(stored).resolve().settings().recipeChoice().note())
-        .isEmpty();
+    assertThat(
+            List.of(
+                new ConfigSources().file(stored).resolve(),
+                new ConfigSources().run(stored).assignment("from-scratch.parameters=1M").resolve()))
+        .allSatisfy(other -> assertThat(other.settings().recipeChoice().note()).isEmpty());
   }
 
   @Test

@@ -89,19 +89,19 @@ class NamedRecipeTest {
       delimiter = '|',
       value = {
         "fixed | from-scratch.parameters=1M | the recipe fixed has no bound",
-        "fixed | from-scratch.adamw.warm-up=3 | set from-scratch.optimizer = adamw",
+        "fixed | from-scratch.adamw.warm-up=3 | Set from-scratch.optimizer = adamw",
         "fixed | finals.choose=[embedding-size] | keeps the given sizes",
         "bounded | from-scratch.parameters=0 | the recipe bounded needs a bound",
         "bounded | search-space.parts=true | choose parts",
         "bounded | search.time-weight=0.1 | Only parts are charged",
-        "bounded | from-scratch.learning-rate.initial=5 | The rate of AdamW is from-scratch.adamw.learning-rate",
+        "bounded | from-scratch.learning-rate.initial=5 | use the keys of from-scratch.adamw",
         "parts | from-scratch.parameters=0 | the recipe parts needs a bound",
-        "parts | from-scratch.average-after=2 | does not use this key with from-scratch.optimizer = adamw",
+        "parts | from-scratch.average-after=3 | does not use this key with from-scratch.optimizer = adamw",
         "parts | search-space.parts=false | choose bounded",
         "parts | model.share-depth=true | The controller decides the depth",
         "parts | finals.choose=[nodes] | lets the controller decide the nodes",
         "parts | run.strategy=darts | has no gradient",
-        "parts | constraints=[{name=microseconds_per_token,max=40}] | knows no time per token"
+        "parts | constraints=[{name=microseconds_per_token,max=40}] | cannot search for a time per token"
       })
   void a_key_that_the_recipe_cannot_honour_is_rejected_with_the_reason(
       String name, String assignment, String reason) {
@@ -132,6 +132,34 @@ class NamedRecipeTest {
             differences(
                 new ConfigSources().file(stored), sources("run.recipe=parts").preset("ptb-small")))
         .isEmpty();
+  }
+
+  @Test
+  void in_a_file_with_all_keys_only_a_changed_unused_key_is_rejected() throws Exception {
+    String all = sources("run.recipe=parts").resolve().runText();
+    Path shorter =
+        Files.writeString(folder.resolve("a.conf"), all.replace("final-samples = 50", ""));
+    Path changed =
+        Files.writeString(
+            folder.resolve("b.conf"), all.replace("average-after = 2", "average-after = 3"));
+
+    assertThat(differences(new ConfigSources().file(shorter), sources("run.recipe=parts")))
+        .isEmpty();
+    assertThatThrownBy(() -> new ConfigSources().file(changed).resolve())
+        .hasMessageContainingAll("has an error", "nas.from-scratch.average-after = 3", "b.conf:");
+  }
+
+  @Test
+  void the_command_line_may_change_the_optimizer_of_a_file_and_the_result_can_be_submitted()
+      throws Exception {
+    Path file = Files.writeString(folder.resolve("a.conf"), "nas.from-scratch.adamw.warm-up = 5");
+
+    String text =
+        sources("run.recipe=bounded from-scratch.optimizer=sgd").file(file).resolve().searchText();
+
+    assertThat(
+            new ConfigSources().text(text, "submitted").resolve().settings().recipe().description())
+        .endsWith("SGD");
   }
 
   @Test

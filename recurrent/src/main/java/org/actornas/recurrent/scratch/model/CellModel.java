@@ -54,7 +54,7 @@ public final class CellModel implements AutoCloseable {
   }
 
   /**
-   * Builds the graph for SGD, and opens a session on it.
+   * Builds the graph for SGD, and opens a session on it. The caller writes the weights.
    *
    * @param batch the number of streams in each minibatch of training
    * @param random the run's seeded generator, used for dropout masks
@@ -65,7 +65,7 @@ public final class CellModel implements AutoCloseable {
       Regularization regularization,
       SessionSettings sessionSettings,
       CounterRandom random) {
-    this(shape, batch, regularization, new SgdMethod(0.1f), sessionSettings, random);
+    this(shape, batch, regularization, new SgdMethod(0), sessionSettings, random);
   }
 
   /** Builds a model that any method trains. */

@@ -12,7 +12,7 @@ import org.actornas.recurrent.scratch.ScratchTrainer;
 import org.actornas.recurrent.scratch.TrainingProgress;
 
 /** How a finalist is trained for a lease and then compared with the others. */
-public enum Ranking {
+public enum FinalistRanking {
   /**
    * In the first epoch, the perplexity of the second half of the lease counts: the text is still
    * new to the model, and at a high learning rate the mean of many steps varies far less than a
@@ -86,6 +86,14 @@ public enum Ranking {
 
   /** The most steps whose weights a preview averages. */
   private static final int PREVIEWED = 150;
+
+  /**
+   * Returns the ranking of a finalist. It keeps the settings with which it has entered, even if a
+   * resume changes the keys.
+   */
+  public static FinalistRanking of(Work.TrainFromScratch work) {
+    return work.settings().isEmpty() ? RECENT_LOSS : PREVIEW;
+  }
 
   /** Trains to the end of the lease. The reported perplexity is infinite after a divergence. */
   public abstract Report compete(Heat heat);

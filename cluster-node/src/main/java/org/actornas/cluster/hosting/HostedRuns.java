@@ -17,7 +17,7 @@ import org.actornas.search.lifecycle.RunDirectory;
 /**
  * A node's folder of runs. The methods read files, so callers use a dispatcher for blocking calls.
  */
-public record RunsFolder(Path path) {
+public record HostedRuns(Path path) {
   public Path directory(String run) {
     return path.resolve(run);
   }

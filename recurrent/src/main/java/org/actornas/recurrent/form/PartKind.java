@@ -13,7 +13,7 @@ import org.actornas.protocol.log.Labelled;
  * A part of a language model around its cell, as users write it. {@code PartModel} has its
  * equations. A part has a size, which is 1 if it is only on or off, and 0 if a model lacks it.
  */
-public enum Part {
+public enum PartKind {
   /** The input gates the previous state. */
   GATE("with a gated state", Optional.empty()),
   /**
@@ -28,9 +28,11 @@ public enum Part {
   record Size(String name, String unit, int least, int most, int example) {}
 
   private final String phrase;
+
+  @SuppressWarnings("ImmutableEnumChecker") // the record has only numbers and strings
   private final Optional<Size> size;
 
-  Part(String phrase, Optional<Size> size) {
+  PartKind(String phrase, Optional<Size> size) {
     this.phrase = phrase;
     this.size = size;
   }
