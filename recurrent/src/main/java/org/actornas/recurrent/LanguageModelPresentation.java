@@ -133,18 +133,20 @@ final class LanguageModelPresentation extends CellPresentation {
 
   @Override
   public Map<String, String> mainFacts(RunSnapshot run) {
-    return run.corpus()
-        .map(
+    Map<String, String> facts = new LinkedHashMap<>();
+    facts.put("recipe", recipe.name().label() + ": " + recipe.description());
+    run.corpus()
+        .ifPresent(
             text ->
-                Map.of(
+                facts.put(
                     "text",
                     "%s, %s, %s frequencies alone reach %s"
                         .formatted(
                             text.name(),
                             text.vocabularyText(),
                             text.unit(),
-                            PERPLEXITY.text(text.unigramPerplexity()))))
-        .orElse(Map.of());
+                            PERPLEXITY.text(text.unigramPerplexity()))));
+    return facts;
   }
 
   @Override

@@ -24,7 +24,9 @@ public final class TextFit {
   private static final String STREAMS = "nas.from-scratch.score-streams";
   private static final String READING = "nas.budget.reading-time";
   private static final String DROPOUT = "nas.from-scratch.dropout.";
-  private static final String DECAY = "nas.from-scratch.adamw.weight-decay";
+
+  /** The key of the weight decay, which is fitted even if SGD trains. */
+  public static final String DECAY = "nas.from-scratch.adamw.weight-decay";
 
   /** A guess, because small recurrent steps leave most of a GPU idle. */
   private static final int CORES_OF_GPU = 20;

@@ -19,6 +19,7 @@ import org.actornas.deploy.terminal.Terminal;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.Summary;
+import org.actornas.search.config.RecipeLines;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.LifeCycle;
@@ -134,6 +135,9 @@ final class RunCommand implements Callable<Integer> {
       throw LifeCycle.fixedSetting("--preset cannot be used", run);
     }
     try (LocalRun amended = LifeCycle.amend(run, config::resuming, err::println, LifeCycle::load)) {
+      if (!quiet) {
+        RecipeLines.ofSearch(amended.config().settings()).forEach(err::println);
+      }
       return run(amended, inStudy ? List.of() : SettingNotes.ofDevices(amended.config()));
     }
   }

@@ -64,7 +64,10 @@ class RecipeOptionTest {
     assertThat(other.code()).isEqualTo(ExitCode.CONFIGURATION.code());
     assertThat(other.err()).contains("the recipe fixed has no bound");
 
-    assertThat(SmallSearch.plain("resume", run, "--epochs=2").err()).contains("recipe=bounded");
+    assertThat(SmallSearch.plain("resume", run, "--epochs=2").err())
+        .startsWith("recipe bounded: ")
+        .contains("recipe=bounded");
+    assertThat(SmallSearch.plain("show", run).out()).containsPattern("recipe +bounded: cells of");
     assertThat(RunFacts.read(Path.of(run)).recipe()).contains("bounded");
     assertThat(RunFacts.read(Path.of(run)).recipeNote()).isEmpty();
     assertThat(

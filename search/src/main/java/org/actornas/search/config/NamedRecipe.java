@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.actornas.recurrent.TextFit;
 import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.runs.plan.StrategyName;
 
@@ -55,7 +56,7 @@ final class NamedRecipe {
         SearchKeys.KIND.path(),
         (Optional<RecipeName> name, ProblemKind kind) ->
             name.isEmpty() || kind.reads(ProblemKind.Keys.CORPUS),
-        "does not fit nas.evaluation.kind = %s: only the language model has recipes");
+        "expected auto with nas.evaluation.kind = %s: only the language model has recipes");
     String bound = ScratchKeys.PARAMETERS.path();
     String parts = SearchKeys.PARTS.path();
     rule(
@@ -63,35 +64,35 @@ final class NamedRecipe {
         RecipeName.FIXED,
         bound,
         (Integer most) -> most == 0,
-        "has no bound. Set from-scratch.hidden-size instead, or begin a search with the recipe bounded or parts");
+        "has no bound. Give --parameters 0, or --recipe bounded or parts. An existing run takes a bound with --recipe auto");
     for (RecipeName name : List.of(RecipeName.BOUNDED, RecipeName.PARTS)) {
       rule(
           keys,
           name,
           bound,
           (Integer most) -> most > 0,
-          "needs a bound, such as 240k. For a model without one, choose fixed");
+          "needs a bound, such as 240k. For a model without one, give --recipe fixed");
     }
     rule(
         keys,
         RecipeName.BOUNDED,
         parts,
         (Boolean has) -> !has,
-        "has no parts. For a bound with parts, choose parts");
+        "has no parts. For a bound with parts, give --recipe parts");
     rule(
         keys,
         RecipeName.PARTS,
         parts,
         (Boolean has) -> has,
-        "always has parts. For a bound without parts, choose bounded");
+        "always has parts. For a bound without parts, give --recipe bounded");
     rule(
         keys,
         RecipeName.PARTS,
         SearchKeys.STRATEGY.path(),
         (StrategyName strategy) -> !strategy.learnsFromGradients(),
-        "has no gradient for the choice of a part, which this strategy needs. Choose another strategy, or the recipe bounded");
+        "has no gradient for the choice of a part, which this strategy needs. Choose another strategy, or --recipe bounded");
     String noTime =
-        "cannot search for a time per token, which is not measured for parts. Choose fixed or bounded";
+        "cannot search for a time per token, which is not measured for parts. Give --recipe fixed or bounded";
     rule(keys, RecipeName.PARTS, "objectives", (List<?> all) -> all.size() <= 1, noTime);
     rule(keys, RecipeName.PARTS, "constraints", (List<?> all) -> all.isEmpty(), noTime);
     rule(
@@ -105,7 +106,7 @@ final class NamedRecipe {
         RecipeName.FIXED,
         "finals.choose",
         (List<String> all) -> !all.contains("embedding-size"),
-        "keeps the given sizes. Remove embedding-size from the list, or choose bounded");
+        "keeps the given sizes. Remove embedding-size from the list, or give --recipe bounded");
   }
 
   private static <T> void rule(
@@ -121,7 +122,7 @@ final class NamedRecipe {
   /**
    * Rejects the unused keys that the user has changed, if the recipe is named. Those of a preset,
    * and those of a file whose cause the command line overrides, get their defaults instead. So the
-   * config.conf of a new run has no such key.
+   * config.conf of a new run passes this check again.
    *
    * @param isNew whether the layers describe a new run
    */
@@ -138,13 +139,12 @@ final class NamedRecipe {
       boolean fileCounts =
           isNew && !ProgramDefaults.sets(layers.commandLine(), "nas." + unused.cause());
       for (String key : new TreeSet<>(settings.values().keySet())) {
-        if (!unused.contains(key)
-            || config.merged().getString(key).equals(defaults.getString(key))
-            || config.merged().getValue(key).equals(defaults.getValue(key))) {
+        if (!unused.contains(key) || isSame(config.merged(), defaults, key)) {
           continue;
         }
+        boolean isFitted = key.equals(TextFit.DECAY); // whatever the optimizer is
         if (ProgramDefaults.sets(layers.commandLine(), key)
-            || (fileCounts && ProgramDefaults.sets(layers.file, key))) {
+            || (fileCounts && !isFitted && ProgramDefaults.sets(layers.file, key))) {
           problems.add(
               new ConfigProblem(
                   key,
@@ -152,11 +152,17 @@ final class NamedRecipe {
                   config.source(key),
                   "the recipe %s does not use this key %s. %s"
                       .formatted(name.label(), unused.condition(), unused.remedy())));
-        } else if (isNew) {
+        } else if (isNew && !isFitted) {
           result = result.with(key, defaults.getAnyRef(key));
         }
       }
     }
     return result;
+  }
+
+  /** A flag from the command line is a text, and a number may have other digits. */
+  private static boolean isSame(Config one, Config other, String key) {
+    return one.getString(key).equals(other.getString(key))
+        || one.getValue(key).equals(other.getValue(key));
   }
 }

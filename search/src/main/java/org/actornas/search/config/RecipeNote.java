@@ -2,7 +2,7 @@ package org.actornas.search.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigList;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,10 +54,11 @@ final class RecipeNote {
             || settings.recipeChoice().isNamed()
             || !layers.stored.isEmpty()
         ? Optional.empty()
-        : new RecipeNote(layers, merged).text(settings.recipe().name());
+        : new RecipeNote(layers, merged).text(settings);
   }
 
-  private Optional<String> text(RecipeName chosen) {
+  private Optional<String> text(SearchConfig settings) {
+    RecipeName chosen = settings.recipe().name();
     Config given = layers.given();
     if (defaults(given).equals(usualDefaults)) {
       return Optional.empty();
@@ -76,6 +77,8 @@ final class RecipeNote {
                 key ->
                     layers.purpose != ConfigLayers.Purpose.TRAINING
                         || key.startsWith("nas.from-scratch."))
+            .filter(
+                key -> UnusedKeys.of(settings).stream().noneMatch(unused -> unused.contains(key)))
             .filter(key -> !usual.getValue(key).equals(merged.getValue(key)))
             .map(
                 key ->
@@ -91,15 +94,13 @@ final class RecipeNote {
     List<String> decisive =
         causes.stream().filter(key -> nameOf(withBasis(key)) != expected).toList();
     return Optional.of(
-        "%s also changed %s.%s With --recipe, a key changes only itself."
+        "%s %s. With --recipe, a key changes only itself. Without it, these have changed: %s.%s"
             .formatted(
+                named(decisive.isEmpty() || expected == chosen ? causes : decisive),
                 expected == chosen
-                    ? named(causes)
-                    : "%s chose the recipe %s in place of %s. That"
-                        .formatted(
-                            named(decisive.isEmpty() ? causes : decisive),
-                            chosen.label(),
-                            expected.label()),
+                    ? "changed other keys"
+                    : "chose the recipe %s in place of %s"
+                        .formatted(chosen.label(), expected.label()),
                 String.join(", ", changes),
                 expected != chosen && chosen == RecipeName.FIXED
                     ? " Vocabulary and dropout are not fitted to the text."
@@ -146,8 +147,9 @@ final class RecipeNote {
   }
 
   private static String shown(Config values, String key) {
-    return values.getValue(key) instanceof ConfigList list
-        ? list.unwrapped().toString()
-        : values.getString(key);
+    Object value = values.getAnyRef(key);
+    return value instanceof Number
+        ? new BigDecimal(value.toString()).stripTrailingZeros().toPlainString()
+        : value.toString();
   }
 }

@@ -33,12 +33,12 @@ public record UnusedKeys(List<String> groups, String cause, String value, String
               List.of("model.share-depth"),
               SearchKeys.PARTS.path(),
               "true",
-              "The controller decides the depth"),
+              "Remove it, because the controller decides the depth"),
           new UnusedKeys(
               List.of("search.time-weight"),
               SearchKeys.PARTS.path(),
               "false",
-              "Only parts are charged for their time"));
+              "Remove it, because only parts are charged for their time"));
 
   public static List<UnusedKeys> of(SearchConfig config) {
     Map<String, String> causes =

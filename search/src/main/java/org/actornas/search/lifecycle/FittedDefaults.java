@@ -9,7 +9,6 @@ import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.RecipeLines;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
-import org.actornas.search.config.UnusedKeys;
 import org.actornas.search.warmstart.WarmStart;
 
 /** Chooses the defaults of a new search that follow from its text, its time and its warm start. */
@@ -78,9 +77,6 @@ public final class FittedDefaults implements TextFit.Keys {
 
   @Override
   public void set(String key, Object value) {
-    boolean isUnused =
-        areIndependent()
-            && UnusedKeys.of(config.settings()).stream().anyMatch(unused -> unused.contains(key));
-    config = isDefault(key) && !isUnused ? config.with(key, value) : config;
+    config = isDefault(key) ? config.with(key, value) : config;
   }
 }
