@@ -130,7 +130,10 @@ class NasTest {
             "--set=model.batch-size=5",
             "--set=evaluation.batch-size=5");
 
-    assertThat(console.err()).startsWith("run mine in " + runs.resolve("all"));
+    assertThat(console.err().lines())
+        .startsWith(
+            "recipe fixed: cells of 12 nodes, 200 hidden units, SGD",
+            "run mine in " + runs.resolve("all/mine"));
     assertThat(code).isZero();
     SearchRequest request = started.get(0);
     assertThat(request.run().id()).isEqualTo("mine");
