@@ -86,7 +86,7 @@ final class CheckRun {
     int[] decisions = JSON.treeToValue(file.get("decisions"), int[].class);
     int nodes = file.get("nodes").asInt();
     require(
-        decisions.length == (file.has("lstm") ? 0 : 2 * nodes - 1)
+        decisions.length == (nodes == 0 ? 0 : 2 * nodes - 1)
             && nodes <= config.getInt("search-space.nodes"),
         file.toString());
     requireCell(decisions);
@@ -96,21 +96,25 @@ final class CheckRun {
   /** Returns the keys that architecture.json has for the decisions of a line of the history. */
   private static ObjectNode modelOf(JsonNode line) {
     JsonNode decisions = line.get("decisions");
-    int window = List.of(0, 400, 1600, 6400).get(decisions.get(0).asInt());
-    int nodes = decisions.get(2).asInt();
-    ObjectNode model = JSON.createObjectNode().put("nodes", nodes);
+    int window = List.of(0, 400, 1600, 6400).get(decisions.get(1).asInt());
+    int matches = List.of(0, 64, 256, 1024).get(decisions.get(2).asInt());
+    int nodes = decisions.get(3).asInt();
+    ObjectNode model = JSON.createObjectNode().put("nodes", nodes).put("lstm", true);
     ArrayNode cell = model.putArray("decisions");
-    for (int step = 3; step < decisions.size(); step++) {
-      boolean isActive = step - 3 < 2 * nodes - 1;
+    for (int step = 4; step < decisions.size(); step++) {
+      boolean isActive = step - 4 < 2 * nodes - 1;
       require(decisions.get(step).isInt() == isActive, line.toString());
       if (isActive) {
         cell.add(decisions.get(step));
       }
     }
-    if (nodes == 0) {
-      model.put("lstm", true);
+    if (nodes > 0) {
+      model.put("layer", nodes);
     }
-    if (decisions.get(1).asInt() == 1) {
+    if (matches > 0) {
+      model.put("lookup", matches);
+    }
+    if (decisions.get(0).asInt() == 1) {
       model.put("gate", true);
     }
     return window == 0 ? model : model.put("copying", window);
@@ -182,7 +186,7 @@ final class CheckRun {
     require(winners.size() == 1, "" + winners);
     JsonNode best = winners.get(0);
     ObjectNode file = (ObjectNode) JSON.readTree(run.resolve("best/architecture.json").toFile());
-    file.retain("nodes", "decisions", "lstm", "gate", "copying");
+    file.retain("nodes", "decisions", "lstm", "gate", "copying", "lookup", "layer");
     require(modelOf(best).equals(file), best + ", but " + file);
     require(best.get("perplexity").equals(summary(output).get("best_valid_perplexity")), "" + best);
     return "candidate " + best.get("step");
@@ -197,9 +201,9 @@ final class CheckRun {
     require(cell == result.get("test_perplexity").asDouble(), found + ", but " + result);
     require(
         Math.max(cell, lstm) < 0.75 * summary.get("unigram_valid_perplexity").asDouble(), found);
-    require(cell < 0.75 * lstm, found + ", although copying gains more on this text");
-    require(
-        result.get("parameters").asInt() <= config.getInt("from-scratch.parameters"), "" + result);
+    require(cell < 0.75 * lstm, found + ", although the lookup gains more on this text");
+    double size = summary.requiredAt("/finals/yardstick/parameters").asDouble();
+    require(Math.abs(result.get("parameters").asInt() / size - 1) < 0.03, size + ", but " + result);
     require(!Files.readString(run.resolve("best/samples.txt")).isBlank(), "no samples");
     return found;
   }

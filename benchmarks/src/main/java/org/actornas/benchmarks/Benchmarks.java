@@ -53,7 +53,7 @@ public final class Benchmarks implements Callable<Integer> {
       paramLabel = "PART",
       description =
           "Parts to measure: step, profile, controller, actors, transfer, checkpoint, idle,"
-              + " scaling, snapshot, ranking, gains, race, search; links, which needs iproute2"
+              + " scaling, snapshot, ranking, gains, race, search, lookup, demo; one_stage, which needs 7z and zpaq; links, which needs iproute2"
               + " and network namespaces; pytorch, copying and worth, which need PyTorch; subwords, which needs tokenizers; release, which needs"
               + " --against; optuna, conditions and held_out, which need Optuna; supernet_overhead, supernet_memory,"
               + " supernet_nodes, supernet_optuna and shrink, which need PyTorch. Default: those that need nothing.")
@@ -64,6 +64,7 @@ public final class Benchmarks implements Callable<Integer> {
               Part.COPYING,
               Part.WORTH,
               Part.LINKS,
+              Part.ONE_STAGE,
               Part.SUBWORDS,
               Part.RELEASE,
               Part.OPTUNA,
@@ -98,7 +99,7 @@ public final class Benchmarks implements Callable<Integer> {
       names = "--texts",
       arity = "1..*",
       paramLabel = "PATH",
-      description = "Files or folders for worth, which get --time 90s. Default: the demo.")
+      description = "Files or folders for one_stage, lookup and worth. Default: the demo's text.")
   private List<String> texts = Part.WORTH.variants();
 
   @Option(
@@ -246,7 +247,7 @@ public final class Benchmarks implements Callable<Integer> {
   private List<String> variants(Part part) {
     if (part == Part.STEP || part == Part.PYTORCH) {
       return sizes;
-    } else if (part == Part.WORTH) {
+    } else if (part == Part.WORTH || part == Part.ONE_STAGE || part == Part.LOOKUP) {
       return texts;
     }
     return part.variants();

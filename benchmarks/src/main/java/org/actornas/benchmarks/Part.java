@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.actornas.benchmarks.checkpoints.CheckpointProcess;
 import org.actornas.benchmarks.checkpoints.RecoveryProcess;
 import org.actornas.benchmarks.demo.GainsProcess;
+import org.actornas.benchmarks.demo.OneStageProcess;
 import org.actornas.benchmarks.demo.SubwordsProcess;
 import org.actornas.benchmarks.demo.WorthProcess;
 import org.actornas.benchmarks.harness.ForkedJvm;
@@ -20,6 +21,7 @@ import org.actornas.benchmarks.ranking.RankingProcess;
 import org.actornas.benchmarks.steps.ActorsProcess;
 import org.actornas.benchmarks.steps.ControllerProcess;
 import org.actornas.benchmarks.steps.CopyingProcess;
+import org.actornas.benchmarks.steps.LookupProcess;
 import org.actornas.benchmarks.steps.StepProcess;
 import org.actornas.benchmarks.transfers.SnapshotCost;
 import org.actornas.benchmarks.transfers.TransferProcess;
@@ -35,6 +37,7 @@ enum Part {
   PROFILE,
   PYTORCH,
   COPYING,
+  LOOKUP,
   CONTROLLER,
   ACTORS,
   TRANSFER,
@@ -44,6 +47,8 @@ enum Part {
   LINKS,
   SNAPSHOT,
   RANKING,
+  DEMO,
+  ONE_STAGE,
   WORTH,
   GAINS,
   SUBWORDS,
@@ -65,7 +70,8 @@ enum Part {
   List<String> variants() {
     return switch (this) {
       case STEP, PYTORCH -> List.of("64", "200", "650", "1000");
-      case PROFILE, COPYING, CONTROLLER, ACTORS, TRANSFER, LINKS, SNAPSHOT, SUBWORDS -> List.of("");
+      case PROFILE, COPYING, CONTROLLER, ACTORS, TRANSFER, LINKS, SNAPSHOT, SUBWORDS, DEMO ->
+          List.of("");
       case CHECKPOINT -> List.of("saving", "recovery");
       case IDLE ->
           List.of(
@@ -81,7 +87,7 @@ enum Part {
               "2 SECONDS");
       case SCALING -> List.of("4");
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
-      case WORTH -> List.of(ConfiguredCorpus.GLOSSES);
+      case WORTH, ONE_STAGE, LOOKUP -> List.of(ConfiguredCorpus.GLOSSES);
       case GAINS -> List.of("2");
       case RACE -> List.of("enas-memory 1", "enas-memory 2", "enas 3", "random 4");
       case SEARCH,
@@ -99,7 +105,7 @@ enum Part {
   }
 
   private Map<String, String> environment() {
-    return this == STEP || this == PROFILE || this == PYTORCH || this == COPYING
+    return this == STEP || this == PROFILE || this == PYTORCH || this == COPYING || this == LOOKUP
         ? StepProcess.ENVIRONMENT
         : Map.of();
   }
@@ -151,6 +157,9 @@ enum Part {
       case LINKS -> LinksProcess.measure(directory);
       case SNAPSHOT -> SnapshotCost.measure(4);
       case RANKING -> RankingProcess.measure(RankingProcess.Variant.valueOf(variant));
+      case LOOKUP -> LookupProcess.measure(variant, rounds);
+      case DEMO -> OneStageProcess.measureDemo(directory);
+      case ONE_STAGE -> OneStageProcess.measure(variant, directory);
       case WORTH -> WorthProcess.measure(variant, directory);
       case GAINS -> GainsProcess.measure(Integer.parseInt(variant), directory);
       case SUBWORDS -> SubwordsProcess.measure();

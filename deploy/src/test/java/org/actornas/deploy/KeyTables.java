@@ -26,6 +26,7 @@ final class KeyTables {
 
   private final Config bounded = parse("bounded-defaults.conf").toConfig();
   private final Config parts = parse("parts-defaults.conf").toConfig();
+  private final Config oneStage = parse("one-stage-defaults.conf").toConfig();
   private final Config supernet = parse("supernet-defaults.conf").toConfig();
 
   /** A group of keys. Each row has a key, its defaults and its meaning. */
@@ -84,6 +85,9 @@ final class KeyTables {
     }
     if (parts.hasPath(key)) {
       defaults += "<br>parts: " + code(parts.getValue(key));
+    }
+    if (oneStage.hasPath(key)) {
+      defaults += "<br>one-stage: " + code(oneStage.getValue(key));
     }
     if (supernet.hasPath(key)) {
       defaults += "<br>supernet: " + code(supernet.getValue(key));

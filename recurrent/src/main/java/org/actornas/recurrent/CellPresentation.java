@@ -117,7 +117,7 @@ public class CellPresentation implements Presentation {
   @Override
   public Optional<Object> structure(Architecture architecture) {
     RecurrentCell cell = cells.cell(architecture);
-    int nodes = cell.parts().lstm() ? 0 : cell.nodes();
+    int nodes = cell.parts().hasCell() ? cell.nodes() : 0;
     return Optional.of(
         new Structure(
             nodes,

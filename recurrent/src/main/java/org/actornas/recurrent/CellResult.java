@@ -15,6 +15,7 @@ import org.actornas.recurrent.corpus.Quality;
 import org.actornas.recurrent.recipe.ModelNumbers;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.scratch.BitsPerByte;
+import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
@@ -26,6 +27,7 @@ import org.slf4j.Logger;
 /** Judges the best cell of a search by its text, and puts the result into words and JSON. */
 record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text) {
   static final String TOKENS = "tokens";
+  private static final String FROM_SCRATCH = "from scratch";
 
   /** The keys of {@code nas run --json}. */
   private record Perplexities(
@@ -109,18 +111,23 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text) {
     Optional<LstmComparison> finals =
         summary.result().finals().map(recipe.contest()::models).map(LstmComparison::new);
     if (finals.isPresent()) {
-      String winner = fromScratch(finals.get().cell(ModelNumbers.VALID_BITS));
+      String winner =
+          withBits(
+              recipe.keepsWeights() ? "trained on" : FROM_SCRATCH,
+              finals.get().cell(ModelNumbers.VALID_BITS));
       rows.add(
           finals
               .get()
               .runnerUp()
-              .map(value -> new ValueTable.Row("best finalist", value, fromScratch(Double.NaN)))
+              .map(value -> new ValueTable.Row("best finalist", value, FROM_SCRATCH))
               .orElse(new ValueTable.Row("best cell", perplexity(), winner)));
-      rows.add(
-          new ValueTable.Row(
-              "LSTM",
-              finals.get().lstm(PERPLEXITY.name()),
-              fromScratch(finals.get().lstm(ModelNumbers.VALID_BITS))));
+      if (recipe.lstm() != LstmSize.NONE) {
+        rows.add(
+            new ValueTable.Row(
+                "LSTM",
+                finals.get().lstm(PERPLEXITY.name()),
+                withBits(FROM_SCRATCH, finals.get().lstm(ModelNumbers.VALID_BITS))));
+      }
       rows.add(
           new ValueTable.Row("best sample", summary.samples().values().min(), "shared weights"));
     } else {
@@ -132,6 +139,12 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text) {
             text.rawText().isEmpty() ? "word frequencies only" : "subword frequencies",
             text.unigramPerplexity(),
             isEarly ? "on the whole split" : ""));
+    if (recipe.keepsWeights() && summary.result().problem().finals(text).isPresent()) {
+      return new ValueTable(
+          "Validation perplexity",
+          rows,
+          List.of("The samples were compared on a part of the split."));
+    }
     boolean isEstimated =
         summary.result().problem().schedule().candidates().areEstimated()
             && summary.samples().distinct() > Work.Score.FINALISTS;
@@ -141,9 +154,8 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text) {
         isEstimated ? List.of("Cells that could not win have estimated perplexities.") : List.of());
   }
 
-  private static String fromScratch(double bits) {
-    return "from scratch"
-        + (Double.isNaN(bits) ? "" : ", " + BitsPerByte.text(bits) + " bits per byte");
+  private static String withBits(String training, double bits) {
+    return training + (Double.isNaN(bits) ? "" : ", " + BitsPerByte.text(bits) + " bits per byte");
   }
 
   Record json(Summary summary) {

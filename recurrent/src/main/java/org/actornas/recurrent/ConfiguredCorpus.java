@@ -106,7 +106,8 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
    */
   public static void requireForTraining(ScratchSettings training, Cells cells, Corpus corpus)
       throws SearchFailedException {
-    requireModel(training, cells.nodes(), cells.nodeForm(), corpus);
+    requireModel(
+        training, RecurrentCell.of(new int[2 * cells.nodes() - 1]), cells.nodeForm(), corpus);
     try {
       training.requireText(corpus);
     } catch (CorpusException e) {
@@ -115,7 +116,8 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
   }
 
   /** Checks that a model of these settings can be built within its bound. */
-  static void requireModel(ScratchSettings training, int nodes, NodeForm nodeForm, Corpus corpus)
+  static void requireModel(
+      ScratchSettings training, RecurrentCell model, NodeForm nodeForm, Corpus corpus)
       throws SearchFailedException {
     Sizing sizing = training.sizing();
     int words = corpus.vocabulary().size();
@@ -125,7 +127,7 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
         sizing.givenHidden().orElse(1),
         nodeForm,
         corpus);
-    CellShape least = training.shape(RecurrentCell.of(new int[2 * nodes - 1]), nodeForm, corpus);
+    CellShape least = training.shape(model, nodeForm, corpus);
     if (!sizing.allows(least)) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,

@@ -94,7 +94,14 @@ final class LanguageModelPresentation extends CellPresentation {
     facts.put("recipe", recipe.name().label());
     facts.put("seed", Long.toString(run.plan().seed()));
     String whose = recipe.choosesSizes() ? " of the shared model" : "";
-    facts.put("hidden size" + whose, Integer.toString(model.hidden()));
+    run.corpus()
+        .filter(any -> recipe.keepsWeights())
+        .ifPresentOrElse(
+            text ->
+                facts.put(
+                    "hidden size",
+                    Integer.toString(recipe.sharedShape(text.vocabulary()).sizes().hidden())),
+            () -> facts.put("hidden size" + whose, Integer.toString(model.hidden())));
     facts.put("cell nodes" + whose, Integer.toString(model.cells().nodes()));
     return facts;
   }
@@ -105,7 +112,11 @@ final class LanguageModelPresentation extends CellPresentation {
     words.put("best", "best ppl on the whole split");
     words.put("in_controller", " on one minibatch");
     words.put("in_finals", " in the finals");
-    words.put("in_derivation", " on the whole validation split");
+    String scored =
+        recipe.keepsWeights() && hasFinals
+            ? " on a part of the validation split"
+            : " on the whole validation split";
+    words.put("in_derivation", scored);
     words.put(
         "list_note",
         "mean ppl: mean perplexity of the last epoch's cells, each on one minibatch. best ppl: the"
@@ -121,8 +132,11 @@ final class LanguageModelPresentation extends CellPresentation {
     words.put(
         "order_note",
         "Cells of the stage controller were evaluated on one minibatch each, candidates of the stage"
-            + " derivation on the whole validation split, and those of the stages retraining and finals after"
-            + " training from scratch. Perplexities are comparable only within a stage and an epoch,"
+            + " derivation"
+            + scored
+            + ", and those of the stages retraining and finals after"
+            + (recipe.keepsWeights() ? " their own training" : " training from scratch")
+            + ". Perplexities are comparable only within a stage and an epoch,"
             + " so the finalists and the final candidates rank first, and then the cells of each epoch, the latest"
             + " first."
             + (recipe.contest().choices().isEmpty()
@@ -155,6 +169,11 @@ final class LanguageModelPresentation extends CellPresentation {
   }
 
   @Override
+  public String training() {
+    return recipe.keepsWeights() ? "training on from the shared weights" : super.training();
+  }
+
+  @Override
   public Optional<String> measuredOn(Trial trial) {
     return Optional.of(CellResult.measuredOn(trial));
   }
@@ -166,6 +185,9 @@ final class LanguageModelPresentation extends CellPresentation {
     comparison
         .flatMap(LstmComparison::choice)
         .ifPresent(choice -> notes.add(new Note("info", choice)));
+    comparison
+        .flatMap(LstmComparison::contents)
+        .ifPresent(contents -> notes.add(new Note("info", contents)));
     comparison
         .map(both -> both.note(run.yardstick().map(Yardstick::value).orElse(Double.NaN)))
         .or(() -> missingWinner(run))
@@ -224,7 +246,11 @@ final class LanguageModelPresentation extends CellPresentation {
               LstmComparison comparison = comparison(finals);
               paragraphs.put(
                   "Result",
-                  Stream.concat(comparison.choice().stream(), Stream.of(comparison.sentence()))
+                  Stream.of(
+                          comparison.choice(),
+                          Optional.of(comparison.sentence()),
+                          comparison.contents())
+                      .flatMap(Optional::stream)
                       .toList());
               paragraphs.put("The model writes", samples(summary.run().folder()));
             });

@@ -5,6 +5,8 @@ import org.actornas.recurrent.cell.Normalization;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.scratch.ScratchSettings;
 
 /**
  * The settings of the language model that uses the shared weights. In formulas, its sizes are H
@@ -37,5 +39,23 @@ public record LanguageModelSettings(
         .with(extras.normalization())
         .with(cells.layout().sharedParts())
         .withMemory(extras.memory());
+  }
+
+  /**
+   * Returns the settings that apply: shared weights that the winner keeps have those of its
+   * training.
+   */
+  LanguageModelSettings under(Recipe recipe) {
+    ScratchSettings.Sizes sizes = recipe.training().sizes();
+    return recipe.keepsWeights()
+        ? new LanguageModelSettings(
+            sizes.sizing().givenHidden().orElse(hidden),
+            embedding,
+            cells,
+            sizes.batch(),
+            sizes.steps(),
+            initialRange,
+            extras)
+        : this;
   }
 }

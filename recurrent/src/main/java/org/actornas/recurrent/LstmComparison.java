@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.recurrent.corpus.TextIndex;
 import org.actornas.recurrent.recipe.FinalsModels;
 import org.actornas.recurrent.recipe.ModelNumbers;
 import org.actornas.recurrent.scratch.BitsPerByte;
@@ -58,6 +59,16 @@ record LstmComparison(FinalsModels models) {
         .map(one -> "Chosen for this text: %s.".formatted(models.cell(one).description()));
   }
 
+  /** Says that the model contains its training text; empty if it has no lookup. */
+  Optional<String> contents() {
+    return Optional.of(cell(ModelNumbers.LOOKUP_TOKENS))
+        .filter(Double::isFinite)
+        .map(
+            tokens ->
+                "The model contains %s, so share it only with those who may read the text."
+                    .formatted(TextIndex.contents(tokens.intValue())));
+  }
+
   /** Whether the yardstick is the winner. */
   private boolean isPlain() {
     return models.found().isPresent() && finals().winner().equals(finals().yardstick());
@@ -89,19 +100,30 @@ record LstmComparison(FinalsModels models) {
           bits());
     }
     String test = Objective.PERPLEXITY.text(cell(ModelNumbers.TEST));
+    if (models.keepsWeights()
+        && finals().models().stream().noneMatch(FinalsResult.Model::yardstick)) {
+      return String.format(
+          Locale.ROOT,
+          "The found model has %,.0f parameters and a test perplexity of %s.%s",
+          cell(ModelNumbers.PARAMETERS),
+          test,
+          bits());
+    }
     if (finals().yardstick().isEmpty()) {
       return "In the finals, the found %s has a test perplexity of %s, but the LSTM could not be trained, so there is no comparison.%s"
           .formatted(noun(), test, bits());
     }
     return String.format(
         Locale.ROOT,
-        "In the finals, the found %s is %s %s after the same %,d minibatches%s: test perplexity %s against %s (%.1f %% %s), with %,.0f parameters against %,.0f, and %.1f microseconds per token against %.1f.%s%s%s",
+        "In the finals, the found %s is %s %s after %s%s: test perplexity %s against %s (%.1f %% %s), with %,.0f parameters against %,.0f, and %.1f microseconds per token against %.1f.%s%s%s",
         noun(),
         gain() >= NOISE
             ? "better than"
             : gain() > 0 ? "not clearly better than" : "not better than",
         rival(),
-        finals().minibatches(),
+        models.keepsWeights()
+            ? "about as much processor time"
+            : String.format(Locale.ROOT, "the same %,d minibatches", finals().minibatches()),
         slowed(),
         test,
         Objective.PERPLEXITY.text(lstm(ModelNumbers.TEST)),

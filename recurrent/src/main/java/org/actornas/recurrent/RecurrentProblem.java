@@ -15,13 +15,17 @@ import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.engine.EngineSettings;
 import org.actornas.recurrent.engine.WorkerEngine;
+import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.RecurrentSupernet;
+import org.actornas.recurrent.model.SharedModel;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.recurrent.scratch.model.OneStageModel;
+import org.actornas.recurrent.scratch.model.OneStageSupernet;
 import org.actornas.recurrent.speed.TimeCost;
 import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.speed.TokenTimes;
@@ -50,6 +54,8 @@ public record RecurrentProblem(
     Recipe recipe,
     Trainings trainings)
     implements Problem {
+  private static final int FEWEST_SCORED = 8;
+
   /**
    * How cells are evaluated.
    *
@@ -59,9 +65,22 @@ public record RecurrentProblem(
    */
   public record Validation(int batch, int splitStreams, boolean gradients, TimeGoal time) {}
 
+  public RecurrentProblem {
+    model = model.under(recipe);
+  }
+
   @Override
   public SearchSpace space() {
     return model.cells().space();
+  }
+
+  @Override
+  public Optional<Architecture> prior() {
+    Cells cells = model.cells();
+    return cells
+        .layout()
+        .standard()
+        .map(usual -> cells.architecture(usual).first(cells.layout().leading()));
   }
 
   @Override
@@ -71,7 +90,7 @@ public record RecurrentProblem(
 
   @Override
   public boolean revisitsArchitectures() {
-    return false;
+    return recipe.keepsWeights();
   }
 
   @Override
@@ -107,22 +126,36 @@ public record RecurrentProblem(
         "nas.model", model.embedding(), model.hidden(), model.cells().nodeForm(), text);
     int steps = model.bpttSteps();
     try {
-      text.requireStreams(Split.TRAIN, "model.batch-size", model.batch(), steps);
+      text.requireStreams(
+          Split.TRAIN,
+          recipe.keepsWeights() ? "from-scratch.batch-size" : "model.batch-size",
+          model.batch(),
+          steps);
       text.requireStreams(Split.VALID, "evaluation.batch-size", validation.batch(), steps);
       text.requireStreams(Split.VALID, "evaluation.split-streams", validation.splitStreams(), 1);
     } catch (CorpusException e) {
       throw ConfiguredCorpus.unusable(e.with(text.doubt()));
     }
-    if (schedule.candidates().retrained() > 0) {
+    if (recipe.keepsWeights()) {
+      ConfiguredCorpus.requireModel(
+          recipe.training(), model.cells().largest(), model.cells().nodeForm(), text);
+    } else if (schedule.candidates().retrained() > 0) {
       ConfiguredCorpus.requireForTraining(recipe.training(), model.cells(), text);
     } else if (trainings.finals().budget() > 0) {
-      int nodes = recipe.contest().fewestNodes();
-      ConfiguredCorpus.requireModel(recipe.training(), nodes, model.cells().nodeForm(), text);
+      RecurrentCell least = RecurrentCell.of(new int[2 * recipe.contest().fewestNodes() - 1]);
+      ConfiguredCorpus.requireModel(recipe.training(), least, model.cells().nodeForm(), text);
     }
   }
 
   /** The settings of the shared model for a corpus. */
   public ModelSettings sharedModel(Corpus text) {
+    if (recipe.keepsWeights()) {
+      return new ModelSettings(
+          recipe.sharedShape(text.vocabulary().size()).sizes(),
+          model.batch(),
+          model.bpttSteps(),
+          recipe.training().regularization());
+    }
     return new ModelSettings(
         model.shape(text.vocabulary().size()), model.batch(), model.bpttSteps(), regularization);
   }
@@ -135,29 +168,48 @@ public record RecurrentProblem(
             sharedModel(text),
             model.cells(),
             validation.batch(),
-            validation.splitStreams(),
+            new EngineSettings.Scoring(validation.splitStreams(), scoredMinibatches()),
             validation.gradients(),
             new EngineSettings.Reward(
                 schedule.controller().rewardScale(),
                 recipe.contest().cost(text.vocabulary().size())),
             model.sharesDepth());
+    ScratchSettings training = recipe.training();
     Supernet supernet =
-        new RecurrentSupernet(
-            settings.model(),
-            model.cells().layout(),
-            new InitialWeights(random, model.initialRange()),
-            text.streams(Split.TRAIN, model.batch()).length());
+        recipe.keepsWeights()
+            ? new OneStageSupernet(
+                recipe.sharedShape(text.vocabulary().size()),
+                settings.model(),
+                training.method(),
+                training.descent().learningRate(),
+                text,
+                random)
+            : new RecurrentSupernet(
+                settings.model(),
+                model.cells().layout(),
+                new InitialWeights(random, model.initialRange()),
+                text.streams(Split.TRAIN, model.batch()).length());
     return new CorpusWorkload(text) {
       @Override
       public Engine engine(Seat seat) {
+        Optional<TimeCost> time = timeCost(text, seat);
+        if (recipe.mayLookUp()) {
+          var unused =
+              text.index(); // before the first lease, whose time counts as the worker's speed
+        }
+        Optional<OneStageModel> kept =
+            supernet instanceof OneStageSupernet net
+                ? Optional.of(new OneStageModel(net, seat.session()))
+                : Optional.empty();
         return new WorkerEngine(
             settings,
             text,
-            seat.session(),
-            random,
+            kept.isPresent()
+                ? kept.get()
+                : new SharedModel(settings.model(), seat.session(), random),
             seat.progress(),
-            new CellTrainee.Bench(recipe, trainings, text, seat, System::nanoTime)::run,
-            timeCost(text, seat));
+            new CellTrainee.Bench(recipe, trainings, text, seat, kept, System::nanoTime)::run,
+            time);
       }
 
       @Override
@@ -170,6 +222,22 @@ public record RecurrentProblem(
         return progress;
       }
     };
+  }
+
+  /**
+   * A winner that trains on is chosen on half the tokens of an epoch, because the whole split may
+   * take longer than the search.
+   */
+  private int scoredMinibatches() {
+    return recipe.keepsWeights() && trainings.finals().budget() > 0
+        ? (int)
+            Math.max(
+                FEWEST_SCORED,
+                (long) schedule.shared().minibatches()
+                    * model.batch()
+                    / 2
+                    / validation.splitStreams())
+        : Integer.MAX_VALUE;
   }
 
   private Optional<TimeCost> timeCost(Corpus text, Workload.Seat seat) {
@@ -193,7 +261,9 @@ public record RecurrentProblem(
     return new TaskSizes(
         (double) model.bpttSteps() * model.batch(),
         (double) model.bpttSteps() * validation.batch(),
-        text.validTokens(),
+        Math.min(
+            text.validTokens(),
+            (double) scoredMinibatches() * validation.splitStreams() * model.bpttSteps()),
         (double) trainings.retrainingEpochs() * text.trainTokens(),
         recipe.training().sizes().tokens() * variants(text).cost());
   }
@@ -203,9 +273,9 @@ public record RecurrentProblem(
   public Optional<FinalsPlan> finals(CorpusFacts text) {
     ScratchSettings settings = recipe.training();
     ScratchSettings.Sizes sizes = settings.sizes();
-    long epoch = Streams.minibatchCount(text.trainTokens(), sizes.batch(), sizes.steps());
+
     int scored = Math.min(text.validTokens(), text.testTokens());
-    if (epoch == 0 || Streams.minibatchCount(scored, settings.testStreams(), 1) == 0) {
+    if (longest(text) == 0 || Streams.minibatchCount(scored, settings.testStreams(), 1) == 0) {
       return Optional.empty();
     }
     double searched =
@@ -213,8 +283,14 @@ public record RecurrentProblem(
             * schedule.shared().minibatches()
             * model.batch()
             * model.bpttSteps();
-    return FinalsPlan.of(
-        trainings.finals(), searched / sizes.tokens(), settings.limits().maxEpochs() * epoch);
+    return recipe.contest().plan(trainings.finals(), searched / sizes.tokens(), longest(text));
+  }
+
+  /** The minibatches of all passes that a training may make over a text. */
+  private long longest(CorpusFacts text) {
+    ScratchSettings.Sizes sizes = recipe.training().sizes();
+    return (long) recipe.training().limits().maxEpochs()
+        * Streams.minibatchCount(text.trainTokens(), sizes.batch(), sizes.steps());
   }
 
   @Override
@@ -229,7 +305,8 @@ public record RecurrentProblem(
         .variants(
             text.vocabulary(),
             weights * model.batch() * model.bpttSteps(),
-            2.0 * text.validTokens() + text.testTokens());
+            2.0 * text.validTokens() + text.testTokens(),
+            longest(text));
   }
 
   @Override

@@ -8,7 +8,9 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.actornas.protocol.trial.NumberText;
 import org.actornas.recurrent.cell.Dropouts;
+import org.actornas.recurrent.corpus.TextIndex;
 import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.FinalsPlan;
@@ -19,7 +21,7 @@ import org.actornas.runs.plan.FinalsPlan;
  */
 public final class TextFit {
   private static final String PARAMETERS = "nas.from-scratch.parameters";
-  private static final String VOCABULARY = "nas.corpus.vocabulary.max-size";
+  static final String VOCABULARY = "nas.corpus.vocabulary.max-size";
   private static final String SCORED = "nas.corpus.max-scored-tokens";
   private static final String STREAMS = "nas.from-scratch.score-streams";
   private static final String READING = "nas.budget.reading-time";
@@ -36,6 +38,12 @@ public final class TextFit {
 
   private static final int LEAST_PER_WORD = 40;
   private static final int USEFUL_PASSES = 100;
+
+  /**
+   * A model with a lookup need not learn its text by heart, and overfits like one this many times
+   * smaller.
+   */
+  private static final int RELIEF_OF_LOOKUP = 3;
 
   /** The configuration of a new search. */
   public interface Keys {
@@ -81,7 +89,7 @@ public final class TextFit {
   }
 
   /**
-   * Sets the keys. Returns the line that says what was chosen, or why nothing was.
+   * Sets the keys. Returns the lines that say what was chosen, or why nothing was.
    *
    * @param workers the number of workers that the search will have
    * @throws SearchFailedException if the text cannot be read
@@ -103,18 +111,46 @@ public final class TextFit {
     if (plan.isEmpty()) {
       return Optional.empty();
     }
-    TextRules rules;
-    if (time.isZero()) {
-      rules = fitSizeToPlan(text, plan.get());
-    } else {
+    if (!time.isZero()) {
       allowForReading(text, (nanoTime.getAsLong() - began) / 1e9);
-      int cores = onGpu ? CORES_OF_GPU : 1;
-      rules = fitSizeToTime(text, workers > 1 ? cores : cores / 2.0);
     }
+    int cores = onGpu ? CORES_OF_GPU : 1;
+    if (given.recipe().keepsWeights()) {
+      return Optional.of(
+          fitOneStage(text, new OneStageFit(keys, text, fitsVocabulary, workers, cores)));
+    }
+    TextRules rules =
+        time.isZero()
+            ? fitSizeToPlan(text, plan.get())
+            : fitSizeToTime(text, workers > 1 ? cores : cores / 2.0);
     int words = fitVocabulary(text);
-    fitRegularization(rules);
+    fitRegularization(rules, parameters());
     fitScoreStreams(text.facts());
-    return Optional.of(line(text, rules, words));
+    return Optional.of(
+        line(text, rules, words, parameters())
+            + (!time.isZero() && rules.passes(parameters()) > USEFUL_PASSES
+                ? ". A text this short needs less --time"
+                : ""));
+  }
+
+  private String fitOneStage(TextSurvey text, OneStageFit fit) {
+    CellShape model = fit.apply();
+    TextRules rules = fit.rules(model);
+    int parameters = (int) TextRules.rounded((double) model.parameters());
+    if (!time.isZero()) {
+      fitScoredTokens(text.facts(), rules, parameters);
+    }
+    int relief = given.recipe().mayLookUp() ? RELIEF_OF_LOOKUP : 1;
+    fitRegularization(new TextRules(rules.tokens(), rules.work() / relief), parameters / relief);
+    fitScoreStreams(text.facts());
+    return line(text, rules, model.sizes().vocabulary(), parameters)
+        + (!time.isZero() && fit.endsEarly(model)
+            ? ". The text is short, so from-scratch.epochs may end the training before --time does"
+            : "")
+        + (given.recipe().mayLookUp()
+            ? "\nwith a lookup, the model will contain %s. --set search-space.lookup=false turns it off"
+                .formatted(TextIndex.contents(rules.tokens()).replace("(", isRaw ? "(about " : "("))
+            : "");
   }
 
   private TextSurvey survey() throws SearchFailedException {
@@ -146,10 +182,14 @@ public final class TextFit {
     TextRules rules =
         TextRules.within(facts.trainTokens(), keys.problem().schedule().budget().time(), cores);
     setParameters(text, rules.parameters());
-    rules
-        .mostScored(parameters(), Math.max(facts.validTokens(), facts.testTokens()))
-        .ifPresent(most -> keys.set(SCORED, most));
+    fitScoredTokens(facts, rules, parameters());
     return rules;
+  }
+
+  private void fitScoredTokens(CorpusFacts text, TextRules rules, int parameters) {
+    rules
+        .mostScored(parameters, Math.max(text.validTokens(), text.testTokens()))
+        .ifPresent(most -> keys.set(SCORED, most));
   }
 
   /** A vocabulary that is given needs room for a useful embedding. */
@@ -170,9 +210,9 @@ public final class TextFit {
     return most == 0 ? words : isRaw ? most : Math.min(most, words);
   }
 
-  private void fitRegularization(TextRules rules) {
+  private void fitRegularization(TextRules rules, int parameters) {
     if (fitsDropout) {
-      Dropouts rates = Dropouts.around(rules.dropout(parameters()));
+      Dropouts rates = Dropouts.around(rules.dropout(parameters));
       Map.of(
               "embedding",
               rates.embedding(),
@@ -184,7 +224,7 @@ public final class TextFit {
               rates.output())
           .forEach((place, rate) -> keys.set(DROPOUT + place, Double.valueOf(rate.toString())));
     }
-    keys.set(DECAY, rules.weightDecay(parameters()));
+    keys.set(DECAY, rules.weightDecay(parameters));
   }
 
   private void fitScoreStreams(CorpusFacts text) {
@@ -199,16 +239,17 @@ public final class TextFit {
     }
   }
 
-  private String line(TextSurvey text, TextRules rules, int words) {
+  private String line(TextSurvey text, TextRules rules, int words, int parameters) {
     int scored = keys.problem().corpus().maxScored();
     ScratchSettings fitted = keys.problem().recipe().training();
     return String.format(
         Locale.ROOT,
-        "the model for %s%,d tokens and about %s passes: at most %,d parameters, %,d %s, dropout %s%s%s%s%s",
+        "the model for %s%,d tokens and about %s passes: %s %,d parameters, %,d %s, dropout %s%s%s%s",
         isRaw ? "about " : "",
         rules.tokens(),
-        passes(rules.passes(parameters())),
-        parameters(),
+        passes(rules.passes(parameters)),
+        given.recipe().keepsWeights() ? "about" : "at most",
+        parameters,
         words,
         text.units(),
         fitted.regularization().dropouts().output(),
@@ -217,10 +258,7 @@ public final class TextFit {
         scored == given.corpus().maxScored()
             ? ""
             : String.format(
-                Locale.ROOT, ". To save time, validation and test score %,d tokens each", scored),
-        !time.isZero() && rules.passes(parameters()) > USEFUL_PASSES
-            ? ". A text this short needs less --time"
-            : "");
+                Locale.ROOT, ". To save time, validation and test score %,d tokens each", scored));
   }
 
   private static String passes(double passes) {

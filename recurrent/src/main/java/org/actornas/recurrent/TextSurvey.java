@@ -14,10 +14,15 @@ import org.actornas.runs.CorpusFacts;
  * @param facts for a raw text only estimated sizes, because its tokens depend on the vocabulary
  * @param units what the tokens are called
  * @param vocabularyFor returns the size of the vocabulary for a bound on the parameters
+ * @param bytes the length of the training split of a raw text; otherwise 0
  * @param furtherSeconds an estimate of the work on the text that the survey has left out
  */
 record TextSurvey(
-    CorpusFacts facts, String units, IntUnaryOperator vocabularyFor, double furtherSeconds) {
+    CorpusFacts facts,
+    String units,
+    IntUnaryOperator vocabularyFor,
+    int bytes,
+    double furtherSeconds) {
   /** How fast a usual core turns text into subwords. */
   private static final double BYTES_PER_SECOND = 17e6;
 
@@ -32,6 +37,7 @@ record TextSurvey(
         CorpusWorkload.factsOf(whole),
         whole.lexicon().units(),
         parameters -> TextRules.vocabulary(whole, parameters),
+        0,
         0);
   }
 
@@ -49,7 +55,22 @@ record TextSurvey(
             UnknownWords.NOT_RECORDED),
         "subwords",
         parameters -> TextRules.subwords(bytes, parameters),
+        bytes,
         bytes / BYTES_PER_SECOND);
+  }
+
+  /**
+   * Estimates the tokens of the training split. A subword has one byte among 256, and the usual
+   * length among 2,000.
+   */
+  int tokensWith(int vocabulary) {
+    double length =
+        1
+            + (BYTES_PER_TOKEN - 1)
+                * Math.sqrt(
+                    Math.log((double) vocabulary / Subwords.BYTES)
+                        / Math.log(2000.0 / Subwords.BYTES));
+    return bytes == 0 ? facts.trainTokens() : (int) TextRules.rounded(bytes / length);
   }
 
   private static int tokens(int bytes) {

@@ -19,6 +19,11 @@ public interface ProblemDefinition {
 
   Objectives objectives();
 
+  /** The first choices of an architecture that is usually good. A policy begins near them. */
+  default Optional<Architecture> prior() {
+    return Optional.empty();
+  }
+
   /** The epochs, and what each of them does. */
   SearchSettings schedule();
 

@@ -30,8 +30,8 @@ import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.SessionSettings;
 
 /**
- * Compares the model of the default search with its plain LSTM, with an LSTM that copies, with
- * random finalists that get the whole time of the search, and with a transformer in PyTorch.
+ * Compares the model of the recipe parts with its plain LSTM, with an LSTM that copies, with random
+ * finalists that get the whole time of the search, and with a transformer in PyTorch.
  */
 public final class WorthProcess {
   /** The defaults are tuned on other seeds. */

@@ -7,24 +7,15 @@ import org.actornas.benchmarks.harness.PyTorch;
 import org.actornas.benchmarks.harness.Result;
 import org.actornas.benchmarks.harness.Rounds;
 import org.actornas.benchmarks.harness.SupernetJobs;
-import org.actornas.protocol.random.CounterRandom;
 import org.actornas.recurrent.cell.Copying;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Minibatch;
-import org.actornas.recurrent.corpus.Split;
-import org.actornas.recurrent.corpus.Streams;
-import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
-import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.Choice;
 import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.model.CellModel;
-import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.SearchConfig;
-import org.actornas.tensorflow.SessionSettings;
 
 /**
  * Times a training step of the demo's LSTM with and without copying, and in PyTorch with copying.
@@ -35,13 +26,16 @@ public final class CopyingProcess {
   private CopyingProcess() {}
 
   public static List<Result> measure(int rounds) throws Exception {
-    SearchConfig demo = new ConfigSources().demo().resolve().settings();
+    SearchConfig demo =
+        new ConfigSources().demo().assignment("run.recipe=parts").resolve().settings();
     ScratchSettings settings = demo.scratch().with(Map.of(Choice.DROPOUT.key(), 0.0));
     Corpus corpus = demo.corpus().load();
-    try (Steps plain = new Steps(settings, 0, corpus);
-        Steps usual = new Steps(settings, 1600, corpus);
-        Steps longest = new Steps(settings, 6400, corpus);
-        PyTorch peer = peer(longest.model.shape().sizes(), settings.sizes())) {
+    try (ModelSteps plain = new ModelSteps(settings, Parts.NONE, corpus);
+        ModelSteps usual =
+            new ModelSteps(settings, Parts.NONE.with(PartKind.COPYING, 1600), corpus);
+        ModelSteps longest =
+            new ModelSteps(settings, Parts.NONE.with(PartKind.COPYING, 6400), corpus);
+        PyTorch peer = peer(longest.shape().sizes(), settings.sizes())) {
       Rounds times =
           Rounds.time(
               rounds,
@@ -70,49 +64,5 @@ public final class CopyingProcess {
             sizes.steps(),
             Copying.MATCHES,
             Copying.RECENT));
-  }
-
-  /** Trains one LSTM on consecutive minibatches, far enough into the text for a full window. */
-  private static final class Steps implements AutoCloseable {
-    private static final int START = 10_000;
-
-    private final ScratchSettings settings;
-    private final Streams text;
-    private final CellModel model;
-    private float[] state;
-    private int done;
-
-    Steps(ScratchSettings settings, int window, Corpus corpus) {
-      CellShape shape =
-          settings.shape(
-              RecurrentCell.lstm(Parts.NONE.with(PartKind.COPYING, window)),
-              NodeForm.HIGHWAY,
-              corpus);
-      CounterRandom random = new CounterRandom(1);
-      int batch = settings.sizes().batch();
-      this.settings = settings;
-      this.text = corpus.streams(Split.TRAIN, batch);
-      this.state = new float[batch * shape.sizes().state()];
-      this.model =
-          new CellModel(
-              shape,
-              batch,
-              settings.regularization(),
-              settings.method(),
-              SessionSettings.singleThreaded(),
-              random);
-      model.initialize(random, corpus::logFrequencies);
-    }
-
-    void next() {
-      int steps = settings.sizes().steps();
-      Minibatch minibatch = text.at(START + done * steps % (text.length() / 2), steps);
-      state = model.train(minibatch, state, settings.descent().learningRate(), done++).carry();
-    }
-
-    @Override
-    public void close() {
-      model.close();
-    }
   }
 }

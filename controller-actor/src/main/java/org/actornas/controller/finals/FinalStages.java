@@ -11,6 +11,7 @@ import org.actornas.controller.task.SearchEvent;
 import org.actornas.controller.task.StartingPoint;
 import org.actornas.controller.task.Subject;
 import org.actornas.controller.task.Task;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.SearchSettings;
@@ -75,7 +76,7 @@ public final class FinalStages {
                     plan ->
                         Finals.among(
                             different(),
-                            subject.startWith().stream().map(StartingPoint::trained).toList(),
+                            entrants(),
                             subject.finalsRules().yardstick().map(StartingPoint::architecture),
                             subject.objectives(),
                             plan,
@@ -94,6 +95,16 @@ public final class FinalStages {
                   begun.finish(trained, nextTask, subject.resultRules().failureIsDivergence()));
     }
     return Optional.empty();
+  }
+
+  /**
+   * The architectures that enter whatever their rank is. Only one model can keep the shared
+   * weights.
+   */
+  private List<Architecture> entrants() {
+    return pace.variants().lineup().continuation().isPresent()
+        ? List.of()
+        : subject.startWith().stream().map(StartingPoint::trained).toList();
   }
 
   /** With fixed weights, candidates with equal results are one model, of which the first enters. */

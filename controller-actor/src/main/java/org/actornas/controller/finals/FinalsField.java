@@ -86,7 +86,7 @@ final class FinalsField {
     all.addAll(models.subList(0, plan.finalists()));
     Trial first = all.get(0).trial();
     Trial yardstick = lineup.yardstick().map(first::with).orElse(first);
-    for (Variant variant : tried.ofYardstick(plan.finalists())) {
+    for (Variant variant : tried.ofYardstick(plan.yardsticks() == 0 ? 0 : plan.finalists())) {
       all.add(Finalist.entering(yardstick, true, Optional.of(variant)));
     }
     return new Finals.Snapshot(plan, all, List.of(), 0);

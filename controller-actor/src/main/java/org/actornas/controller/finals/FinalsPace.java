@@ -1,10 +1,12 @@
 package org.actornas.controller.finals;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.Share;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.Lineup;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.Effort;
@@ -96,6 +98,12 @@ public final class FinalsPace {
     double room = left / pace * (1 - share * (plan.halvings() - round));
     int last = Math.max(round, plan.halvings());
     double further = (room - turns(plan, last, done, done)) / turns(plan, last, 0, 1);
+    Optional<Lineup.Continuation> continuation = variants.lineup().continuation();
+    if (continuation.isPresent()) {
+      return plan.plus(
+          nextLease(plan, Math.min(continuation.get().longest() - done, Math.round(further)), left),
+          spent());
+    }
     // even a late winner gets some minibatches in which its learning rate falls to 0
     long total =
         done + Math.max(Math.max(done / 10, FinalsPlan.SHORTEST_ROUND), Math.round(further));
@@ -108,6 +116,21 @@ public final class FinalsPace {
       goal = isLast ? total : done + (total - done) / (round == 0 ? 8 : 2);
     }
     return plan.plus(new FinalsPlan.Stretch(goal, total), spent());
+  }
+
+  /**
+   * Plans a round of a winner that keeps the shared weights. It is a single lease, so that the plan
+   * follows the workers that come and go.
+   *
+   * @param further the minibatches for which there is time
+   */
+  private FinalsPlan.Stretch nextLease(FinalsPlan plan, long further, double left) {
+    long done = plan.goal(plan.rounds().size() - 1);
+    long rest = Math.max(FinalsPlan.SHORTEST_ROUND, further);
+    boolean isLast =
+        budget() == 0 || left <= LAST_ROUND * budget() || rest <= 2 * FinalsPlan.SHORTEST_ROUND;
+    long length = isLast ? rest : Math.max(FinalsPlan.SHORTEST_ROUND, rest / (done == 0 ? 8 : 2));
+    return new FinalsPlan.Stretch(done + Math.min(length, plan.lease()), done + rest);
   }
 
   /** The time that a worker needs for a minibatch. At first, the epochs give a guess. */

@@ -9,7 +9,6 @@ package org.actornas.controller.lease;
  * @param longestLease the most minibatches that a lease of an elastic team may grow to
  * @param compresses whether the rounds of an elastic team spare the network
  * @param weightsBytes the size of the shared weights; 0 if it is not known
- * @param perModel the most workers that train one model of the finals together
  */
 public record Team(
     int size,
@@ -18,13 +17,20 @@ public record Team(
     int longestLease,
     boolean compresses,
     long weightsBytes,
-    int perModel) {
+    PerModel perModel) {
+  /**
+   * The workers that train one model of the finals together.
+   *
+   * @param averagesGradients whether they average their gradients at every step, if that pays
+   */
+  public record PerModel(int most, boolean averagesGradients) {}
+
   /** Moving this many bytes takes a tenth of a second at 10 Gbit/s. */
   private static final long LARGE = 125_000_000;
 
   /** A team without compression, in whose finals each worker trains a model of its own. */
   public Team(int size, int limit, boolean usesRoundsAlone, int longestLease) {
-    this(size, limit, usesRoundsAlone, longestLease, false, 0, 1);
+    this(size, limit, usesRoundsAlone, longestLease, false, 0, new PerModel(1, false));
   }
 
   /** Whether moving the weights will take long. This counts only until it is measured. */
@@ -39,7 +45,7 @@ public record Team(
 
   /** The workers of each model, if this many workers and models take part in the finals. */
   public int perModelWith(int workers, int models) {
-    return Math.max(1, Math.min(perModel, sizeWith(workers) / Math.max(1, models)));
+    return Math.max(1, Math.min(perModel.most(), sizeWith(workers) / Math.max(1, models)));
   }
 
   /** Whether the team follows the workers that come and go. */

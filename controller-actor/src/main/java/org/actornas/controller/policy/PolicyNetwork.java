@@ -2,6 +2,7 @@ package org.actornas.controller.policy;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.actornas.controller.policy.PolicyTrainingGraph.Experience;
 import org.actornas.controller.policy.ReconstructionGraph.Reconstruction;
@@ -27,6 +28,13 @@ import org.tensorflow.op.Ops;
  * <p>Owns a graph and a session until it is closed.
  */
 public final class PolicyNetwork implements AutoCloseable {
+  /**
+   * The share of its range that the logit of a favoured choice begins with is tanh of this number.
+   */
+  private static final float FAVOUR = 0.9f;
+
+  private final float temperature;
+  private final int width;
   private final Graph graph;
   private final Session session;
   private final Variables variables;
@@ -50,6 +58,8 @@ public final class PolicyNetwork implements AutoCloseable {
     this.graph = graph;
     Ops tf = Ops.create(graph);
     DecisionLayout layout = new DecisionLayout(space);
+    this.temperature = settings.temperature();
+    this.width = layout.width();
     this.variables = new Variables(tf);
     PolicyVariables policy = PolicyVariables.add(variables, layout, settings.hidden());
     this.sampling = new SamplingGraph(tf, layout, settings, policy, random);
@@ -170,6 +180,19 @@ public final class PolicyNetwork implements AutoCloseable {
    */
   public List<SampledArchitecture> trace(List<Architecture> architectures) {
     return architectures.isEmpty() ? List.of() : training.trace(session, architectures);
+  }
+
+  /**
+   * Makes the first choices of an architecture likelier: six times as likely as any other, with the
+   * settings of ENAS.
+   */
+  public void favour(Architecture choices) {
+    Map<String, float[]> values = variables.read(session);
+    float[] bias = Objects.requireNonNull(values.get(PolicyVariables.OUTPUT_BIAS));
+    for (int step = 0; step < choices.size(); step++) {
+      bias[step * width + choices.decision(step)] = FAVOUR * temperature;
+    }
+    variables.write(session, values);
   }
 
   /** The number of applied updates. */

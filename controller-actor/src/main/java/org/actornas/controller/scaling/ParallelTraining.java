@@ -186,16 +186,21 @@ final class ParallelTraining implements Scaling {
         perModel = holders.size();
         log.teamsResized(perModel);
       }
+      int period =
+          team.perModel().averagesGradients()
+                  && teamLimit.allowsGradients()
+                  && plan.allowsGradients()
+              ? Share.EVERY_STEP
+              : period();
       if (team.isElastic()) {
-        teamLimit.leased(task, holders.size(), now);
+        teamLimit.leased(task, holders.size(), period, now);
         teamSpeeds.leased(task.id(), now);
       }
       closing.leased(leg, holders.size(), now);
       return holders.size() == 1
           ? List.of(leg.work())
           : IntStream.range(0, holders.size())
-              .<Work>mapToObj(
-                  part -> leg.work().sharedAs(new Share(part, holders.size(), period())))
+              .<Work>mapToObj(part -> leg.work().sharedAs(new Share(part, holders.size(), period)))
               .toList();
     }
     speeds.leased(task, holders.get(0), now);

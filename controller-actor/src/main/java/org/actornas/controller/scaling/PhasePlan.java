@@ -24,6 +24,9 @@ record PhasePlan(
   /** A lease should compute this many times as long as it moves weights. */
   private static final double COMPUTING_PER_TRANSFER = 4;
 
+  /** If a lease's transfer takes this many steps, the link is too slow to average gradients. */
+  private static final double MOST_STEPS_PER_TRANSFER = 2;
+
   /** A training step computes this many times as much as an evaluation. */
   private static final double EVALUATIONS_PER_STEP = 3;
 
@@ -112,5 +115,15 @@ record PhasePlan(
       }
     }
     return best;
+  }
+
+  /**
+   * Whether averaging at every step is worth a try. It moves four times the bytes of a compressed
+   * round.
+   */
+  boolean allowsGradients() {
+    return !team.isElastic()
+        || cost.stream()
+            .allMatch(usual -> usual.transfer() < MOST_STEPS_PER_TRANSFER * usual.perMinibatch());
   }
 }

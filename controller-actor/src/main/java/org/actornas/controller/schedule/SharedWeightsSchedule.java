@@ -25,6 +25,7 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.Lineup;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochSummary;
@@ -50,6 +51,9 @@ public final class SharedWeightsSchedule implements SearchSchedule {
    * follows.
    */
   private static final int PERCENT_BEFORE_FINALS = 25;
+
+  /** The percentage if the winner keeps the shared weights. */
+  private static final int PERCENT_BEFORE_CONTINUATION = 12;
 
   /** The percentage if only the derivation follows. */
   private static final int PERCENT_BEFORE_DERIVATION = 85;
@@ -98,7 +102,13 @@ public final class SharedWeightsSchedule implements SearchSchedule {
         new Spending(
             settings,
             subject.objectives(),
-            trainsFromScratch ? PERCENT_BEFORE_FINALS : PERCENT_BEFORE_DERIVATION);
+            continuation().isPresent()
+                ? PERCENT_BEFORE_CONTINUATION
+                : trainsFromScratch ? PERCENT_BEFORE_FINALS : PERCENT_BEFORE_DERIVATION);
+  }
+
+  private Optional<Lineup.Continuation> continuation() {
+    return subject.finalsRules().variants().lineup().continuation();
   }
 
   @Override
@@ -285,7 +295,12 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   public Next.Guidance guidance(Next.Sample sample) {
     if (sample.purpose() == Next.Purpose.CANDIDATES) {
       return Next.Guidance.beginningWith(
-          StartingPoint.architecturesOf(subject.named(), sample.count()));
+          Stream.concat(
+                  continuation().map(Lineup.Continuation::standard).stream(),
+                  StartingPoint.architecturesOf(subject.named(), sample.count()).stream())
+              .distinct()
+              .limit(sample.count())
+              .toList());
     }
     boolean leads = sample.purpose() == Next.Purpose.STEP && settings.hasFixedWeights();
     return Next.Guidance.beginningWith(

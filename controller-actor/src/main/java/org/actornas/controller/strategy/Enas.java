@@ -96,6 +96,11 @@ record Enas(PolicyNetwork policy, SearchSpace space, CounterRandom random)
   }
 
   @Override
+  public void favour(Architecture choices) {
+    policy.favour(choices);
+  }
+
+  @Override
   public long version() {
     return policy.version();
   }

@@ -104,6 +104,9 @@ public interface SearchStrategy extends AutoCloseable {
    */
   default void prepare(List<Architecture> remembered) {}
 
+  /** Lets an untrained policy prefer these first choices. Other strategies ignore them. */
+  default void favour(Architecture choices) {}
+
   /** The number of updates that the strategy has applied. */
   long version();
 

@@ -8,15 +8,24 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.IntStream;
+import org.actornas.controller.Cells;
 import org.actornas.controller.lease.Team;
 import org.actornas.protocol.ControllerProtocol;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Share;
+import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.Lineup;
 import org.actornas.runs.plan.Schedule;
+import org.actornas.runs.plan.Variant;
+import org.actornas.runs.plan.Variants;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,7 +36,10 @@ class JointFinalsTest {
   private static final Budget TRIALS =
       new Budget(1000, Duration.ZERO, OptionalDouble.empty(), false);
 
-  private static final Team ELASTIC = new Team(0, 0, true, 2, true, 0, 8);
+  private static final Team ELASTIC = new Team(0, 0, true, 2, true, 0, new Team.PerModel(8, false));
+
+  private static final Team WITH_GRADIENTS =
+      new Team(0, 0, true, 2, true, 0, new Team.PerModel(8, true));
 
   private static TimedTeam beforeFinals(Team rule, double... workers) {
     return new TimedTeam(1, rule, OptionalInt.empty(), TRIALS, Schedule.ALTERNATING, workers)
@@ -59,7 +71,7 @@ class JointFinalsTest {
 
   @Test
   void on_one_machine_the_parts_do_not_depend_on_the_speed_of_the_workers() {
-    Team fixed = new Team(4, 0, true, 2, true, 0, 8);
+    Team fixed = new Team(4, 0, true, 2, true, 0, new Team.PerModel(8, false));
 
     assertThat(beforeFinals(fixed, 1, 9, 2, 0.5).run(9).legs)
         .hasSize(12)
@@ -68,9 +80,23 @@ class JointFinalsTest {
 
   @Test
   void the_limits_on_a_model_and_on_training_at_once_hold() {
-    assertThat(parts(beforeFinals(new Team(0, 0, true, 2, true, 0, 2), 1, 1, 1, 1, 1, 1).run(9)))
+    assertThat(
+            parts(
+                beforeFinals(
+                        new Team(0, 0, true, 2, true, 0, new Team.PerModel(2, false)),
+                        1,
+                        1,
+                        1,
+                        1,
+                        1,
+                        1)
+                    .run(9)))
         .containsOnly(2);
-    assertThat(parts(beforeFinals(new Team(1, 1, true, 2, true, 0, 8), 1, 1, 1, 1).run(9)))
+    assertThat(
+            parts(
+                beforeFinals(
+                        new Team(1, 1, true, 2, true, 0, new Team.PerModel(8, false)), 1, 1, 1, 1)
+                    .run(9)))
         .containsOnly(1);
   }
 
@@ -176,5 +202,74 @@ class JointFinalsTest {
 
     assertThat(team.revoked.keySet()).hasSize(1).doesNotContain(victim);
     assertThat(team.core.status().standing().phase()).isEqualTo(Phase.DONE.label());
+  }
+
+  private static List<Integer> periods(TimedTeam team) {
+    return team.run(9).legs.stream()
+        .flatMap(work -> work.share().stream())
+        .map(Share::period)
+        .distinct()
+        .toList();
+  }
+
+  @Test
+  void teams_average_their_gradients_as_long_as_the_link_allows_it() {
+    TimedTeam slowed = beforeFinals(WITH_GRADIENTS, 1, 1, 1, 1);
+    slowed.meetings = Duration.ofSeconds(100);
+    TimedTeam slow =
+        new TimedTeam(
+            1, WITH_GRADIENTS, OptionalInt.empty(), TRIALS, Schedule.ALTERNATING, 1, 1, 1, 1);
+    slow.transfer = Duration.ofSeconds(3);
+
+    assertThat(periods(beforeFinals(WITH_GRADIENTS, 1, 1, 1, 1))).containsExactly(Share.EVERY_STEP);
+    assertThat(periods(slowed)).containsExactly(Share.EVERY_STEP, Share.SHORTEST_PERIOD);
+    assertThat(periods(slow)).containsExactly(Share.SHORTEST_PERIOD);
+  }
+
+  /** Searches for 10,000 seconds with leases of 100 minibatches, and keeps the shared weights. */
+  private static TimedTeam continuing(long longest) {
+    Architecture standard = Cells.cells(0, 1).get(0);
+    Lineup lineup =
+        new Lineup() {
+          @Override
+          public List<Trial> finalists(List<Trial> ranked) {
+            return ranked.subList(0, 1);
+          }
+
+          @Override
+          public Optional<Continuation> continuation() {
+            return Optional.of(new Continuation(standard, longest));
+          }
+        };
+    return new TimedTeam(
+        99,
+        WITH_GRADIENTS,
+        OptionalInt.empty(),
+        new Budget(0, Duration.ofSeconds(10_000), OptionalDouble.empty(), false),
+        Schedule.ALTERNATING,
+        new Variants(List.of(new Variant(0, standard.size(), List.of())), 1, 0, lineup),
+        1,
+        1,
+        1,
+        1);
+  }
+
+  @Test
+  void a_winner_that_trains_on_ends_in_time_and_takes_in_late_workers() {
+    TimedTeam team = continuing(Long.MAX_VALUE);
+    team.after(3000 * SECOND, () -> team.kill("w1"));
+    team.after(9700 * SECOND, () -> IntStream.range(0, 3).forEach(any -> team.join(1)));
+
+    assertThat(parts(team.run(100))).startsWith(2).contains(1).endsWith(3);
+    assertThat(team.trainedAt.get(team.epochs.size() - 1)).isBetween(1000 * SECOND, 1400 * SECOND);
+    assertThat(team.now).isBetween(9_800 * SECOND, 10_000 * SECOND);
+  }
+
+  @Test
+  void a_winner_that_trains_on_ends_early_on_a_short_text() {
+    assertThat(continuing(700).run(100).legs)
+        .last()
+        .extracting(Work.TrainFromScratch::until)
+        .isEqualTo(700L);
   }
 }

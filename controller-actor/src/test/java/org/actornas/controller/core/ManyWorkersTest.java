@@ -19,8 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An epoch has 240 s of training and 96 s of evaluations. */
 class ManyWorkersTest {
-  private static final Team LARGE = new Team(0, 0, false, 40, true, 1L << 30, 1);
-  private static final Team SMALL = new Team(0, 0, false, 2, true, 1000, 1);
+  private static final Team LARGE =
+      new Team(0, 0, false, 40, true, 1L << 30, new Team.PerModel(1, false));
+  private static final Team SMALL =
+      new Team(0, 0, false, 2, true, 1000, new Team.PerModel(1, false));
 
   private static TimedTeam team(Team rule, int workers) {
     double[] speeds = new double[workers];
@@ -86,7 +88,10 @@ class ManyWorkersTest {
   void rounds_are_compressed_from_the_first_lease_on_but_never_those_of_one_worker() {
     assertThat(team(SMALL, 2).run(1).training).allMatch(Work.TrainShared::compressed);
     assertThat(team(SMALL, 1).run(1).training).noneMatch(Work.TrainShared::compressed);
-    assertThat(team(new Team(2, 0, true, 2, true, 1000, 1), 2).run(1).training)
+    assertThat(
+            team(new Team(2, 0, true, 2, true, 1000, new Team.PerModel(1, false)), 2)
+                .run(1)
+                .training)
         .noneMatch(Work.TrainShared::compressed);
   }
 
@@ -114,7 +119,8 @@ class ManyWorkersTest {
 
   @Test
   void the_last_round_of_a_phase_waits_for_workers_that_were_slow_before() {
-    TimedTeam team = team(new Team(0, 0, false, 60, true, 1L << 30, 1), 4);
+    TimedTeam team =
+        team(new Team(0, 0, false, 60, true, 1L << 30, new Team.PerModel(1, false)), 4);
     team.transfer = Duration.ofSeconds(20);
     team.slowDown("w3", 1.4);
     team.run(1).slowDown("w3", 1.1);

@@ -110,6 +110,17 @@ final class TimedTeam {
       Budget budget,
       Schedule schedule,
       double... workers) {
+    this(epochCount, team, stepsPerUpdate, budget, schedule, Variants.NONE, workers);
+  }
+
+  TimedTeam(
+      int epochCount,
+      Team team,
+      OptionalInt stepsPerUpdate,
+      Budget budget,
+      Schedule schedule,
+      Variants variants,
+      double... workers) {
     boolean overlaps = schedule == Schedule.OVERLAPPED;
     SearchSettings search =
         new SearchSettings(
@@ -135,7 +146,7 @@ final class TimedTeam {
                         .filter(any -> !budget.equals(Budget.NONE)),
                     List.of(),
                     ResultRules.USUAL,
-                    new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
+                    new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), variants)),
                 new LeaseDesk.Rules("", Duration.ofHours(1), team, 3, 5),
                 new ControllerSettings.Checkpoints(Duration.ofHours(1), Duration.ofHours(2)),
                 Optional.empty()),

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.actornas.controller.CellSpace;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.runs.plan.AuxiliaryTask;
@@ -358,5 +359,18 @@ class PolicyNetworkTest {
 
   private static List<Architecture> architectures(List<SampledArchitecture> samples) {
     return samples.stream().map(SampledArchitecture::architecture).toList();
+  }
+
+  @Test
+  void an_untrained_policy_prefers_the_favoured_choices_and_leaves_the_others_open() {
+    try (PolicyNetwork network = Policies.network(SETTINGS, 3, 1)) {
+      network.favour(Architecture.of(2, 0, 3));
+
+      float[] logs =
+          network.trace(List.of(Architecture.of(2, 0, 3, 1, 1))).get(0).logProbabilities();
+
+      assertThat(IntStream.range(0, 5).mapToDouble(step -> Math.exp(logs[step])).toArray())
+          .containsExactly(new double[] {0.67, 1, 0.67, 0.5, 0.25}, within(0.02));
+    }
   }
 }

@@ -327,6 +327,7 @@ final class TrainCommand implements Callable<Integer> {
       return; // the options repair or replace the stored configuration
     }
     if (stored.problem() instanceof RecurrentProblem
+        && !stored.recipe().keepsWeights()
         && trained.isPresent()
         && stored.model().hidden() != trained.getAsInt()) {
       err.printf(

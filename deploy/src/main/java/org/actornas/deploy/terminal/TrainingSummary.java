@@ -13,6 +13,7 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.recurrent.corpus.Quality;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.BitsPerByte;
 import org.actornas.recurrent.scratch.EndReason;
@@ -86,7 +87,11 @@ public record TrainingSummary(
 
   private List<String> doubts() {
     return Stream.of(
-            quality(), Optional.ofNullable(result.unknownWords()).flatMap(UnknownWords::warning))
+            Optional.of(
+                    "The model contains its training text, so share it only with those who may read the text.")
+                .filter(any -> cell.parts().size(PartKind.LOOKUP) > 0),
+            quality(),
+            Optional.ofNullable(result.unknownWords()).flatMap(UnknownWords::warning))
         .flatMap(Optional::stream)
         .toList();
   }

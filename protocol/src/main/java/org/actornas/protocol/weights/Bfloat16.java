@@ -1,5 +1,7 @@
 package org.actornas.protocol.weights;
 
+import java.util.List;
+
 /**
  * Packs numbers into 16 bits each, two in a float, so that they take half the bytes on the network.
  * The format is bfloat16: it has the range of a float, and eight significant bits.
@@ -22,6 +24,25 @@ public final class Bfloat16 {
       packed[i / 2] = Float.intBitsToFloat(rounded(values[i]) | (second >>> Short.SIZE));
     }
     return packed;
+  }
+
+  /** Returns the mean of equally long packed arrays, packed again. */
+  public static float[] mean(List<float[]> all) {
+    float[] high = new float[all.get(0).length];
+    float[] low = new float[high.length];
+    for (float[] packed : all) {
+      for (int i = 0; i < high.length; i++) {
+        int bits = Float.floatToRawIntBits(packed[i]);
+        high[i] += Float.intBitsToFloat(bits & HIGH);
+        low[i] += Float.intBitsToFloat(bits << Short.SIZE);
+      }
+    }
+    float share = 1f / all.size();
+    for (int i = 0; i < high.length; i++) {
+      high[i] =
+          Float.intBitsToFloat(rounded(share * high[i]) | (rounded(share * low[i]) >>> Short.SIZE));
+    }
+    return high;
   }
 
   /** Rounds a tie to the even neighbour, so that sums have no bias. */

@@ -14,6 +14,9 @@ import java.util.Arrays;
 @SuppressWarnings("ArrayRecordComponent") // the array never changes once it is in a delta
 public record BlockDelta(
     BlockName name, long baseVersion, float[] values, int columns, boolean compressed) {
+  /** The name under which a team averages the gradient of its whole model. */
+  public static final BlockName GRADIENT = new BlockName("nas:gradient");
+
   public BlockDelta(BlockName name, long baseVersion, float[] values, int columns) {
     this(name, baseVersion, values, columns, false);
   }

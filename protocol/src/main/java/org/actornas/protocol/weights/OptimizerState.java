@@ -11,6 +11,10 @@ public record OptimizerState(List<BlockValue> moments, Trend trend) {
   /** The state before the first round. */
   public static final OptimizerState NEW = new OptimizerState(List.of(), Trend.NEW);
 
+  /** The state of an optimizer that applies each round as it is. */
+  public static final OptimizerState WITHOUT_MOMENTUM =
+      new OptimizerState(List.of(), new Trend(Double.NaN, Double.NaN, Double.NaN, 0, 0));
+
   public OptimizerState {
     moments = List.copyOf(moments);
   }

@@ -33,6 +33,11 @@ public interface Supernet {
    */
   StreamCursor start(int id);
 
+  /** Whether the finalists begin with the shared weights, and not from scratch. */
+  default boolean isInherited() {
+    return false;
+  }
+
   /** The largest size of a cursor's {@code carry}, in bytes. */
   long cursorBytes();
 

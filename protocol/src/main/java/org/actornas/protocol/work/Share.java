@@ -6,22 +6,35 @@ package org.actornas.protocol.work;
  * them take the place of a single worker's.
  *
  * @param part the number of the worker, from 0. The first one also measures and saves the model
- * @param period the steps between two averages
+ * @param period the steps between two averages, or {@link #EVERY_STEP}
  */
 public record Share(int part, int parts, int period) {
-  /** The fewest steps between two averages. With fewer, a GPU would mostly copy weights. */
+  /** The period of workers that average their gradients, and not the changes of their weights. */
+  public static final int EVERY_STEP = 1;
+
+  /**
+   * The fewest steps between two averages of weights. With fewer, a GPU would mostly copy weights.
+   */
   public static final int SHORTEST_PERIOD = 20;
 
   /** The share of a single worker's steps that no number of workers saves. */
   private static final double SERIAL = 0.2;
 
+  private static final double SERIAL_WITH_GRADIENTS = 0.07;
+
   /** The steps of each of this many workers, as a share of a single worker's. */
   public static double cost(int parts) {
-    return parts == 1 ? 1 : SERIAL + (1 - SERIAL) / parts;
+    return cost(parts, SHORTEST_PERIOD);
+  }
+
+  /** The {@link #cost(int)} with any period. */
+  public static double cost(int parts, int period) {
+    double serial = period == EVERY_STEP ? SERIAL_WITH_GRADIENTS : SERIAL;
+    return parts == 1 ? 1 : serial + (1 - serial) / parts;
   }
 
   /** The steps that this worker takes in place of a single worker's. */
   public long steps(long alone) {
-    return Math.min(alone, Math.max(1, Math.round(cost(parts) * (double) alone)));
+    return Math.min(alone, Math.max(1, Math.round(cost(parts, period) * (double) alone)));
   }
 }

@@ -210,6 +210,23 @@ public sealed interface Work {
           : this;
     }
 
+    /**
+     * Returns the work of a model that takes this many minibatches, at least 1, for each planned
+     * one.
+     */
+    public TrainFromScratch stretched(double factor) {
+      return new TrainFromScratch(
+          architectures,
+          name,
+          yardstick,
+          restarts,
+          Math.round(factor * from),
+          Math.round(factor * until),
+          Math.round(factor * total),
+          settings,
+          share);
+    }
+
     /** The factor by which the restarts have lowered the learning rate. */
     public float rateFactor() {
       return List.of(1f, 1f / 2, 1f / 8, 1f / 64).get(restarts);

@@ -2,6 +2,8 @@ package org.actornas.recurrent.cell;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.actornas.recurrent.form.Activation;
@@ -113,6 +115,18 @@ public final class ArchitectureInput implements Wiring {
   @Override
   public List<List<Integer>> groups() {
     return IntStream.range(0, nodes).mapToObj(List::of).toList();
+  }
+
+  @Override
+  public Map<Integer, Operand<TFloat32>> parents(Ops tf, int node) {
+    Map<Integer, Operand<TFloat32>> all = new TreeMap<>();
+    for (int parent = 0; parent < node; parent++) {
+      all.put(
+          parent,
+          tf.dtypes.cast(
+              tf.math.equal(parents.each().get(node - 1), tf.constant(parent)), TFloat32.class));
+    }
+    return all;
   }
 
   @Override

@@ -2,6 +2,7 @@ package org.actornas.recurrent.cell;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.actornas.recurrent.cell.TimeLoop.LoopVariable;
@@ -45,11 +46,13 @@ final class BackwardPass {
    *
    * @param matrices the gradients of the matrices of nodes 0 to N-1, [H, C] each
    * @param projection the gradient of the input projection {@code x_t W_x + b}, [T*B, C]
+   * @param layer the gradients of any {@link ResidualLayer}, by name
    */
   record Gradients(
       List<Operand<TFloat32>> matrices,
       Operand<TFloating> projection,
-      List<StateFactor.Gradients> factors) {}
+      List<StateFactor.Gradients> factors,
+      Map<String, Operand<TFloat32>> layer) {}
 
   /**
    * @param dStates the gradients that the hidden states h_1 to h_T receive from the softmax and the
@@ -156,7 +159,7 @@ final class BackwardPass {
         matrices.put(nodes.get(i), ofNodes.get(i));
       }
     }
-    return new Gradients(List.copyOf(matrices.values()), copies.get(0), factors);
+    return new Gradients(List.copyOf(matrices.values()), copies.get(0), factors, Map.of());
   }
 
   /** Returns whether a product whose result has this shape transposes an operand at no cost. */

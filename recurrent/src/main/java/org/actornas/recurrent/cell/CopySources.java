@@ -40,7 +40,11 @@ record CopySources(Operand<TInt32> recent, Operand<TInt32> tokens, Operand<TInt3
 
   @Override
   public Optional<Mixture> mixture(
-      Ops tf, CellWeights weights, TextInput text, Operand<TFloat32> outputs) {
+      Ops tf,
+      CellWeights weights,
+      TextInput text,
+      Operand<TFloat32> outputs,
+      Optional<Mixture> before) {
     return Optional.of(new Copying(tf, weights, text, this, outputs));
   }
 

@@ -3,6 +3,7 @@ package org.actornas.recurrent.cell;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.actornas.recurrent.form.PartKind;
 import org.tensorflow.Operand;
@@ -49,11 +50,6 @@ public final class Copying implements Mixture {
       List.of(4f, -1f, 2f, 2f, 1f, 0.5f, 0.25f, 0.25f, 0.25f, 0.25f, 0f, -1.5f, 0f);
 
   private static final int FEATURES = PRIOR.size() - 1;
-
-  /** The score of a source that does not exist. */
-  private static final float NEVER = -1e4f;
-
-  private static final float LEAST_PROBABILITY = 1e-30f;
 
   private final Ops tf;
   private final TextInput text;
@@ -180,6 +176,12 @@ public final class Copying implements Mixture {
   }
 
   @Override
+  public Operand<TFloat32> logMass() {
+    return tf.math.neg(
+        tf.math.log(tf.math.add(rows(first(shares, 1), 1), tf.constant(LEAST_PROBABILITY))));
+  }
+
+  @Override
   public Targets ofTargets(Operand<TFloat32> own) {
     return new MixedTargets(own);
   }
@@ -216,9 +218,12 @@ public final class Copying implements Mixture {
 
     /** The gradient of a source's score is its share minus its part of p. */
     @Override
-    public Gradients gradients(Operand<TFloat32> factor) {
+    public Gradients gradients(Operand<TFloat32> factor, Optional<Operand<TFloat32>> dLogMass) {
       Operand<TFloat32> ofTarget = tf.math.mul(given, tf.math.reciprocal(p));
-      List<Output<TFloat32>> dScores = split(tf.math.sub(shares, ofTarget), 1, MATCHES);
+      List<Operand<TFloat32>> dScores =
+          dLogMass
+              .map(dMass -> withMass(ofTarget, byStream(factor, 1), byStream(dMass, 1)))
+              .orElseGet(() -> List.copyOf(split(tf.math.sub(shares, ofTarget), 1, MATCHES)));
       Operand<TFloat32> dQuery =
           tf.math.add(
               ofEachInput(dScores.get(1), matchKeys, false),
@@ -228,13 +233,30 @@ public final class Copying implements Mixture {
               dScores.get(0),
               ofEachInput(dScores.get(1), features, false),
               first(dQuery, embedding));
-      Operand<TFloat32> dz = tf.math.mul(rows(dHeads, PRIOR.size() + embedding), factor);
+      Operand<TFloat32> dRows = rows(dHeads, PRIOR.size() + embedding);
+      Operand<TFloat32> dz = dLogMass.isPresent() ? dRows : tf.math.mul(dRows, factor);
       return new Gradients(
           tf.math.mul(rows(first(ofTarget, 1), 1), factor),
+          Optional.empty(),
           tf.linalg.matMul(dz, matrix, MatMul.transposeB(true)),
           Map.of(
               WEIGHTS, tf.linalg.matMul(outputs, dz, MatMul.transposeA(true)),
               BIAS, tf.reduceSum(dz, tf.constant(0))));
+    }
+
+    /**
+     * Returns the gradients of the scores, with the factor applied. The mass grows with each score
+     * by its share, and falls with s.
+     */
+    private List<Operand<TFloat32>> withMass(
+        Operand<TFloat32> ofTarget, Operand<TFloat32> factor, Operand<TFloat32> dMass) {
+      List<Output<TFloat32>> parts =
+          split(
+              tf.math.sub(
+                  tf.math.mul(shares, tf.math.add(factor, dMass)), tf.math.mul(ofTarget, factor)),
+              1,
+              MATCHES);
+      return List.of(tf.math.sub(parts.get(0), dMass), parts.get(1), parts.get(2));
     }
   }
 
@@ -251,9 +273,8 @@ public final class Copying implements Mixture {
     return Factors.batchProduct(tf, left, right, transposed);
   }
 
-  /** Converts [T*B, n] to [B, T, n]. */
   private Operand<TFloat32> byStream(Operand<TFloat32> rows, int columns) {
-    return tf.linalg.transpose(text.byStep(tf, rows, columns), tf.array(1, 0, 2));
+    return text.byStream(tf, rows, columns);
   }
 
   /** Converts [B, T, n] to [T*B, n]. */

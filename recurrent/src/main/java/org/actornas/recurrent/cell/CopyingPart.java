@@ -1,6 +1,7 @@
 package org.actornas.recurrent.cell;
 
 import java.util.List;
+import org.actornas.recurrent.corpus.Corpus;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
@@ -33,7 +34,8 @@ final class CopyingPart extends PartModel {
   }
 
   @Override
-  PartInput exported(Ops tf, Operand<TFloat32> text, Operand<TInt32> steps, int window) {
+  PartInput exported(
+      Ops tf, Operand<TFloat32> text, Operand<TInt32> steps, int window, Corpus corpus) {
     return CopySources.inGraph(tf, text, steps, window);
   }
 

@@ -48,6 +48,11 @@ public final class FixedArchitecture implements Wiring {
     return groups;
   }
 
+  @Override
+  public Map<Integer, Operand<TFloat32>> parents(Ops tf, int node) {
+    return Map.of(cell.parent(node), tf.constant(1f));
+  }
+
   private int parentOf(int group) {
     return cell.parent(groups.get(group).get(0));
   }

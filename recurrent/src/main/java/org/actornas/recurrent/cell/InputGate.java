@@ -3,6 +3,7 @@ package org.actornas.recurrent.cell;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
@@ -42,7 +43,8 @@ final class InputGate extends PartModel {
   }
 
   @Override
-  PartInput exported(Ops tf, Operand<TFloat32> text, Operand<TInt32> steps, int size) {
+  PartInput exported(
+      Ops tf, Operand<TFloat32> text, Operand<TInt32> steps, int size, Corpus corpus) {
     return new Steepness(tf.constant(STEEPNESS));
   }
 

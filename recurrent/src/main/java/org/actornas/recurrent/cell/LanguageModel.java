@@ -1,6 +1,11 @@
 package org.actornas.recurrent.cell;
 
 import java.util.List;
+import java.util.Optional;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.tensorflow.Operand;
+import org.tensorflow.types.TFloat32;
 
 /**
  * A language model built on a recurrent cell. The embedding maps each token to an input x_t, from
@@ -16,6 +21,9 @@ public final class LanguageModel {
   private final Recurrence recurrence;
   private final Prediction.OuterLayers layers;
 
+  /**
+   * @param wiring that of the cell, which is the {@link ResidualLayer} of an LSTM
+   */
   public LanguageModel(
       GraphScope scope,
       WeightsShape shape,
@@ -24,15 +32,7 @@ public final class LanguageModel {
       Wiring wiring) {
     this.shape = shape;
     this.weights = weights;
-    MatrixAxis columns = MatrixAxis.columns(scope.tf());
-    List<GroupMatrix> matrices =
-        wiring.groups().stream()
-            .map(
-                group ->
-                    columns.join(
-                        group.stream().map(weights.matrices()::get).map(scope::factor).toList()))
-            .map(sideBySide -> new GroupMatrix(scope, sideBySide, shape.hidden()))
-            .toList();
+    Wiring first = shape.isLstm() ? new FixedArchitecture(RecurrentCell.of(0)) : wiring;
     this.recurrence =
         new Recurrence(
             scope,
@@ -40,13 +40,40 @@ public final class LanguageModel {
             shape.memory(),
             new NodeEquations(shape.nodeForm()),
             StateScaling.of(shape.normalization(), maxHiddenNorm),
-            wiring,
-            matrices);
+            first,
+            grouped(scope, first, weights.matrices(), shape.hidden()));
+    Optional<Recurrence> residual =
+        Optional.of(shape.layerUnits())
+            .filter(units -> units > 0)
+            .map(
+                units ->
+                    new Recurrence(
+                        scope,
+                        units,
+                        false,
+                        new NodeEquations(NodeForm.HIGHWAY),
+                        new HiddenNormClip(maxHiddenNorm),
+                        wiring,
+                        grouped(
+                            scope,
+                            wiring,
+                            ResidualLayer.matrices(scope.tf(), weights, wiring),
+                            units)));
     this.layers =
         new Prediction.OuterLayers(
             scope.factor(weights.input()),
+            residual,
             weights.projection().map(scope::factor),
             SoftmaxLoss.Layer.of(scope, weights.decoder(), weights.softmaxBias()));
+  }
+
+  private static List<GroupMatrix> grouped(
+      GraphScope scope, Wiring wiring, List<Operand<TFloat32>> matrices, int hidden) {
+    MatrixAxis columns = MatrixAxis.columns(scope.tf());
+    return wiring.groups().stream()
+        .map(group -> columns.join(group.stream().map(matrices::get).map(scope::factor).toList()))
+        .map(sideBySide -> new GroupMatrix(scope, sideBySide, hidden))
+        .toList();
   }
 
   /** Applies the model to a text, without dropout. */

@@ -1,6 +1,7 @@
 package org.actornas.recurrent.cell;
 
 import java.util.List;
+import java.util.Map;
 import org.actornas.recurrent.cell.TimeLoop.LoopVariable;
 import org.actornas.recurrent.form.Activation;
 import org.tensorflow.Operand;
@@ -116,7 +117,8 @@ final class LstmPass implements Unrolling {
     return new BackwardPass.Gradients(
         List.of(Factors.product(outer, parents, dProjection)),
         dProjection,
-        previousState.gradients(outer, read, back, dRead));
+        previousState.gradients(outer, read, back, dRead),
+        Map.of());
   }
 
   private <T extends TType> Operand<T> all(TimeLoop in, Operand<T> matrix) {

@@ -1,11 +1,26 @@
 package org.actornas.recurrent.cell;
 
 import java.util.Map;
+import java.util.Optional;
 import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
 
 /** A layer that mixes the model's own prediction with other probabilities of the next token. */
 interface Mixture {
+  /** The score of a source that does not exist. */
+  float NEVER = -1e4f;
+
+  float LEAST_PROBABILITY = 1e-30f;
+
+  /**
+   * Returns the logarithm of the weight of all sources, if the model's own softmax has the weight
+   * 1: [T*B, 1]. The next mixture gives this one that score, so that the sources of both compete as
+   * in one softmax.
+   */
+  default Operand<TFloat32> logMass() {
+    throw new UnsupportedOperationException("this mixture must be the last one");
+  }
+
   /**
    * Mixes the probabilities of all tokens.
    *
@@ -33,18 +48,21 @@ interface Mixture {
      * Backpropagates through the mixture.
      *
      * @param factor a factor on each target's loss: a scalar, or [T*B, 1]
+     * @param dLogMass the gradient of the {@link #logMass}, if the next mixture has read it
      */
-    Gradients gradients(Operand<TFloat32> factor);
+    Gradients gradients(Operand<TFloat32> factor, Optional<Operand<TFloat32>> dLogMass);
   }
 
   /**
    * The gradients of a mixture.
    *
    * @param ownShare the factor on each target's gradient in the prediction so far, [T*B, 1]
+   * @param logMass the gradient of the previous mixture's {@link Mixture#logMass}, [T*B, 1]
    * @param outputs the gradient of o, [T*B, H]
    */
   record Gradients(
       Operand<TFloat32> ownShare,
+      Optional<Operand<TFloat32>> logMass,
       Operand<TFloat32> outputs,
       Map<String, Operand<TFloat32>> weights) {}
 }

@@ -82,8 +82,13 @@ public final class Optimizer {
    * @param norm the gradient's norm before clipping, a scalar
    * @param applied whether the weights change, a scalar
    * @param updates the operations that update the weights
+   * @param gradients the gradient of each variable. A run may feed others in their place
    */
-  record Step(Operand<TFloat32> norm, Operand<TBool> applied, List<Op> updates) {}
+  record Step(
+      Operand<TFloat32> norm,
+      Operand<TBool> applied,
+      List<Op> updates,
+      List<Operand<TFloat32>> gradients) {}
 
   /**
    * Builds an update step, which changes the weights only if the loss and the gradient's norm are
@@ -101,7 +106,10 @@ public final class Optimizer {
     // All updates depend on the switch's true branch, so a non-finite step skips them.
     SwitchCond<TFloat32> rate = tf.switchCond(learningRate, finite);
     return new Step(
-        norm, finite, updates.stream().map(update -> update.of(rate.outputTrue(), clip)).toList());
+        norm,
+        finite,
+        updates.stream().map(update -> update.of(rate.outputTrue(), clip)).toList(),
+        List.copyOf(gradients));
   }
 
   /** Returns the global L2 norm of all gradients. */

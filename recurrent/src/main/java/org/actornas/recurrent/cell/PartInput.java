@@ -31,9 +31,14 @@ interface PartInput {
    * Builds the layer on the prediction, if the part has one.
    *
    * @param outputs o, [T*B, H]
+   * @param before the layer that gives the prediction so far, unless the softmax does
    */
   default Optional<Mixture> mixture(
-      Ops tf, CellWeights weights, TextInput text, Operand<TFloat32> outputs) {
+      Ops tf,
+      CellWeights weights,
+      TextInput text,
+      Operand<TFloat32> outputs,
+      Optional<Mixture> before) {
     return Optional.empty();
   }
 }

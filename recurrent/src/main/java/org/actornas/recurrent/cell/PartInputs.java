@@ -1,11 +1,14 @@
 package org.actornas.recurrent.cell;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
@@ -22,35 +25,31 @@ import org.tensorflow.types.TInt32;
 public final class PartInputs {
   private final Map<PartKind, PartInput> inputs = new EnumMap<>(PartKind.class);
 
-  private PartInputs(Parts parts, BiFunction<PartModel, Integer, PartInput> input) {
-    parts.sizes().forEach((part, size) -> inputs.put(part, input.apply(PartModel.of(part), size)));
+  private PartInputs(Parts parts, BiFunction<PartKind, Integer, PartInput> input) {
+    parts.sizes().forEach((part, size) -> inputs.put(part, input.apply(part, size)));
   }
 
   /** Creates placeholders for the parts of a graph. */
   static PartInputs create(Ops tf, Parts parts) {
-    return new PartInputs(parts, (part, size) -> part.fed(tf));
+    return new PartInputs(parts, (part, size) -> PartModel.of(part).fed(tf));
   }
 
   /**
    * Computes the tensors in the graph.
    *
-   * @param text the {@linkplain PartModel#remembered(Parts) remembered} tokens and the inputs, as
-   *     ids plus 1: [B, K+T]
+   * @param text gives a part's {@linkplain PartModel#remembered(Parts) remembered} tokens and the
+   *     inputs, as ids plus 1: [B, K+T]
    * @param steps T, a scalar
    */
   public static PartInputs exported(
-      Ops tf, Parts parts, Operand<TFloat32> text, Operand<TInt32> steps) {
-    int remembered = PartModel.remembered(parts);
+      Ops tf,
+      Parts parts,
+      Function<PartKind, Operand<TFloat32>> text,
+      Operand<TInt32> steps,
+      Corpus corpus) {
     return new PartInputs(
         parts,
-        (part, size) -> {
-          int older = remembered - part.remembered(size);
-          return part.exported(
-              tf,
-              older == 0 ? text : tf.slice(text, tf.array(0, older), tf.array(-1, -1)),
-              steps,
-              size);
-        });
+        (part, size) -> PartModel.of(part).exported(tf, text.apply(part), steps, size, corpus));
   }
 
   void feed(Feeds feeds, Shard shard, Minibatch minibatch, Parts used, int vocabulary) {
@@ -61,5 +60,16 @@ public final class PartInputs {
   /** Builds the layers that the parts have at one place of the model. */
   <T> List<T> layers(Function<PartInput, Optional<T>> atPlace) {
     return inputs.values().stream().flatMap(input -> atPlace.apply(input).stream()).toList();
+  }
+
+  /** Builds the layers on the prediction, of which each mixes the result of the one before. */
+  List<Mixture> mixtures(Ops tf, CellWeights weights, TextInput text, Operand<TFloat32> outputs) {
+    Deque<Mixture> mixtures = new ArrayDeque<>();
+    for (PartInput input : inputs.values()) {
+      input
+          .mixture(tf, weights, text, outputs, Optional.ofNullable(mixtures.peekLast()))
+          .ifPresent(mixtures::add);
+    }
+    return List.copyOf(mixtures);
   }
 }

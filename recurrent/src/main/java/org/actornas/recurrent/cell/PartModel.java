@@ -1,6 +1,10 @@
 package org.actornas.recurrent.cell;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.tensorflow.Operand;
@@ -17,6 +21,8 @@ public abstract class PartModel {
   public enum Place {
     /** The part is a {@link StateFactor}. */
     STATE,
+    /** The part is the {@link ResidualLayer}. */
+    OUTPUT,
     /** The part is a {@link Mixture}. */
     PREDICTION
   }
@@ -25,8 +31,8 @@ public abstract class PartModel {
    * The part in {@code model.py}.
    *
    * @param constants lines at the top of the file
-   * @param expression the part's result. In it, {@code %s} stands for the previous state or for the
-   *     log probabilities, as the place says
+   * @param expression the part's result. In it, {@code %s} stands for the previous state, the
+   *     output or the log probabilities, as the place says
    * @param templates the resources with further methods of the class {@code Model}
    */
   public record Torch(
@@ -38,15 +44,37 @@ public abstract class PartModel {
     return switch (part) {
       case GATE -> new InputGate();
       case COPYING -> new CopyingPart();
+      case LOOKUP -> new LookupPart();
+      case LAYER -> new LayerPart();
     };
   }
 
-  /** The number of last tokens that the state of an exported model holds for its parts, K. */
-  public static int remembered(Parts parts) {
-    return parts.sizes().entrySet().stream()
-        .mapToInt(part -> of(part.getKey()).remembered(part.getValue()))
-        .max()
-        .orElse(0);
+  /**
+   * Returns how many last tokens the state of an exported model holds for each part, in the order
+   * of the state. Each part has its own, so that a sampler can clear the window of copying, which
+   * comes last.
+   */
+  public static Map<PartKind, Integer> remembered(Parts parts) {
+    Map<PartKind, Integer> tokens = new TreeMap<>(Comparator.reverseOrder());
+    parts.sizes().forEach((part, size) -> tokens.put(part, of(part).remembered(size)));
+    tokens.values().removeIf(count -> count == 0);
+    return tokens;
+  }
+
+  /** The size of the state of an exported model. */
+  public static int exportedState(WeightsShape shape) {
+    return remembered(shape.parts()).values().stream().reduce(shape.state(), Integer::sum);
+  }
+
+  /** Returns the arrays that an exported model has besides its weights, by name. */
+  public static Map<String, int[]> dataOf(Parts parts, Corpus corpus) {
+    Map<String, int[]> arrays = new TreeMap<>();
+    parts.sizes().keySet().forEach(part -> arrays.putAll(of(part).data(corpus)));
+    return arrays;
+  }
+
+  Map<String, int[]> data(Corpus corpus) {
+    return Map.of();
   }
 
   /** The number of last tokens that this part reads. */
@@ -68,7 +96,8 @@ public abstract class PartModel {
    * @param text the last tokens that this part reads and the inputs, as ids plus 1: [B, K+T]
    * @param steps T, a scalar
    */
-  abstract PartInput exported(Ops tf, Operand<TFloat32> text, Operand<TInt32> steps, int size);
+  abstract PartInput exported(
+      Ops tf, Operand<TFloat32> text, Operand<TInt32> steps, int size, Corpus corpus);
 
   public abstract Torch torch(int size);
 }

@@ -36,10 +36,12 @@ public final class Prediction {
    * The weights before and after the recurrence, as factors.
    *
    * @param input the matrix W_x, [E, C]
+   * @param residual the cell of any {@link ResidualLayer}
    * @param projection the matrix P, [H, E]
    */
   record OuterLayers(
       Operand<TFloating> input,
+      Optional<Recurrence> residual,
       Optional<Operand<TFloating>> projection,
       SoftmaxLoss.Layer softmax) {}
 
@@ -65,10 +67,7 @@ public final class Prediction {
         new PreviousState(
             dropout.state() == null ? null : recurrence.transpose(dropout.state()),
             text.parts().layers(part -> part.factor(recurrence, weights, text, words)));
-    this.forward =
-        shape.isLstm()
-            ? new LstmPass(recurrence, text, projection, previous)
-            : new ForwardPass(recurrence, text, projection, previous);
+    this.forward = unrolled(previous);
     this.states = forward.states();
     this.outputs =
         TextInput.rows(tf, DropoutInput.apply(tf, states, dropout.output()), shape.hidden());
@@ -79,7 +78,21 @@ public final class Prediction {
             .map(matrix -> Factors.product(tf, outputFactor, matrix))
             .orElse(outputs);
     this.softmax = new SoftmaxLoss(scope, layers.softmax(), read, text.targets());
-    this.mixtures = text.parts().layers(part -> part.mixture(tf, weights, text, outputs));
+    this.mixtures = text.parts().mixtures(tf, weights, text, outputs);
+  }
+
+  private Unrolling unrolled(PreviousState previous) {
+    if (layers.residual().isPresent()) {
+      int ofLstm = 2 * shape.hidden();
+      return new ResidualLayer(
+          layers.residual().get(),
+          weights,
+          text.ofLayer(tf, ofLstm, -1),
+          new LstmPass(recurrence, text.ofLayer(tf, 0, ofLstm), projection, previous));
+    }
+    return shape.isLstm()
+        ? new LstmPass(recurrence, text, projection, previous)
+        : new ForwardPass(recurrence, text, projection, previous);
   }
 
   /**
@@ -115,9 +128,7 @@ public final class Prediction {
   /** Returns the log probability of each possible next token, [B, T, V]. */
   public Operand<TFloat32> logProbabilities() {
     Operand<TFloat32> mixed =
-        tf.linalg.transpose(
-            text.byStep(tf, tf.nn.logSoftmax(softmax.logits()), shape.vocabulary()),
-            tf.array(1, 0, 2));
+        text.byStream(tf, tf.nn.logSoftmax(softmax.logits()), shape.vocabulary());
     for (Mixture mixture : mixtures) {
       mixed = mixture.logProbabilities(mixed, shape.vocabulary());
     }
@@ -155,10 +166,12 @@ public final class Prediction {
     List<Mixture.Targets> mixed = mixed(p);
     List<Mixture.Gradients> gradients = new ArrayList<>();
     Operand<TFloat32> factor = share;
+    Optional<Operand<TFloat32>> dLogMass = Optional.empty();
     for (Mixture.Targets targets : mixed) {
-      Mixture.Gradients own = targets.gradients(factor);
+      Mixture.Gradients own = targets.gradients(factor, dLogMass);
       gradients.add(own);
       factor = own.ownShare();
+      dLogMass = own.logMass();
     }
     return new Loss(
         softmax.withGradients(tf.math.mul(mixed.get(0).total(), share), p, factor), gradients);
@@ -191,6 +204,7 @@ public final class Prediction {
     }
     Operand<TFloat32> dStates = statesGradient(dOutputs, penalties.times(fraction));
     BackwardPass.Gradients cell = forward.gradients(dStates);
+    dFurther.putAll(cell.layer());
     Operand<TFloating> dz = cell.projection(); // [T*B, C]
     Operand<TFloat32> dWords = // dx = dz W_x^T
         Factors.product(tf, dz, layers.input(), MatMul.transposeB(true));

@@ -80,4 +80,23 @@ public record TextInput(
   static <T extends TType> Operand<T> rows(Ops tf, Operand<T> matrices, int columns) {
     return tf.reshape(matrices, tf.constant(new int[] {-1, columns}));
   }
+
+  /** Converts [T*B, columns] to [B, T, columns]. */
+  Operand<TFloat32> byStream(Ops tf, Operand<TFloat32> rows, int columns) {
+    return tf.linalg.transpose(byStep(tf, rows, columns), tf.array(1, 0, 2));
+  }
+
+  /**
+   * Returns the input of one layer, whose state is a range of the columns. A size of -1 takes the
+   * rest.
+   */
+  TextInput ofLayer(Ops tf, int from, int size) {
+    return new TextInput(
+        shape,
+        steps,
+        tokens,
+        targets,
+        tf.slice(carry, tf.array(0, from), tf.array(-1, size)),
+        parts);
+  }
 }

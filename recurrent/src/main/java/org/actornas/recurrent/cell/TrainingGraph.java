@@ -107,20 +107,9 @@ public final class TrainingGraph {
    */
   public TrainingStep train(
       Feeds run, Minibatch minibatch, float[] state, Parts used, float rate, long counter) {
-    TextInput.check(minibatch, state, shape.state());
-    if (minibatch.batch() != batch) {
-      throw new IllegalArgumentException(
-          "the minibatch has %d streams. Training takes %d.".formatted(minibatch.batch(), batch));
-    }
-    replicas.forEach(replica -> replica.text().feed(run, replica.shard(), minibatch, state, used));
-    feedMasks(run, minibatch, counter);
-    run.scalar(learningRate, rate)
-        .fetch(loss)
-        .fetch(descent.norm())
-        .fetch(descent.applied())
-        .fetch(carry);
-    descent.updates().forEach(run::target);
-    try (Result result = run.run()) {
+    feed(run, minibatch, state, used, counter);
+    run.fetch(loss).fetch(descent.norm()).fetch(descent.applied()).fetch(carry);
+    try (Result result = descend(run, rate)) {
       boolean applied = ((TBool) result.get(2)).getBoolean();
       return new TrainingStep(
           Feeds.scalar(result, 0),
@@ -128,6 +117,69 @@ public final class TrainingGraph {
           applied,
           applied ? Feeds.array(result, 3) : new float[state.length]);
     }
+  }
+
+  /** The gradient of a minibatch, which has not changed the weights yet. */
+  public final class Gradient {
+    private final List<Shape> shapes = new ArrayList<>();
+    private final List<float[]> values = new ArrayList<>();
+    private final float ownLoss;
+    private final float[] state;
+
+    private Gradient(Result result) {
+      this.ownLoss = Feeds.scalar(result, 0);
+      this.state = Feeds.array(result, 1);
+      for (int i = 2; i < result.size(); i++) {
+        shapes.add(result.get(i).shape());
+        values.add(Feeds.array(result, i));
+      }
+    }
+
+    /** An array for each variable. The caller may overwrite them before the {@link #step}. */
+    public List<float[]> values() {
+      return values;
+    }
+
+    /**
+     * Changes the weights. The loss has no say, so that all workers with this gradient do the same.
+     */
+    public TrainingStep step(Feeds run, float rate) {
+      for (int i = 0; i < values.size(); i++) {
+        run.array(descent.gradients().get(i), shapes.get(i), values.get(i));
+      }
+      try (Result result =
+          descend(run.scalar(loss, 0f).fetch(descent.norm()).fetch(descent.applied()), rate)) {
+        boolean applied = ((TBool) result.get(1)).getBoolean();
+        return new TrainingStep(
+            ownLoss, Feeds.scalar(result, 0), applied, applied ? state : new float[state.length]);
+      }
+    }
+  }
+
+  /** Does the first half of {@link #train}. */
+  public Gradient gradient(
+      Feeds run, Minibatch minibatch, float[] state, Parts used, long counter) {
+    feed(run, minibatch, state, used, counter);
+    run.fetch(loss).fetch(carry);
+    descent.gradients().forEach(run::fetch);
+    try (Result result = run.run()) {
+      return new Gradient(result);
+    }
+  }
+
+  private Result descend(Feeds run, float rate) {
+    descent.updates().forEach(run::target);
+    return run.scalar(learningRate, rate).run();
+  }
+
+  private void feed(Feeds run, Minibatch minibatch, float[] state, Parts used, long counter) {
+    TextInput.check(minibatch, state, shape.state());
+    if (minibatch.batch() != batch) {
+      throw new IllegalArgumentException(
+          "the minibatch has %d streams. Training takes %d.".formatted(minibatch.batch(), batch));
+    }
+    replicas.forEach(replica -> replica.text().feed(run, replica.shard(), minibatch, state, used));
+    feedMasks(run, minibatch, counter);
   }
 
   private void feedMasks(Feeds run, Minibatch minibatch, long counter) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 
@@ -155,12 +156,17 @@ public record WeightsShape(
 
   /** The number of values that a stream carries from one time step to the next. */
   public int state() {
-    return isLstm || memory() ? 2 * hidden : hidden;
+    return (isLstm || memory() ? 2 * hidden : hidden) + layerUnits();
+  }
+
+  /** The units of the {@link ResidualLayer}, R; 0 if there is none. */
+  public int layerUnits() {
+    return parts().size(PartKind.LAYER) == 0 ? 0 : (hidden + 2) / 3;
   }
 
   /** The size of the state that the architectures of shared weights pass to each other. */
   public int sharedState() {
-    return parts().lstm() ? 2 * hidden : state();
+    return parts().lstm() ? asLstm().state() : state();
   }
 
   /** Names the first block that would have more values than an array can hold, if there is one. */

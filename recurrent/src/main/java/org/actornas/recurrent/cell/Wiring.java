@@ -1,8 +1,10 @@
 package org.actornas.recurrent.cell;
 
 import java.util.List;
+import java.util.Map;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.tensorflow.Operand;
+import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 
 /** Supplies each node's parent and activation to the TensorFlow graph. */
@@ -17,6 +19,12 @@ public sealed interface Wiring permits ArchitectureInput, FixedArchitecture {
    * previous hidden state. Every later group takes its input from a node in an earlier group.
    */
   List<List<Integer>> groups();
+
+  /**
+   * Returns the parents that a node may have, each with a scalar: 1 if the node reads it, or else
+   * 0.
+   */
+  Map<Integer, Operand<TFloat32>> parents(Ops tf, int node);
 
   /** Returns the node values of one time step, which are empty at first. */
   Values values(TimeLoop loop);

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.zip.Deflater;
 import org.actornas.checkpoint.Sha256;
 import org.actornas.protocol.status.UnknownWords;
+import org.jspecify.annotations.Nullable;
 
 /** A text as token ids: a vocabulary and three splits. Immutable. */
 public final class Corpus {
@@ -43,6 +44,8 @@ public final class Corpus {
 
   /** The token frequencies of each split, indexed by token id. */
   private final Map<Split, int[]> counts = new EnumMap<>(Split.class);
+
+  private @Nullable TextIndex index;
 
   /**
    * The tokens of a split and where they come from.
@@ -273,7 +276,15 @@ public final class Corpus {
    * Returns the tokens of a split as {@code batch} parallel streams. The split must be long enough.
    */
   public Streams streams(Split split, int batch) {
-    return new Streams(tokens(split), batch);
+    return new Streams(tokens(split), batch, this, split == Split.TRAIN);
+  }
+
+  /** Returns the index of the training split. The first call builds it. */
+  public synchronized TextIndex index() {
+    if (index == null) {
+      index = new TextIndex(tokens(Split.TRAIN), vocabulary().size(), TextIndex.MOST_TOKENS);
+    }
+    return index;
   }
 
   /**

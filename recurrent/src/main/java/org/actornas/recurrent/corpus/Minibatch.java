@@ -14,13 +14,23 @@ import java.nio.IntBuffer;
  */
 @SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies
 public record Minibatch(int steps, int batch, int[] inputs, int[] targets, History history) {
-  /** The tokens before the first input of each stream. */
+  /** The text that a model may read besides the inputs. */
   @FunctionalInterface
   public interface History {
     /**
      * Returns the text before a stream, which ends just before its first input. Do not change it.
      */
     IntBuffer of(int stream);
+
+    /** Returns the index of the training text, in which a model may look up its contexts. */
+    default TextIndex index() {
+      throw new IllegalStateException("this text belongs to no corpus, so it has no index");
+    }
+
+    /** Returns the place of a stream's first input in the training text, if it is from there. */
+    default int place(int stream) {
+      return TextIndex.ELSEWHERE;
+    }
   }
 
   /** A minibatch at the beginning of a text. */

@@ -5,6 +5,7 @@ import java.util.AbstractList;
 import java.util.List;
 import java.util.function.IntBinaryOperator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A text that is divided into B contiguous streams of equal length, which are read in parallel. The
@@ -19,6 +20,8 @@ public final class Streams {
   private final int batch;
   private final int tokensPerStream; // L
   private final IntBinaryOperator history; // its length, by stream and position
+  private final @Nullable Corpus corpus;
+  private final boolean isTraining;
 
   /**
    * @param tokens the token ids; the caller must not modify the array afterwards
@@ -27,10 +30,28 @@ public final class Streams {
    *     an input and a target
    */
   public Streams(int[] tokens, int batch) {
-    this(tokens, batch, (stream, position) -> stream * (tokens.length / batch) + position);
+    this(tokens, batch, null, false);
   }
 
-  private Streams(int[] tokens, int batch, IntBinaryOperator history) {
+  /**
+   * @param corpus has the training text that a model may look up
+   * @param isTraining whether the tokens are that text
+   */
+  Streams(int[] tokens, int batch, @Nullable Corpus corpus, boolean isTraining) {
+    this(
+        tokens,
+        batch,
+        corpus,
+        isTraining,
+        (stream, position) -> stream * (tokens.length / batch) + position);
+  }
+
+  private Streams(
+      int[] tokens,
+      int batch,
+      @Nullable Corpus corpus,
+      boolean isTraining,
+      IntBinaryOperator history) {
     if (batch < 1 || tokens.length / batch < 2) {
       throw new IllegalArgumentException(
           "%d tokens are too few for %d streams. Each needs two or more."
@@ -40,11 +61,13 @@ public final class Streams {
     this.batch = batch;
     this.tokensPerStream = tokens.length / batch;
     this.history = history;
+    this.corpus = corpus;
+    this.isTraining = isTraining;
   }
 
   /** Returns these streams as separate texts, whose history begins with their own first token. */
   public Streams apart() {
-    return new Streams(tokens, batch, (stream, position) -> position);
+    return new Streams(tokens, batch, corpus, isTraining, (stream, position) -> position);
   }
 
   /**
@@ -54,6 +77,8 @@ public final class Streams {
     return new Streams(
         tokens,
         batch,
+        corpus,
+        isTraining,
         (stream, position) ->
             (int) Math.min(position, (position + (long) stream * period / batch) % period));
   }
@@ -109,12 +134,31 @@ public final class Streams {
         targets[step * batch + stream] = tokens[from + step + 1];
       }
     }
-    return new Minibatch(taken, batch, inputs, targets, stream -> before(stream, position));
+    return new Minibatch(taken, batch, inputs, targets, new Before(position));
   }
 
-  private IntBuffer before(int stream, int position) {
-    int length = history.applyAsInt(stream, position);
-    return IntBuffer.wrap(tokens, stream * tokensPerStream + position - length, length).slice();
+  private final class Before implements Minibatch.History {
+    private final int position;
+
+    Before(int position) {
+      this.position = position;
+    }
+
+    @Override
+    public IntBuffer of(int stream) {
+      int length = history.applyAsInt(stream, position);
+      return IntBuffer.wrap(tokens, stream * tokensPerStream + position - length, length).slice();
+    }
+
+    @Override
+    public TextIndex index() {
+      return corpus == null ? Minibatch.History.super.index() : corpus.index();
+    }
+
+    @Override
+    public int place(int stream) {
+      return isTraining ? stream * tokensPerStream + position : TextIndex.ELSEWHERE;
+    }
   }
 
   /** The number of minibatches in one pass. */

@@ -20,7 +20,7 @@ public final class CellDot {
     if (!cell.parts().equals(Parts.NONE)) {
       addModel(ModelGraph.of(cell), dot);
     }
-    if (!cell.parts().lstm()) {
+    if (cell.parts().hasCell()) {
       addNodes(cell, dot);
     }
     return dot.append("}\n").toString();

@@ -40,8 +40,21 @@ record ModelGraph(List<Box> boxes, List<Edge> edges) {
             ? graph.add(new Box("gate", 0, 2, "gate", "", Palette.PURPLE), state, embedding)
             : state;
     graph.edges.add(new Edge(read, cell));
-    Box softmax = graph.add(new Box("softmax", 1, 3, "softmax", "", Palette.WHITE), cell);
-    Box next = graph.add(new Box("next", 1, 4, "next token", "", Palette.WHITE), softmax);
+    Box output =
+        parts.size(PartKind.LAYER) > 0
+            ? graph.add(
+                new Box(
+                    "layer", 1, 3, "residual cell", "its nodes are on the right", Palette.PURPLE),
+                cell)
+            : cell;
+    int row = output.row() + 1;
+    Box softmax = graph.add(new Box("softmax", 1, row, "softmax", "", Palette.WHITE), output);
+    Box mixed =
+        parts.size(PartKind.LOOKUP) > 0
+            ? graph.addLookup(parts.size(PartKind.LOOKUP), softmax)
+            : softmax;
+    Box next =
+        graph.add(new Box("next", 1, mixed.row() + 1, "next token", "", Palette.WHITE), mixed);
     if (parts.size(PartKind.COPYING) > 0) {
       String length =
           String.format(Locale.ROOT, "the last %,d tokens", parts.size(PartKind.COPYING));
@@ -49,12 +62,19 @@ record ModelGraph(List<Box> boxes, List<Edge> edges) {
           graph.add(new Box("window", 2, 1, "memory of tokens", length, Palette.YELLOW), token);
       Box copying =
           graph.add(
-              new Box("copying", 2, 3, "copying", "matches, recent tokens", Palette.PURPLE),
+              new Box("copying", 2, row, "copying", "matches, recent tokens", Palette.PURPLE),
               window,
-              cell);
-      graph.edges.add(new Edge(copying, next));
+              output);
+      graph.edges.add(new Edge(copying, mixed.equals(softmax) ? next : mixed));
     }
     return graph;
+  }
+
+  private Box addLookup(int matches, Box softmax) {
+    int row = softmax.row() + 1;
+    Box text = add(new Box("text", 0, row, "training text", "part of the model", Palette.YELLOW));
+    return add(
+        new Box("lookup", 1, row, "lookup", matches + " matches", Palette.PURPLE), softmax, text);
   }
 
   private Box add(Box box, Box... inputs) {

@@ -10,10 +10,10 @@ record ModelSvg(RecurrentCell model, Svg svg) {
   private static final int ROW = 78;
   private static final int MARGIN = 20;
 
-  /** Draws the model, and on its right the nodes of its cell unless it has an LSTM. */
+  /** Draws the model, and on its right the nodes of its cell if it has one. */
   void drawBeside(CellSvg cell) {
     ModelGraph graph = ModelGraph.of(model);
-    boolean hasNodes = !model.parts().lstm();
+    boolean hasNodes = model.parts().hasCell();
     double width =
         graph.boxes().stream().mapToDouble(ModelSvg::x).max().orElseThrow()
             + BOX_WIDTH / 2.0

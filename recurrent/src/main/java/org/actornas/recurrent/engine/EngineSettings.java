@@ -3,14 +3,14 @@ package org.actornas.recurrent.engine;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.ModelSettings;
-import org.actornas.recurrent.recipe.PartsCost;
+import org.actornas.recurrent.recipe.TimeCharge;
 
 /**
  * The settings of a worker's engine.
  *
  * @param model the sizes of the shared model and of its training minibatches
  * @param evaluationStreams the number of parallel streams in a validation minibatch
- * @param scoringStreams the number of parallel streams used to score the whole validation split
+ * @param scoring how the final candidates are scored
  * @param evaluatesChoices whether an evaluation also computes a gradient for each possible choice.
  *     Some strategies need these gradients
  * @param sharesDepth whether the minibatches take turns with the depths of a cell
@@ -19,16 +19,23 @@ public record EngineSettings(
     ModelSettings model,
     Cells cells,
     int evaluationStreams,
-    int scoringStreams,
+    Scoring scoring,
     boolean evaluatesChoices,
     Reward reward,
     boolean sharesDepth) {
+  /**
+   * The text on which final candidates are scored.
+   *
+   * @param streams the number of parallel streams of the validation split
+   * @param minibatches the most that are read of them
+   */
+  public record Scoring(int streams, int minibatches) {}
 
   /**
    * The reward in a controller step is the scale divided by the perplexity, and less for a slow
    * model.
    */
-  public record Reward(float scale, PartsCost cost) {
+  public record Reward(float scale, TimeCharge cost) {
     /** A perplexity of NaN counts as infinite. */
     double of(RecurrentCell cell, double perplexity) {
       return Double.isNaN(perplexity) ? 0 : scale / (perplexity * cost.handicap(cell));

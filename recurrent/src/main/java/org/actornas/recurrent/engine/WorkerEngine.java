@@ -10,7 +10,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Outcome;
@@ -26,9 +25,8 @@ import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.DeviceDeltas;
-import org.actornas.recurrent.model.SharedModel;
+import org.actornas.recurrent.model.SharedNetwork;
 import org.actornas.recurrent.speed.TimeCost;
-import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.engine.Engine;
 
 /**
@@ -40,8 +38,7 @@ public final class WorkerEngine implements Engine {
 
   private final EngineSettings settings;
 
-  private final SessionSettings session;
-  private final SharedModel model;
+  private final SharedNetwork model;
   private final int steps;
   private final int hidden;
   private final Streams training;
@@ -52,10 +49,8 @@ public final class WorkerEngine implements Engine {
   private final Optional<TimeCost> time;
 
   /**
-   * Builds the model.
-   *
    * @param corpus the corpus, which must be long enough for a minibatch
-   * @param random a generator with the run's seed
+   * @param model the engine closes it
    * @param progress a counter of processed tokens, which shows that a long task is advancing
    * @param scratch trains from scratch
    * @param time empty if the time per token does not count
@@ -63,35 +58,34 @@ public final class WorkerEngine implements Engine {
   public WorkerEngine(
       EngineSettings settings,
       Corpus corpus,
-      SessionSettings session,
-      CounterRandom random,
+      SharedNetwork model,
       AtomicLong progress,
       BiFunction<Work.TrainFromScratch, Listener, Outcome.Evaluated> scratch,
       Optional<TimeCost> time) {
     this.time = time;
     this.scratch = scratch;
     this.settings = settings;
-    this.session = session;
+
     this.steps = settings.model().steps();
     this.hidden = settings.model().shape().sharedState();
     this.training = corpus.streams(Split.TRAIN, settings.model().batch());
     this.validation = corpus.streams(Split.VALID, settings.evaluationStreams());
-    this.scoring = corpus.streams(Split.VALID, settings.scoringStreams());
+    this.scoring = corpus.streams(Split.VALID, settings.scoring().streams());
     this.progress = progress;
-    this.model = new SharedModel(settings.model(), session, random);
+    this.model = model;
   }
 
   @Override
   public void install(List<BlockValue> blocks) {
-    blocks.forEach(block -> model.write(block.name(), block.values()));
+    model.write(blocks);
   }
 
   @Override
   public Training train(Work.TrainShared work, List<BlockValue> base, Listener listener) {
-    if (!session.device().isGpu()) {
-      return advance(work, trainMinibatches(work, listener), base, model::read);
+    if (model.deviceDeltas().isEmpty()) {
+      return advance(work, trainMinibatches(work, listener), base, model.reader());
     }
-    DeviceDeltas deltas = model.deltas();
+    DeviceDeltas deltas = model.deviceDeltas().orElseThrow();
     base.forEach(block -> deltas.mark(block.name()));
     return Training.of(
         work,
@@ -103,7 +97,8 @@ public final class WorkerEngine implements Engine {
   private Outcome.Trained trainMinibatches(Work.TrainShared work, Listener listener) {
     StreamCursor cursor = work.cursor();
     int position = cursor.position();
-    float[] carry = cursor.carry().length == 0 ? zeroState(training) : cursor.carry();
+    float[] resumed = model.resume(cursor.carry());
+    float[] carry = resumed.length == 0 ? zeroState(training) : resumed;
     double lossSum = 0;
     int dropped = 0;
     long step = work.firstStep();
@@ -134,7 +129,7 @@ public final class WorkerEngine implements Engine {
       }
       progress.addAndGet((long) training.batch() * steps);
     }
-    StreamCursor next = new StreamCursor(cursor.id(), position, carry);
+    StreamCursor next = new StreamCursor(cursor.id(), position, model.suspend(carry));
     return new Outcome.Trained(lossSum / (minibatches - dropped), minibatches, dropped, next);
   }
 
@@ -193,13 +188,17 @@ public final class WorkerEngine implements Engine {
   public Outcome.Evaluated score(Work.Score work, long weightsVersion, Listener listener) {
     List<RecurrentCell> cells = work.architectures().stream().map(settings.cells()::cell).toList();
     List<float[]> carries = new ArrayList<>(Collections.nCopies(cells.size(), zeroState(scoring)));
-    List<Minibatch> text = scoring.pass(steps);
+    List<Minibatch> text =
+        scoring
+            .pass(steps)
+            .subList(0, Math.min(settings.scoring().minibatches(), scoring.minibatchCount(steps)));
+    int[] lengths = text.stream().mapToInt(minibatch -> minibatch.targets().length).toArray();
     Race race =
         new Race(
             cells.stream()
                 .mapToDouble(cell -> time.map(cost -> cost.handicap(cell)).orElse(0.0))
                 .toArray(),
-            text.stream().mapToInt(minibatch -> minibatch.targets().length).toArray());
+            lengths);
     long tokens = 0;
     boolean isNearlyDone = false;
     for (List<Integer> round = race.round(); !round.isEmpty(); round = race.round()) {
@@ -226,7 +225,9 @@ public final class WorkerEngine implements Engine {
     return new Outcome.Evaluated(
         IntStream.range(0, cells.size())
             .mapToObj(
-                cell -> unrewarded(cells.get(cell), Math.exp(race.loss(cell) / scoring.targets())))
+                cell ->
+                    unrewarded(
+                        cells.get(cell), Math.exp(race.loss(cell) / IntStream.of(lengths).sum())))
             .toList(),
         tokens / cells.size(),
         weightsVersion);

@@ -41,12 +41,12 @@ import org.actornas.protocol.architecture.InvalidArchitectureException;
  * contradicts the other values.
  *
  * <p>Each {@link PartKind} adds a key, such as {@code "copying" : 1600}. An LSTM has {@code "lstm"
- * : true}, no nodes and no decisions.
+ * : true}, and only the nodes and decisions of its residual layer.
  */
 public record ArchitectureJson(RecurrentCell architecture, NodeForm nodeForm) {
   private static final int VERSION = 1;
 
-  /** An LSTM has no nodes, so it has one description whatever their form is. */
+  /** An LSTM has no nodes but those of a residual layer, which are highway nodes. */
   public ArchitectureJson {
     nodeForm = architecture.parts().lstm() ? NodeForm.HIGHWAY : nodeForm;
   }
@@ -88,7 +88,7 @@ public record ArchitectureJson(RecurrentCell architecture, NodeForm nodeForm) {
 
   private ObjectNode tree() {
     Parts parts = architecture.parts();
-    int nodes = parts.lstm() ? 0 : architecture.nodes();
+    int nodes = parts.hasCell() ? architecture.nodes() : 0;
     ObjectNode tree =
         MAPPER.valueToTree(
             new Keys(
@@ -136,7 +136,7 @@ public record ArchitectureJson(RecurrentCell architecture, NodeForm nodeForm) {
     Parts parts = new Parts(file.path(Parts.LSTM).asBoolean(), sizes);
     ArchitectureJson read =
         new ArchitectureJson(
-            parts.lstm()
+            !parts.hasCell()
                 ? RecurrentCell.lstm(parts)
                 : new RecurrentCell(
                     Architecture.of(decisions),

@@ -3,7 +3,9 @@ package org.actornas.recurrent.form;
 import static java.util.stream.Collectors.joining;
 
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.actornas.protocol.architecture.Architecture;
 
 /**
  * A cell that was read from a text.
@@ -15,6 +17,8 @@ public record ArchitectureText(RecurrentCell architecture, Optional<NodeForm> no
 
   /** The plus before a part. That before a digit is a sign. */
   private static final Pattern PLUS = Pattern.compile("\\+(?=\\s*\\p{L})");
+
+  private static final Pattern LAYER = Pattern.compile("(?is)layer[\\s=]+(\\d.*)");
 
   /** A byte order mark, and the mark with which DOS programs end a file. */
   private static final String INVISIBLE = "[\\uFEFF\\x1A]";
@@ -45,13 +49,16 @@ public record ArchitectureText(RecurrentCell architecture, Optional<NodeForm> no
         pieces[0].strip().equalsIgnoreCase(Parts.LSTM)
             ? new ArchitectureText(RecurrentCell.lstm(Parts.NONE), Optional.empty())
             : inAnyForm(pieces[0]);
-    Parts parts = alone.architecture.parts();
+    RecurrentCell model = alone.architecture;
     for (int i = 1; i < pieces.length; i++) {
-      parts = parts.plus(pieces[i]);
+      Matcher layer = LAYER.matcher(pieces[i].strip());
+      model =
+          layer.matches() && model.parts().size(PartKind.LAYER) == 0
+              ? model.withLayer(Architecture.parse(layer.group(1)))
+              : new RecurrentCell(
+                  model.architecture(), model.output(), model.parts().plus(pieces[i]));
     }
-    return new ArchitectureText(
-        new RecurrentCell(alone.architecture.architecture(), alone.architecture.output(), parts),
-        alone.nodeForm);
+    return new ArchitectureText(model, alone.nodeForm);
   }
 
   private static ArchitectureText inAnyForm(String cell) {

@@ -36,4 +36,10 @@ public record Cells(int nodes, NodeForm nodeForm, CellOutput output, Layout layo
   public String json(Architecture architecture) {
     return new ArchitectureJson(cell(architecture), nodeForm).text().strip();
   }
+
+  /** Returns the LSTM with all additions of the layout, and a residual layer of N nodes. */
+  public RecurrentCell largest() {
+    return RecurrentCell.lstm(layout.sharedParts())
+        .withLayer(Architecture.of(new int[2 * nodes - 1]));
+  }
 }

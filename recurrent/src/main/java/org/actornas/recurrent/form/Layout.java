@@ -17,6 +17,16 @@ public sealed interface Layout permits PaperLayout, PartsLayout {
     return PartsLayout.COPYING_AND_GATE;
   }
 
+  /** The decisions of the additions to one LSTM: its parts, and a cell as a residual layer. */
+  static Layout ofAdditions(boolean hasLookup) {
+    return PartsLayout.additions(hasLookup);
+  }
+
+  /** The model that is good on most texts, if the layout has a default. */
+  default Optional<RecurrentCell> standard() {
+    return Optional.empty();
+  }
+
   /**
    * Decisions that come before those of the cell.
    *

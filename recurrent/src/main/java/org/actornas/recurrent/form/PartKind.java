@@ -22,7 +22,17 @@ public enum PartKind {
    */
   COPYING(
       "that copies from its last %,d tokens",
-      Optional.of(new Size("window", "tokens", 32, 25_600, 1600)));
+      Optional.of(new Size("window", "tokens", 32, 25_600, 1600))),
+
+  /** The model copies from its training text, which it therefore contains. */
+  LOOKUP(
+      "that looks up %,d matches in its training text",
+      Optional.of(new Size("size", "matches", 2, 1024, 256))),
+
+  /** A cell follows the LSTM as a residual layer. The size is its number of nodes. */
+  LAYER(
+      "that has a %d-node cell as a residual layer",
+      Optional.of(new Size("depth", "nodes", 1, RecurrentCell.MAX_NODES, 1)));
 
   /** The size that follows a part's name, as in {@code copying 1600}. */
   record Size(String name, String unit, int least, int most, int example) {}
@@ -91,7 +101,7 @@ public enum PartKind {
 
   /** The key of the size in the HTTP API. */
   String key() {
-    return size.map(Size::name).orElse(label());
+    return this == COPYING ? "window" : label();
   }
 
   /** Returns a size as the choice of a decision. */
@@ -102,6 +112,9 @@ public enum PartKind {
 
   /** Shows in a message how the part is written. */
   String example() {
+    if (this == LAYER) {
+      return "a cell such as 'layer 0 0 1'";
+    }
     return size.map(of -> "a %s such as '%s'".formatted(of.name(), text(of.example())))
         .orElse("'" + label() + "'");
   }

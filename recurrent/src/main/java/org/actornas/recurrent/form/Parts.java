@@ -46,6 +46,11 @@ public record Parts(boolean lstm, Map<PartKind, Integer> sizes) {
     return new Parts(lstm, other);
   }
 
+  /** Whether the model has a cell, in place of the LSTM or as its residual layer. */
+  public boolean hasCell() {
+    return !lstm || size(PartKind.LAYER) > 0;
+  }
+
   public Parts withLstm() {
     return new Parts(true, sizes);
   }
@@ -58,7 +63,7 @@ public record Parts(boolean lstm, Map<PartKind, Integer> sizes) {
   Parts plus(String text) {
     for (PartKind part : PartKind.values()) {
       OptionalInt named = part.read(text.strip().toLowerCase(Locale.ROOT));
-      if (named.isPresent() && size(part) == 0) {
+      if (named.isPresent() && size(part) == 0 && part != PartKind.LAYER) {
         return with(part, named.getAsInt());
       }
     }
@@ -68,7 +73,7 @@ public record Parts(boolean lstm, Map<PartKind, Integer> sizes) {
                 text.strip(),
                 Stream.of(PartKind.values())
                     .map(PartKind::example)
-                    .collect(Collectors.joining(" and "))));
+                    .collect(Collectors.joining(", "))));
   }
 
   /** The text that follows the cell; empty without parts. */
@@ -78,7 +83,10 @@ public record Parts(boolean lstm, Map<PartKind, Integer> sizes) {
 
   /** The words that follow "an LSTM" or "a cell"; empty without parts. */
   String phrases() {
-    return joined(" ", PartKind::phrase);
+    String all = joined(" ", PartKind::phrase);
+    int first = all.indexOf(" that ") + 1;
+    return all.substring(0, first)
+        + all.substring(first).replace(" that ", ", and ").replaceAll(", and (?=.*, and )", ", ");
   }
 
   private String joined(String beforeEach, BiFunction<PartKind, Integer, String> words) {

@@ -2,6 +2,7 @@ package org.actornas.recurrent.form;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,26 +17,54 @@ import org.actornas.protocol.architecture.SearchSpace;
 
 /**
  * The decisions of cells with parts: one for each part, then {@code recurrence}, and then those of
- * a cell of N nodes. The recurrence is the LSTM or the number of nodes. The decisions of further
- * nodes are inactive.
+ * a cell of N nodes. The recurrence is the LSTM or the number of nodes. If all models have the
+ * LSTM, the decision is called {@code layer}, and the cell is a residual layer. The decisions of
+ * further nodes are inactive.
  *
  * <p>Stored runs hold the indices of decisions and choices. So a released layout never changes, and
  * a new part comes with a new layout.
  *
  * @param description lists the decisions before those of the cell, for a report
+ * @param standard the default model, if all models are additions to the LSTM
  */
-public record PartsLayout(List<Offer> offers, String description) implements Layout {
+public record PartsLayout(List<Offer> offers, String description, Optional<RecurrentCell> standard)
+    implements Layout {
   static final PartsLayout COPYING_AND_GATE =
       new PartsLayout(
           List.of(
               new Offer(PartKind.COPYING, List.of(0, 400, 1600, 6400)),
               new Offer(PartKind.GATE, List.of(0, 1))),
-          "the window of copying, the gate, and the LSTM or the number of nodes");
+          "the window of copying, the gate, and the LSTM or the number of nodes",
+          Optional.empty());
 
   private static final int FEWEST_TYPED = 10;
 
   /** A part, and the sizes among which a search chooses. */
   public record Offer(PartKind part, List<Integer> sizes) {}
+
+  /**
+   * Without the lookup, its decision stays with one choice, so that all others keep their places.
+   * Copying is the second decision, which is always 0 in a cell, so that typed decisions differ
+   * from a cell's.
+   */
+  static PartsLayout additions(boolean hasLookup) {
+    List<Offer> offers = new ArrayList<>(COPYING_AND_GATE.offers);
+    Collections.reverse(offers);
+    offers.add(new Offer(PartKind.LOOKUP, hasLookup ? List.of(0, 64, 256, 1024) : List.of(0)));
+    Parts usual =
+        Parts.NONE
+            .with(PartKind.GATE, 1)
+            .with(PartKind.COPYING, 6400)
+            .with(PartKind.LOOKUP, hasLookup ? 256 : 0);
+    return new PartsLayout(
+        List.copyOf(offers),
+        "the gate, the window of copying, the matches of the lookup, and the nodes of the residual layer",
+        Optional.of(RecurrentCell.lstm(usual)));
+  }
+
+  private boolean addsLayer() {
+    return standard.isPresent();
+  }
 
   private int recurrence() {
     return offers.size();
@@ -43,7 +72,7 @@ public record PartsLayout(List<Offer> offers, String description) implements Lay
 
   @Override
   public SearchSpace space(int nodes) {
-    List<Object> cells = new ArrayList<>(List.of(Parts.LSTM, "1 node"));
+    List<Object> cells = new ArrayList<>(List.of(addsLayer() ? "none" : Parts.LSTM, "1 node"));
     IntStream.rangeClosed(2, nodes).forEach(count -> cells.add(count + " nodes"));
     List<SearchSpace.Decision> decisions = new ArrayList<>();
     for (Offer offer : offers) {
@@ -51,7 +80,8 @@ public record PartsLayout(List<Offer> offers, String description) implements Lay
           new SearchSpace.Decision(
               offer.part.label(), offer.sizes.stream().<Object>map(offer.part::choice).toList()));
     }
-    decisions.add(new SearchSpace.Decision("recurrence", cells));
+    decisions.add(
+        new SearchSpace.Decision(addsLayer() ? PartKind.LAYER.label() : "recurrence", cells));
     for (SearchSpace.Decision ofCell : RecurrentCell.space(nodes).decisions()) {
       int node = RecurrentCell.nodeOf(decisions.size() - leading());
       Set<Integer> depths =
@@ -80,7 +110,8 @@ public record PartsLayout(List<Offer> offers, String description) implements Lay
       sizes.put(offers.get(i).part, offers.get(i).sizes.get(decisions[i]));
     }
     int nodes = decisions[recurrence()];
-    Parts parts = new Parts(nodes == 0, sizes);
+    Parts parts =
+        new Parts(nodes == 0 || addsLayer(), sizes).with(PartKind.LAYER, addsLayer() ? nodes : 0);
     return nodes == 0
         ? RecurrentCell.lstm(parts)
         : new RecurrentCell(
@@ -90,16 +121,17 @@ public record PartsLayout(List<Offer> offers, String description) implements Lay
   }
 
   /**
-   * Reads decisions that a user has typed; empty unless a search can have made them. Their number
-   * is even, and that of a cell alone is odd. Fewer than those of the usual search are more likely
-   * a cell with a missing number.
+   * Reads decisions that a user has typed; empty unless a search can have made them. A cell alone
+   * has an odd number of them, and 0 as the second. Fewer than those of the usual search are more
+   * likely a cell with a missing number.
    */
   static Optional<RecurrentCell> typed(Architecture architecture) {
-    if (architecture.size() % 2 != 0 || architecture.size() < FEWEST_TYPED) {
+    boolean isOdd = architecture.size() % 2 != 0;
+    if (architecture.size() < FEWEST_TYPED || (isOdd && architecture.decision(1) == 0)) {
       return Optional.empty();
     }
     try {
-      Layout layout = COPYING_AND_GATE;
+      Layout layout = isOdd ? additions(true) : COPYING_AND_GATE;
       layout
           .space(RecurrentCell.nodeOf(architecture.size() - layout.leading()))
           .require(architecture);
@@ -112,8 +144,14 @@ public record PartsLayout(List<Offer> offers, String description) implements Lay
   @Override
   public Architecture architecture(RecurrentCell model, int nodes) {
     int[] decisions = new int[leading() + 2 * nodes - 1];
-    model.parts().sizes().forEach((part, size) -> choose(part, size, decisions));
-    decisions[recurrence()] = model.parts().lstm() ? 0 : model.nodes();
+    if (addsLayer() && !model.parts().lstm()) {
+      throw new InvalidArchitectureException(
+          "each model of this search has an LSTM. Write the cell as 'lstm + layer %s'"
+              .formatted(model.architecture().text()));
+    }
+    Parts offered = addsLayer() ? model.parts().with(PartKind.LAYER, 0) : model.parts();
+    offered.sizes().forEach((part, size) -> choose(part, size, decisions));
+    decisions[recurrence()] = model.parts().hasCell() ? model.nodes() : 0;
     System.arraycopy(
         model.architecture().decisions(), 0, decisions, leading(), model.architecture().size());
     return Architecture.of(decisions);
@@ -139,7 +177,9 @@ public record PartsLayout(List<Offer> offers, String description) implements Lay
   public Parts sharedParts() {
     return new Parts(
         true,
-        offers.stream().collect(Collectors.toMap(Offer::part, offer -> offer.part.largest())));
+        offers.stream()
+            .filter(offer -> offer.sizes.size() > 1)
+            .collect(Collectors.toMap(Offer::part, offer -> offer.part.largest())));
   }
 
   @Override

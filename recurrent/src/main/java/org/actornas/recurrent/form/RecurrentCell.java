@@ -16,7 +16,7 @@ import org.actornas.protocol.architecture.SearchSpace;
  * <p>The 2N-1 decisions have the same order as in ENAS: {@code act_0, prev_1, act_1, ...,
  * prev_{N-1}, act_{N-1}}. Node 0 reads the input and the previous state.
  *
- * @param architecture the decisions of the cell alone; those of one node if an LSTM replaces it
+ * @param architecture the decisions of the cell alone; those of one node if the model has no cell
  * @param output the nodes whose mean is the cell's output
  * @param parts what the language model has around the cell
  */
@@ -36,6 +36,11 @@ public record RecurrentCell(Architecture architecture, CellOutput output, Parts 
       throw new InvalidArchitectureException(
           "a cell of N nodes has 2N-1 decisions (1 to %d, odd), but %d were given"
               .formatted(2 * MAX_NODES - 1, size));
+    }
+    int layer = parts.size(PartKind.LAYER);
+    if (layer > 0 && (!parts.lstm() || size != 2 * layer - 1)) {
+      throw new InvalidArchitectureException(
+          "a layer follows an LSTM, and has the decisions of its nodes, as in 'lstm + layer 0 0 1'");
     }
     for (int step = 0; step < size; step++) {
       int choices = choices(step);
@@ -60,6 +65,12 @@ public record RecurrentCell(Architecture architecture, CellOutput output, Parts 
   /** An LSTM with some parts. */
   public static RecurrentCell lstm(Parts parts) {
     return new RecurrentCell(Architecture.of(0), CellOutput.LEAVES, parts.withLstm());
+  }
+
+  /** Returns this LSTM with a cell as its residual layer. */
+  public RecurrentCell withLayer(Architecture cell) {
+    return new RecurrentCell(
+        cell, CellOutput.LEAVES, parts.with(PartKind.LAYER, nodeOf(cell.size())));
   }
 
   /** Makes a cell from its 2N-1 decisions. Its output is the mean of its leaves. */
@@ -159,6 +170,8 @@ public record RecurrentCell(Architecture architecture, CellOutput output, Parts 
   /** The decisions, separated by spaces, or {@code lstm}. Any parts follow. */
   @Override
   public String toString() {
-    return (parts.lstm() ? Parts.LSTM : architecture.text()) + parts.suffix();
+    return (parts.lstm() ? Parts.LSTM : architecture.text())
+        + parts.with(PartKind.LAYER, 0).suffix()
+        + (parts.size(PartKind.LAYER) > 0 ? " + layer " + architecture.text() : "");
   }
 }

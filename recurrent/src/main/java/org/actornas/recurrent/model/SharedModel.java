@@ -1,20 +1,18 @@
 package org.actornas.recurrent.model;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockValue;
 import org.actornas.recurrent.cell.ArchitectureInput;
-import org.actornas.recurrent.cell.CellVariables;
 import org.actornas.recurrent.cell.ChoiceGraph;
-import org.actornas.recurrent.cell.EvaluationGraph;
 import org.actornas.recurrent.cell.FixedArchitecture;
 import org.actornas.recurrent.cell.GraphScope;
 import org.actornas.recurrent.cell.MinibatchScore;
-import org.actornas.recurrent.cell.Regularization;
-import org.actornas.recurrent.cell.TrainingGraph;
 import org.actornas.recurrent.cell.TrainingStep;
 import org.actornas.recurrent.cell.WeightsShape;
-import org.actornas.recurrent.cell.Wiring;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.tensorflow.Feeds;
@@ -22,7 +20,6 @@ import org.actornas.tensorflow.SessionSettings;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Graph;
 import org.tensorflow.Session;
-import org.tensorflow.op.Ops;
 import org.tensorflow.proto.StepStats;
 
 /**
@@ -33,14 +30,14 @@ import org.tensorflow.proto.StepStats;
  * Only one thread may use the model at a time. Results are bit-for-bit reproducible, given the same
  * weights, calls and thread count.
  */
-public final class SharedModel implements AutoCloseable {
+public final class SharedModel implements SharedNetwork {
   private final ModelSettings settings;
   private final Graph graph = new Graph();
   private final Session session;
   private final ModelWeights weights;
   private final ArchitectureInput architecture;
-  private final Graphs ofCells;
-  private final Graphs ofLstm;
+  private final SharedGraphs ofCells;
+  private final SharedGraphs ofLstm;
   private final GraphScope scope;
 
   /** Built when it is first used, because most strategies do not need it. */
@@ -48,11 +45,6 @@ public final class SharedModel implements AutoCloseable {
 
   private @Nullable DeviceDeltas deltas;
   private int depth = RecurrentCell.MAX_NODES;
-
-  /**
-   * @param state the number of values that a stream carries in these graphs
-   */
-  private record Graphs(TrainingGraph training, EvaluationGraph evaluation, int state) {}
 
   /**
    * Builds the graph and opens a session on it.
@@ -67,11 +59,14 @@ public final class SharedModel implements AutoCloseable {
       scope = GraphScope.of(graph, sessionSettings);
       weights = new ModelWeights(scope.named("weights").tf(), shape, "");
       architecture = new ArchitectureInput(scope.named("architecture").tf(), shape.nodes());
-      ofCells = graphs(scope, shape, architecture, tf -> weights.of(tf, architecture), random);
+      ofCells =
+          SharedGraphs.build(
+              scope, settings, shape, architecture, tf -> weights.of(tf, architecture), random);
       ofLstm =
           shape.parts().lstm()
-              ? graphs(
+              ? SharedGraphs.build(
                   scope.named("lstm"),
+                  settings,
                   shape.asLstm(),
                   new FixedArchitecture(RecurrentCell.of(0)),
                   weights::ofLstm,
@@ -90,31 +85,8 @@ public final class SharedModel implements AutoCloseable {
     }
   }
 
-  private Graphs graphs(
-      GraphScope within,
-      WeightsShape shape,
-      Wiring wiring,
-      Function<Ops, CellVariables> variables,
-      CounterRandom random) {
-    GraphScope training = within.named("training");
-    GraphScope evaluation = within.named("evaluation");
-    Regularization regularization = settings.regularization();
-    return new Graphs(
-        new TrainingGraph(
-            training,
-            shape,
-            settings.batch(),
-            regularization,
-            variables.apply(training.tf()),
-            wiring,
-            random),
-        new EvaluationGraph(
-            evaluation,
-            shape,
-            regularization.maxHiddenNorm(),
-            variables.apply(evaluation.tf()).weights(),
-            wiring),
-        shape.state());
+  private SharedGraphs graphsOf(RecurrentCell cell) {
+    return cell.parts().lstm() ? ofLstm : ofCells;
   }
 
   /**
@@ -128,6 +100,7 @@ public final class SharedModel implements AutoCloseable {
    * @param counter a number that seeds the dropout masks. It must be different for each step of a
    *     run
    */
+  @Override
   public TrainingStep train(
       RecurrentCell cell, Minibatch minibatch, float[] carry, float learningRate, long counter) {
     if (minibatch.batch() != settings.batch() || minibatch.steps() > settings.steps()) {
@@ -136,22 +109,7 @@ public final class SharedModel implements AutoCloseable {
               .formatted(minibatch.batch(), minibatch.steps(), settings.batch(), settings.steps()));
     }
     try (Feeds run = fed(cell)) {
-      Graphs graphs = cell.parts().lstm() ? ofLstm : ofCells;
-      TrainingStep step =
-          graphs
-              .training()
-              .train(
-                  run,
-                  minibatch,
-                  resized(carry, carried(), graphs.state()),
-                  cell.parts(),
-                  learningRate,
-                  counter);
-      return new TrainingStep(
-          step.loss(),
-          step.gradientNorm(),
-          step.applied(),
-          resized(step.carry(), graphs.state(), carried()));
+      return graphsOf(cell).train(run, minibatch, carry, cell.parts(), learningRate, counter);
     }
   }
 
@@ -173,32 +131,11 @@ public final class SharedModel implements AutoCloseable {
    * @param carry the hidden state before the minibatch, as a row-major matrix with one row per
    *     stream
    */
+  @Override
   public MinibatchScore evaluate(RecurrentCell cell, Minibatch minibatch, float[] carry) {
     try (Feeds run = fed(cell)) {
-      Graphs graphs = cell.parts().lstm() ? ofLstm : ofCells;
-      MinibatchScore score =
-          graphs
-              .evaluation()
-              .evaluate(run, minibatch, resized(carry, carried(), graphs.state()), cell.parts());
-      return new MinibatchScore(
-          score.totalLoss(), score.tokens(), resized(score.carry(), graphs.state(), carried()));
+      return graphsOf(cell).evaluate(run, minibatch, carry, cell.parts());
     }
-  }
-
-  private int carried() {
-    return settings.shape().sharedState();
-  }
-
-  /** Drops or adds the memory of each stream, which the LSTM has and a cell may lack. */
-  private static float[] resized(float[] state, int width, int wanted) {
-    if (width == wanted) {
-      return state;
-    }
-    float[] other = new float[state.length / width * wanted];
-    for (int stream = 0; stream < state.length / width; stream++) {
-      System.arraycopy(state, stream * width, other, stream * wanted, Math.min(width, wanted));
-    }
-    return other;
   }
 
   /**
@@ -206,6 +143,7 @@ public final class SharedModel implements AutoCloseable {
    * decision of the cell. This reads the matrices of all edges, not only of those that the cell
    * uses.
    */
+  @Override
   public ChoiceGraph.Scored evaluateChoices(RecurrentCell cell, Minibatch minibatch) {
     WeightsShape shape = settings.shape();
     if (choices == null) {
@@ -224,7 +162,7 @@ public final class SharedModel implements AutoCloseable {
     }
   }
 
-  /** Lets only the first nodes of each cell count from now on. */
+  @Override
   public void limitDepth(int nodes) {
     depth = nodes;
   }
@@ -251,6 +189,21 @@ public final class SharedModel implements AutoCloseable {
    */
   public void write(BlockName block, float[] values) {
     weights.write(session, block, values);
+  }
+
+  @Override
+  public void write(List<BlockValue> blocks) {
+    blocks.forEach(block -> write(block.name(), block.values()));
+  }
+
+  @Override
+  public Function<BlockName, float[]> reader() {
+    return this::read;
+  }
+
+  @Override
+  public Optional<DeviceDeltas> deviceDeltas() {
+    return scope.isCpu() ? Optional.empty() : Optional.of(deltas());
   }
 
   /** Returns the deltas of the weights. The first call doubles the memory that weights take. */

@@ -19,7 +19,7 @@ record CellContest(Cells cells, ScratchSettings training, List<Choice> choices) 
   }
 
   @Override
-  public Variants variants(int vocabulary, double sharedWork, double tested) {
+  public Variants variants(int vocabulary, double sharedWork, double tested, long longest) {
     CellVariants variants = new CellVariants(this, cells, training, vocabulary);
     return variants.priced(
         choices.isEmpty() ? List.of() : variants.all(nodes -> 2 * nodes - 1),

@@ -1,12 +1,14 @@
 package org.actornas.recurrent.recipe;
 
 import java.util.List;
+import java.util.Optional;
 import org.actornas.recurrent.scratch.Choice;
 import org.actornas.runs.FinalsResult;
+import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Variants;
 
 /** Who enters the finals, in which variants, and how their results are shown. */
-public sealed interface Contest permits CellContest, PartsContest {
+public sealed interface Contest permits CellContest, PartsContest, OneStageContest {
   /** What the finals decide besides the wiring. */
   List<Choice> choices();
 
@@ -19,11 +21,17 @@ public sealed interface Contest permits CellContest, PartsContest {
    * @param sharedWork the weights of a cell in shared training, times the tokens of its minibatch
    * @param tested the tokens that a trained model reads in its last tests, at twice the speed of
    *     training
+   * @param longest the minibatches that from-scratch.epochs allows
    */
-  Variants variants(int vocabulary, double sharedWork, double tested);
+  Variants variants(int vocabulary, double sharedWork, double tested, long longest);
+
+  /** Divides the budget; see {@link FinalsPlan#of}. */
+  default Optional<FinalsPlan> plan(FinalsPlan.Limits limits, double searched, long longest) {
+    return FinalsPlan.of(limits, searched, longest);
+  }
 
   /** The charge for a model's time, in its reward and in the finals. */
-  PartsCost cost(int vocabulary);
+  TimeCharge cost(int vocabulary);
 
   FinalsModels models(FinalsResult finals);
 }

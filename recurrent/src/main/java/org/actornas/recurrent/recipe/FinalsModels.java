@@ -85,6 +85,18 @@ public abstract sealed class FinalsModels permits CellFinals, PartsFinals {
   /** The finalist that was trained to the end, if the controller has decided the whole of it. */
   public abstract Optional<Model> found();
 
+  /**
+   * Whether the winner has trained on from the shared weights, which the yardstick makes up for by
+   * its time.
+   */
+  public boolean keepsWeights() {
+    return false;
+  }
+
+  String caption() {
+    return CAPTION.formatted(words.starred());
+  }
+
   /** Returns a model with the numbers that can be compared with those of the others. */
   abstract Model comparable(Model model);
 
@@ -128,13 +140,13 @@ public abstract sealed class FinalsModels permits CellFinals, PartsFinals {
     head.addAll(words.lastHeads());
     return new FinalsTable(
         models.stream().filter(this::isChosen).map(this::sentence).collect(Collectors.joining(" ")),
-        CAPTION.formatted(words.starred()),
+        caption(),
         head,
         models.stream().map(model -> row(model, columns)).toList(),
         Stream.of(
                 chart("Perplexity against parameters", PARAMETERS, models),
                 chart("Perplexity against time per token", TIME, models))
-            .filter(chart -> !chart.groups().isEmpty())
+            .filter(chart -> !chart.groups().isEmpty() && !keepsWeights())
             .toList());
   }
 
@@ -153,7 +165,13 @@ public abstract sealed class FinalsModels permits CellFinals, PartsFinals {
   private List<String> row(Model model, List<Column> columns) {
     List<String> row = new ArrayList<>(List.of(name(model) + (isChosen(model) ? "*" : "")));
     columns.forEach(column -> row.add(column.text(model)));
-    row.add(model.minibatches() == 0 ? "failed" : count((double) model.minibatches()));
+    row.add(
+        model.minibatches() == 0
+            ? "failed"
+            : count(
+                model
+                    .numbers()
+                    .getOrDefault(ModelNumbers.MINIBATCHES, (double) model.minibatches())));
     row.addAll(lastValues(model));
     return row;
   }

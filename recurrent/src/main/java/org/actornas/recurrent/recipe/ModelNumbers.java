@@ -23,5 +23,13 @@ public final class ModelNumbers {
   /** The perplexity after the first lease, which is equally long for all finalists. */
   public static final String EARLY_PERPLEXITY = "early_perplexity";
 
+  /**
+   * The minibatches of a yardstick that trains for as long as the winner, and so has more of them.
+   */
+  public static final String MINIBATCHES = "minibatches";
+
+  /** The length of the training split, if the model looks it up. */
+  public static final String LOOKUP_TOKENS = "lookup_tokens";
+
   private ModelNumbers() {}
 }

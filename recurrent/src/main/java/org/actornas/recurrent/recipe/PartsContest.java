@@ -29,7 +29,7 @@ record PartsContest(
   }
 
   @Override
-  public Variants variants(int vocabulary, double sharedWork, double tested) {
+  public Variants variants(int vocabulary, double sharedWork, double tested, long longest) {
     CellVariants variants = new CellVariants(this, cells, training, vocabulary);
     int decisions = cells.space().size();
     return variants.priced(

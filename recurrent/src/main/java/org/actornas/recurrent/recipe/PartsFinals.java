@@ -9,7 +9,7 @@ import org.actornas.runs.FinalsResult;
 import org.actornas.runs.FinalsResult.Model;
 
 /** Shows finalists with parts by their text, and leaves out the settings that all have. */
-final class PartsFinals extends FinalsModels {
+sealed class PartsFinals extends FinalsModels permits OneStageFinals {
   PartsFinals(FinalsResult finals, Cells cells) {
     super(
         finals,

@@ -5,11 +5,13 @@ import java.util.Optional;
 import org.actornas.recurrent.cell.PartModel;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.Layout;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.PartsLayout;
 import org.actornas.recurrent.scratch.Choice;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.scratch.model.LstmSize;
+import org.actornas.recurrent.scratch.model.Sizing;
 
 /**
  * How a language model is searched and trained. Other code asks the components, and never which
@@ -35,6 +37,19 @@ public record Recipe(
       LstmSize lstm,
       List<Choice> choices,
       float timeWeight) {
+    if (named.equals(Optional.of(RecipeName.ONE_STAGE))) {
+      Sizing keys = training.sizing();
+      ScratchSettings common =
+          training.with(
+              new Sizing.Common(
+                  keys.embedding(), keys.givenHidden().orElse(0), keys.bound(), cells.largest()));
+      return new Recipe(
+          RecipeName.ONE_STAGE,
+          cells,
+          common,
+          lstm,
+          new OneStageContest(cells, common, timeWeight, lstm != LstmSize.NONE));
+    }
     boolean hasParts = cells.layout() instanceof PartsLayout;
     return new Recipe(
         named.orElseGet(() -> RecipeName.of(training.sizing().bound().isPresent(), hasParts)),
@@ -52,9 +67,30 @@ public record Recipe(
     return training.sizing().lstmBeside(model, lstm);
   }
 
+  /**
+   * Whether the winner keeps the shared weights, which then have the sizes and the method of its
+   * training.
+   */
+  public boolean keepsWeights() {
+    return contest instanceof OneStageContest;
+  }
+
+  /** Returns the shape of shared weights that the winner {@linkplain #keepsWeights keeps}. */
+  public CellShape sharedShape(int vocabulary) {
+    return new CellShape(
+        cells.largest(),
+        training.shape(cells.largest(), cells.nodeForm(), vocabulary).sizes(),
+        true);
+  }
+
+  /** Whether a model of the search may contain its training text. */
+  public boolean mayLookUp() {
+    return cells.layout().sharedParts().size(PartKind.LOOKUP) > 0;
+  }
+
   /** Whether size, vocabulary and regularization may follow from the text. */
   public boolean fitsToText() {
-    return training.sizing().bound().isPresent();
+    return keepsWeights() || training.sizing().bound().isPresent();
   }
 
   /** Whether finalists may have other sizes than the configuration gives. */
@@ -66,13 +102,15 @@ public record Recipe(
    * Whether a model may read earlier tokens again, and so predicts the beginning of a stream badly.
    */
   public boolean remembersTokens() {
-    return PartModel.remembered(cells.layout().sharedParts()) > 0;
+    return !PartModel.remembered(cells.layout().sharedParts()).isEmpty();
   }
 
   /** Describes the components for people, as in "cells of 12 nodes, 64 hidden units, SGD". */
   public String description() {
     Layout layout = cells.layout();
-    return "cells of %s%d node%s%s, %s"
+    return (keepsWeights()
+            ? "one LSTM%4$s and a residual cell of %1$s%2$d node%3$s, %5$s"
+            : "cells of %s%d node%s%s, %s")
         .formatted(
             contest.fewestNodes() < cells.nodes() ? "up to " : "",
             cells.nodes(),

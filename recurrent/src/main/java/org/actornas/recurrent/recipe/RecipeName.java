@@ -9,7 +9,9 @@ public enum RecipeName implements Labelled {
   /** The model has a bound on its parameters. */
   BOUNDED,
   /** The model has a bound, and the controller decides its parts. */
-  PARTS;
+  PARTS,
+  /** The controller decides the additions to one LSTM, which keeps the shared weights. */
+  ONE_STAGE;
 
   /** A model with fixed sizes may have parts too. */
   public static RecipeName of(boolean hasBound, boolean hasParts) {

@@ -77,7 +77,7 @@ public class CellReport implements ReportAdditions {
         the bottom. A leaf is a node that no other node reads. As text, in sampling order (the activation of the first \
         node, then for each further node the node that it reads and its activation):""";
     String caption =
-        cells.layout().introduction(cell) + (cell.parts().lstm() ? "As text:" : ofCell);
+        cells.layout().introduction(cell) + (cell.parts().hasCell() ? ofCell : "As text:");
     return Optional.of(
         """
         <figure class="cell">
@@ -126,7 +126,7 @@ public class CellReport implements ReportAdditions {
   /** Compares the nodes that both cells have. An LSTM has none. */
   private static CommonParts common(RecurrentCell a, RecurrentCell b) {
     int nodes = Math.min(a.nodes(), b.nodes());
-    return a.parts().lstm() || b.parts().lstm()
+    return !a.parts().hasCell() || !b.parts().hasCell()
         ? new CommonParts(0, 0, 0, 0)
         : CommonParts.of(a.resized(nodes), b.resized(nodes));
   }

@@ -1,12 +1,17 @@
 package org.actornas.recurrent.scratch;
 
+import java.nio.FloatBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.actornas.protocol.weights.Bfloat16;
+import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.work.Share;
 import org.actornas.protocol.work.Work;
+import org.actornas.recurrent.cell.TrainingStep;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.scratch.model.CellModel;
@@ -22,6 +27,10 @@ import org.actornas.worker.engine.JointWeights;
  */
 final class JointSteps {
 
+  /** The mean gradient of n workers allows a learning rate that is higher by this power of n. */
+  private static final double RATE_POWER = 0.35;
+
+  private final Engine.Listener worker;
   private final Share share;
   private final CellModel model;
   private final JointWeights weights;
@@ -42,6 +51,7 @@ final class JointSteps {
       Engine.Listener worker) {
     this.share = work.share().orElseThrow();
     this.model = model;
+    this.worker = worker;
     this.from = from;
     this.until = work.until();
     WeightSet start = model.read(CellModel.Weights.CURRENT);
@@ -69,6 +79,43 @@ final class JointSteps {
     return text.at((int) start, steps);
   }
 
+  int parts() {
+    return share.parts();
+  }
+
+  private boolean averagesGradients() {
+    return share.period() == Share.EVERY_STEP;
+  }
+
+  /** The steps that the optimizer has taken after some minibatches of the training. */
+  long updates(long minibatches) {
+    return averagesGradients() ? share.steps(minibatches) : minibatches;
+  }
+
+  /**
+   * Takes this worker's step.
+   *
+   * @param rate the learning rate of a single worker
+   */
+  TrainingStep train(Minibatch minibatch, float[] carry, float rate, long counter) {
+    return averagesGradients()
+        ? model.train(
+            minibatch,
+            carry,
+            rate * (float) StrictMath.pow(share.parts(), RATE_POWER),
+            counter,
+            this::average)
+        : model.train(minibatch, carry, rate, counter);
+  }
+
+  private void average(List<float[]> gradients) {
+    FloatBuffer all = FloatBuffer.allocate(gradients.stream().mapToInt(one -> one.length).sum());
+    gradients.forEach(all::put);
+    BlockDelta own = new BlockDelta(BlockDelta.GRADIENT, 0, Bfloat16.pack(all.array()));
+    Bfloat16.unpack(worker.average(minibatches(), List.of(own)).get(0).values(), 0, all.array());
+    gradients.forEach(all.flip()::get);
+  }
+
   /** The positions that all workers read in a step. */
   int positions(int steps) {
     return share.parts() * steps;
@@ -78,7 +125,7 @@ final class JointSteps {
   long stepped() {
     long all = share.steps(until - from);
     done++;
-    hasMet = false;
+    hasMet = averagesGradients();
     if (done % share.period() == 0 || done == all) {
       meet();
     }

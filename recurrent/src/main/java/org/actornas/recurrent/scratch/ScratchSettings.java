@@ -160,6 +160,16 @@ public record ScratchSettings(
         seed);
   }
 
+  public ScratchSettings with(Sizing sizing) {
+    return new ScratchSettings(
+        new Sizes(sizing, sizes.batch(), sizes.steps(), sizes.memory()),
+        regularization,
+        descent,
+        limits,
+        testStreams,
+        seed);
+  }
+
   /** Returns a copy whose initial learning rate is multiplied by a factor. */
   public ScratchSettings slowed(float factor) {
     Descent slower = descent.at(factor * descent.learningRate());

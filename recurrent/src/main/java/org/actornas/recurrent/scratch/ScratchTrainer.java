@@ -23,6 +23,7 @@ import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.model.CellModel;
 import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.recurrent.scratch.model.OpenModels;
 import org.actornas.recurrent.scratch.model.WeightSet;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.engine.Engine;
@@ -53,12 +54,14 @@ public final class ScratchTrainer implements AutoCloseable {
   private final Streams validation;
   private final LongSupplier nanoTime;
   private final CellModel model;
+  private final OpenModels open;
 
   private EndReason ended = EndReason.STOPPED;
   private TrainingProgress progress;
   private float[] carry;
   private long previewed; // the steps in the average for a preview
   private @Nullable JointSteps joint;
+  private boolean sparesValidations;
   private @Nullable WeightSet best;
   private SplitScore bestScore = new SplitScore(Double.POSITIVE_INFINITY, 1, 0);
 
@@ -106,6 +109,19 @@ public final class ScratchTrainer implements AutoCloseable {
       Corpus corpus,
       SessionSettings session,
       LongSupplier nanoTime) {
+    this(settings, shape, cooling, corpus, session, nanoTime, new OpenModels(0));
+  }
+
+  /** Borrows the model if it is open already, and gives it back at {@link #close}. */
+  public ScratchTrainer(
+      ScratchSettings settings,
+      CellShape shape,
+      LongToDoubleFunction cooling,
+      Corpus corpus,
+      SessionSettings session,
+      LongSupplier nanoTime,
+      OpenModels open) {
+    this.open = open;
     this.settings = settings;
     this.cooling = cooling;
     this.corpus = corpus;
@@ -118,13 +134,16 @@ public final class ScratchTrainer implements AutoCloseable {
     this.progress = TrainingProgress.start(settings.descent());
     this.carry = new float[settings.sizes().batch() * shape.sizes().state()];
     this.model =
-        new CellModel(
+        open.take(
             shape,
-            settings.sizes().batch(),
-            settings.regularization(),
-            settings.method(),
-            session,
-            random);
+            () ->
+                new CellModel(
+                    shape,
+                    settings.sizes().batch(),
+                    settings.regularization(),
+                    settings.method(),
+                    session,
+                    random));
     try {
       model.initialize(random, corpus::logFrequencies);
     } catch (RuntimeException | Error e) {
@@ -139,6 +158,19 @@ public final class ScratchTrainer implements AutoCloseable {
 
   public CellShape shape() {
     return model.shape();
+  }
+
+  /** Begins with trained weights in place of the initial ones. */
+  public void inherit(WeightSet weights) {
+    model.write(CellModel.Weights.CURRENT, weights);
+  }
+
+  /**
+   * Lets a team of n workers validate only every n-th epoch, because validation gains nothing from
+   * them. Only a cell is then tested for {@linkplain #runsAway running away}.
+   */
+  public void spareValidations() {
+    sparesValidations = true;
   }
 
   /** Resumes from a checkpoint of the same training run. */
@@ -242,9 +274,13 @@ public final class ScratchTrainer implements AutoCloseable {
     Minibatch minibatch =
         joint == null ? training.at(position, steps) : joint.minibatch(training, position, steps);
     long taken = progress.steps().taken();
-    double warming = settings.method().warming(taken);
+    long updates = joint == null ? taken : joint.updates(taken);
+    double warming = settings.method().warming(updates);
     float rate = progress.learningRate() * (float) (warming * cooling.applyAsDouble(taken));
-    TrainingStep step = model.train(minibatch, carry, rate, taken);
+    TrainingStep step =
+        joint == null
+            ? model.train(minibatch, carry, rate, updates)
+            : joint.train(minibatch, carry, rate, updates);
     int positions = joint == null ? minibatch.steps() : joint.positions(steps);
     progress = progress.step(positions, minibatch.targets().length, step.loss(), step.applied());
     if (joint != null) {
@@ -292,12 +328,21 @@ public final class ScratchTrainer implements AutoCloseable {
   /** Ends the training of a finalist. Validates the weights if an epoch is under way. */
   public void conclude(TrainingListener listener) {
     ended = EndReason.FINALS_BUDGET;
-    if (progress.pass().position() > 0) {
+    if (progress.pass().position() > 0 || skipsValidation(progress.epochsDone())) {
       progress = progress.validated(validate(listener).perplexity());
     }
   }
 
+  private boolean skipsValidation(int epoch) {
+    return sparesValidations && joint != null && epoch % joint.parts() != 0;
+  }
+
   private void endEpoch(TrainingListener listener, double tokensPerSecond, DoubleSupplier spent) {
+    if (skipsValidation(progress.epoch())) {
+      progress = progress.nextPass().spent(spent.getAsDouble());
+      carry = new float[carry.length];
+      return;
+    }
     if (joint != null) { // all must validate the same weights, which decide the learning rate
       joint.meet();
     }
@@ -382,7 +427,9 @@ public final class ScratchTrainer implements AutoCloseable {
 
   /** Whether the best weights fail to recover from a state that the validation split leads to. */
   public boolean runsAway(TrainingListener listener) {
-    return best != null && withBest(() -> Runaway.occurs(model, validation, listener::validating));
+    return best != null
+        && (!sparesValidations || shape().sizes().layerUnits() > 0)
+        && withBest(() -> Runaway.occurs(model, validation, listener::validating));
   }
 
   /** Runs a test while the best weights stand in for the averaged ones. */
@@ -398,6 +445,6 @@ public final class ScratchTrainer implements AutoCloseable {
 
   @Override
   public void close() {
-    model.close();
+    open.giveBack(model);
   }
 }

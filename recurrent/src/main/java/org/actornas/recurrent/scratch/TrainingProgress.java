@@ -134,6 +134,12 @@ public record TrainingProgress(
         secondsSpent);
   }
 
+  /** The progress after an epoch that was not validated. */
+  TrainingProgress nextPass() {
+    return new TrainingProgress(
+        epoch + 1, new Pass(0, 0, 0), steps, learningRate, best, secondsSpent);
+  }
+
   TrainingProgress spent(double seconds) {
     return new TrainingProgress(epoch, pass, steps, learningRate, best, seconds);
   }

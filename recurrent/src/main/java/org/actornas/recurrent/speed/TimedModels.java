@@ -12,6 +12,7 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.recurrent.cell.CellWeights;
 import org.actornas.recurrent.cell.GraphScope;
 import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.inference.ExportedModel;
 import org.actornas.recurrent.scratch.ScratchSettings;
@@ -30,6 +31,7 @@ import org.tensorflow.types.TInt32;
 /** Times the graphs that an export writes, with one set of untrained weights for all cells. */
 final class TimedModels implements ProbeTiming.Stopwatch, AutoCloseable {
   private final ScratchSettings settings;
+  private final Corpus corpus;
   private final WeightsShape sizes;
   private final LongSupplier nanoTime;
   private final Graph graph = new Graph();
@@ -41,7 +43,8 @@ final class TimedModels implements ProbeTiming.Stopwatch, AutoCloseable {
   /**
    * @param shape the shape of any cell of the size to time
    */
-  TimedModels(CellShape shape, ScratchSettings settings, SessionSettings worker) {
+  TimedModels(CellShape shape, ScratchSettings settings, Corpus corpus, SessionSettings worker) {
+    this.corpus = corpus;
     this.settings = settings;
     this.sizes = shape.sizes();
     this.nanoTime = clock(worker);
@@ -107,7 +110,8 @@ final class TimedModels implements ProbeTiming.Stopwatch, AutoCloseable {
         scope.named("model"),
         new CellShape(cell, sizes),
         () -> weights,
-        settings.regularization().maxHiddenNorm());
+        settings.regularization().maxHiddenNorm(),
+        corpus);
   }
 
   private static String name(Map<String, Signature.TensorDescription> tensors, String key) {

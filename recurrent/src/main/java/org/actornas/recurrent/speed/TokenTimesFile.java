@@ -50,7 +50,7 @@ public final class TokenTimesFile {
       if (!Files.exists(file)) {
         Files.createDirectories(runs);
 
-        try (TimedModels models = new TimedModels(shape, settings, session)) {
+        try (TimedModels models = new TimedModels(shape, settings, corpus, session)) {
           create(
               file,
               ProbeTiming.measure(

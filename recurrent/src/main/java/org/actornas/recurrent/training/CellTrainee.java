@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
@@ -18,12 +19,14 @@ import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.recipe.FinalistRanking;
 import org.actornas.recurrent.recipe.Heat;
 import org.actornas.recurrent.recipe.ModelNumbers;
 import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.recipe.StepCost;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.ScratchTrainer;
 import org.actornas.recurrent.scratch.TrainedCell;
@@ -32,6 +35,9 @@ import org.actornas.recurrent.scratch.TrainingListener;
 import org.actornas.recurrent.scratch.export.BestCellFolder;
 import org.actornas.recurrent.scratch.model.CellModel;
 import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.recurrent.scratch.model.LstmSize;
+import org.actornas.recurrent.scratch.model.OneStageModel;
+import org.actornas.recurrent.scratch.model.OpenModels;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.ResumableTraining;
 import org.actornas.worker.engine.Trainee;
@@ -45,12 +51,20 @@ public final class CellTrainee implements Trainee {
   /** A retraining lets the worker request its next task after this share of its last epoch. */
   private static final double NEARLY_DONE = 0.95;
 
-  /** Does the leases of one worker. */
+  /** The work of a search before its finals, as a multiple of its shared training. */
+  private static final double SEARCH_WORK = 1.8;
+
+  /**
+   * Does the leases of one worker.
+   *
+   * @param shared the shared weights, if the winner keeps them
+   */
   public record Bench(
       Recipe recipe,
       Trainings trainings,
       Corpus corpus,
       Workload.Seat seat,
+      Optional<OneStageModel> shared,
       LongSupplier nanoTime) {
     public Outcome.Evaluated run(Work.TrainFromScratch leased, Engine.Listener listener) {
       ScratchSettings.Sizes sizes = recipe.training().sizes();
@@ -67,7 +81,7 @@ public final class CellTrainee implements Trainee {
         Report report =
             new ResumableTraining(seat.shelf(), workspace, model.progress::validating)
                 .run(work, model);
-        long alone = work.until() - work.from();
+        long alone = model.work.until() - model.work.from();
         long steps = work.share().map(share -> share.parts() * share.steps(alone)).orElse(alone);
         return new Outcome.Evaluated(List.of(report), steps * sizes.tokens(), 0);
       }
@@ -85,33 +99,48 @@ public final class CellTrainee implements Trainee {
   /** Whether an LSTM is trained in place of the architecture, which only gives its size. */
   private final boolean standsIn;
 
-  private CellTrainee(Bench bench, Work.TrainFromScratch work, Engine.Listener listener) {
+  private CellTrainee(Bench bench, Work.TrainFromScratch leased, Engine.Listener listener) {
     this.bench = bench;
-    this.work = work;
     this.worker = listener;
     this.progress = new Meter();
     this.settings =
         bench
             .recipe
             .training()
-            .with(Report.of(0, work.settings()).numbersByName())
-            .slowed(work.rateFactor())
+            .with(Report.of(0, leased.settings()).numbersByName())
+            .slowed(leased.rateFactor())
             .within(ScratchSettings.Limits.NONE);
-    RecurrentCell cell = bench.recipe.cells().cell(work.architectures().get(0));
+    RecurrentCell cell = bench.recipe.cells().cell(leased.architectures().get(0));
     NodeForm nodeForm = bench.recipe.cells().nodeForm();
     this.identity =
         TrainingPlan.identity(
             bench.trainings.identity().apply(bench.corpus.hash()), cell, nodeForm);
     CellShape shape = settings.shape(cell, nodeForm, bench.corpus);
-    this.standsIn = work.yardstick() && !cell.equals(RecurrentCell.lstm(Parts.NONE));
+    this.standsIn = leased.yardstick() && !cell.equals(RecurrentCell.lstm(Parts.NONE));
+    CellShape own = standsIn ? bench.recipe.lstmBeside(shape) : shape;
+    this.work = hasSameTime(leased) ? leased.stretched(stretch(shape, own)) : leased;
     this.trainer =
         new ScratchTrainer(
             settings,
-            standsIn ? bench.recipe.lstmBeside(shape) : shape,
+            own,
             work.isRetraining() ? settings.method().cooling(work::cooling) : work::cooling,
             bench.corpus,
             bench.seat.session(),
-            bench.nanoTime);
+            bench.nanoTime,
+            bench.shared.map(OneStageModel::finalists).orElseGet(() -> new OpenModels(0)));
+  }
+
+  private boolean hasSameTime(Work.TrainFromScratch leased) {
+    return leased.yardstick() && bench.recipe.lstm() == LstmSize.SAME_TIME;
+  }
+
+  /**
+   * The LSTM's minibatches for each of the winner's. They are cheaper, and also make up for the
+   * search.
+   */
+  private double stretch(CellShape winner, CellShape lstm) {
+    return Math.max(1, StepCost.of(winner) / StepCost.of(lstm))
+        * (1 + SEARCH_WORK / bench.trainings.finals().budget());
   }
 
   @Override
@@ -137,6 +166,12 @@ public final class CellTrainee implements Trainee {
     boolean isVariant = !work.settings().isEmpty();
     if (isVariant && !work.yardstick() && !settings.sizing().allows(trainer.shape())) {
       return Report.failed("The cell has more weights than nas.from-scratch.parameters allows.");
+    }
+    if (bench.shared.isPresent() && !work.isRetraining()) {
+      trainer.spareValidations();
+      if (!work.yardstick() && trainer.progress().steps().taken() == 0) {
+        trainer.inherit(bench.shared.get().weightsOf(trainer.shape()));
+      }
     }
     if (work.share().isPresent()) {
       trainer.join(work, worker);
@@ -183,7 +218,13 @@ public final class CellTrainee implements Trainee {
     numbers.put(ModelNumbers.PARAMETERS, trained.shape().parameters());
 
     numbers.put(ModelNumbers.LEARNING_RATE, settings.descent().learningRate());
-    if (!standsIn) {
+    if (hasSameTime(work)) {
+      numbers.put(ModelNumbers.MINIBATCHES, work.total());
+    }
+    if (trained.shape().sizes().parts().size(PartKind.LOOKUP) > 0) {
+      numbers.put(ModelNumbers.LOOKUP_TOKENS, bench.corpus.tokens(Split.TRAIN).length);
+    }
+    if (!standsIn && bench.recipe.lstm() != LstmSize.NONE) {
       addTimes(trained.shape(), numbers);
     }
     BestCellFolder.write(

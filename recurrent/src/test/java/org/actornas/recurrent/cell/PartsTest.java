@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.recurrent.corpus.Minibatch;
+import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.form.ArchitectureText;
 import org.actornas.recurrent.form.Layout;
@@ -19,6 +20,7 @@ import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.SharedModel;
+import org.actornas.recurrent.scratch.SmallTraining;
 import org.actornas.recurrent.scratch.model.CellModel;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.scratch.model.FloatArray;
@@ -43,7 +45,10 @@ class PartsTest {
           .map(draw -> draw < Drawn.VOCABULARY ? draw : draw % 3)
           .toArray();
 
-  private static final Minibatch TEXT = new Streams(TOKENS, Drawn.BATCH).at(21, Drawn.STEPS);
+  private static final Minibatch TEXT =
+      SmallTraining.corpus(Drawn.VOCABULARY, TOKENS, TOKENS)
+          .streams(Split.TRAIN, Drawn.BATCH)
+          .at(21, Drawn.STEPS);
 
   private static RecurrentCell model(String text) {
     return ArchitectureText.parse(text).architecture();
@@ -70,28 +75,36 @@ class PartsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"lstm + gate", "0 0 3 + gate", "lstm + copying 40", "2 0 0 + gate + copying 400"})
+      strings = {
+        "lstm + gate",
+        "0 0 3 + gate",
+        "lstm + copying 40",
+        "2 0 0 + gate + copying 400",
+        "lstm + lookup 16",
+        "lstm + copying 40 + lookup 64",
+        "lstm + gate + layer 0 0 3 0 2 1 0"
+      })
   void the_gradients_are_the_finite_differences(String text) {
     CellShape shape = shape(text);
-    // Copying reads the embedding as a constant. The next test covers that gradient.
+    // Copying and the lookup read the embedding as a constant. The next test covers that gradient.
     LstmPassTest.requireFiniteDifferences(
         shape,
         weights(shape),
         TEXT,
-        name -> !(name.equals("embedding") && text.contains("copying")),
+        name -> !(name.equals("embedding") && text.matches(".*(copying|lookup).*")),
         0.01f,
         3e-4);
   }
 
   @Test
   void without_a_query_the_gradient_of_the_embedding_is_the_finite_difference_too() {
-    CellShape shape = shape("lstm + gate + copying 400");
+    CellShape shape = shape("lstm + gate + copying 400 + lookup 16 + layer 0");
     WeightSet weights = weights(shape);
-    int columns = Copying.PRIOR.size() + Drawn.HIDDEN;
-    for (String name : List.of(Copying.WEIGHTS, Copying.BIAS)) {
+    for (String name : List.of(Copying.WEIGHTS, Copying.BIAS, Lookup.WEIGHTS, Lookup.BIAS)) {
+      int columns = (name.endsWith("copy") ? Copying.PRIOR : Lookup.PRIOR).size() + Drawn.HIDDEN;
       float[] values = weights.get(name).values();
-      for (int row = 0; row < values.length; row += columns) {
-        Arrays.fill(values, row + Copying.PRIOR.size(), row + columns, 0);
+      for (int end = columns; end <= values.length; end += columns) {
+        Arrays.fill(values, end - Drawn.HIDDEN, end, 0);
       }
     }
 

@@ -27,6 +27,7 @@ import org.actornas.recurrent.form.Layout;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
+import org.actornas.recurrent.model.SharedModel;
 import org.actornas.recurrent.recipe.PartsCost;
 import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.api.Test;
@@ -54,10 +55,15 @@ class PartsEngineTest {
     WorkerEngine engine =
         new WorkerEngine(
             new EngineSettings(
-                model, CELLS, 30, 100, false, new EngineSettings.Reward(80, cost), false),
+                model,
+                CELLS,
+                30,
+                new EngineSettings.Scoring(100, Integer.MAX_VALUE),
+                false,
+                new EngineSettings.Reward(80, cost),
+                false),
             new Corpus("repeats", words, text, text, text),
-            SessionSettings.singleThreaded(),
-            RANDOM,
+            new SharedModel(model, SessionSettings.singleThreaded(), RANDOM),
             new AtomicLong(),
             (work, listener) -> {
               throw new AssertionError("nothing is trained from scratch");

@@ -373,8 +373,7 @@ class WorkerEngineTest {
         new WorkerEngine(
             SETTINGS,
             easy,
-            SessionSettings.singleThreaded(),
-            RANDOM,
+            new SharedModel(MODEL, SessionSettings.singleThreaded(), RANDOM),
             progress,
             bench(easy)::run,
             Optional.empty())) {
@@ -426,8 +425,7 @@ class WorkerEngineTest {
         new WorkerEngine(
             SETTINGS,
             CORPUS,
-            SessionSettings.singleThreaded(),
-            RANDOM,
+            new SharedModel(MODEL, SessionSettings.singleThreaded(), RANDOM),
             progress,
             bench(CORPUS)::run,
             Optional.of(cost))) {
@@ -451,7 +449,7 @@ class WorkerEngineTest {
         MODEL,
         new Cells(MODEL.shape().nodes(), MODEL.shape().nodeForm(), output),
         4,
-        scoringStreams,
+        new EngineSettings.Scoring(scoringStreams, Integer.MAX_VALUE),
         false,
         new EngineSettings.Reward(80, PartsCost.FREE),
         false);
@@ -476,6 +474,7 @@ class WorkerEngineTest {
         corpus,
         new Workload.Seat(
             SessionSettings.singleThreaded(), progress, Path.of("unused"), Optional.empty()),
+        Optional.empty(),
         () -> 0);
   }
 
@@ -491,8 +490,7 @@ class WorkerEngineTest {
     return new WorkerEngine(
         settings,
         CORPUS,
-        new SessionSettings(device, 1, 1),
-        RANDOM,
+        new SharedModel(settings.model(), new SessionSettings(device, 1, 1), RANDOM),
         progress,
         bench(CORPUS)::run,
         Optional.empty());

@@ -2,17 +2,22 @@ package org.actornas.recurrent.inference;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
+import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Split;
+import org.actornas.recurrent.corpus.TextIndex;
 import org.actornas.recurrent.form.ArchitectureText;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchTrainer;
 import org.actornas.recurrent.scratch.SmallTraining;
+import org.actornas.recurrent.scratch.TrainedCell;
 import org.actornas.recurrent.scratch.TrainingListener;
 import org.actornas.recurrent.scratch.export.BestCellFolder;
 import org.actornas.tensorflow.SessionSettings;
@@ -23,17 +28,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the export of a model that copies. */
+/** Runs the export of a model that copies from its window and from its training text. */
 class CopyingModelTest {
   private static final int V = SmallTraining.WORDS;
   private static final int[] TEXT = Arrays.copyOf(SmallTraining.CORPUS.tokens(Split.TRAIN), 300);
 
   @TempDir private static Path best;
   private static ExportedModel model;
+  private static TrainedCell trained;
 
   @BeforeAll
   static void export() throws IOException {
-    RecurrentCell cell = ArchitectureText.parse("0 0 1 + gate + copying 250").architecture();
+    RecurrentCell cell =
+        ArchitectureText.parse("lstm + gate + copying 250 + lookup 32 + layer 0 0 1")
+            .architecture();
     try (ScratchTrainer trainer =
         new ScratchTrainer(
             SmallTraining.bounded(),
@@ -43,7 +51,8 @@ class CopyingModelTest {
             SessionSettings.singleThreaded(),
             () -> 0)) {
       trainer.train(TrainingListener.NONE, null, () -> false);
-      BestCellFolder.write(best, trainer.finish(), SmallTraining.CORPUS);
+      trained = trainer.finish();
+      BestCellFolder.write(best, trained, SmallTraining.CORPUS);
     }
     model = ExportedModel.open(best, SmallTraining.CORPUS.lexicon());
   }
@@ -101,5 +110,41 @@ class CopyingModelTest {
 
     assertThat(outputs.state()).endsWith(0, 8, 9, 0, 0, 4, 5);
     assertThat(model.afterOwn(5, outputs, 5000, 3000).state()).endsWith(4, 5, 6);
+  }
+
+  @Test
+  void the_export_finds_the_matches_that_the_training_finds() {
+    List<String> test =
+        IntStream.of(SmallTraining.CORPUS.tokens(Split.TEST)).mapToObj(id -> "w" + id).toList();
+
+    assertThat(TextScore.inStreams(model, test, trained.scores().streams()).perplexity())
+        .isCloseTo(trained.scores().test().perplexity(), withinPercentage(1e-3));
+  }
+
+  @Test
+  void no_token_of_the_other_splits_reaches_a_prediction(@TempDir Path other) throws IOException {
+    int[] train = SmallTraining.CORPUS.tokens(Split.TRAIN);
+
+    assertThat(predictWith(SmallTraining.corpus(V, train, TEXT), other)).isEqualTo(predict(TEXT));
+    assertThat(predictWith(SmallTraining.corpus(V, TEXT, TEXT), other)).isNotEqualTo(predict(TEXT));
+  }
+
+  private static float[] predictWith(Corpus corpus, Path folder) throws IOException {
+    BestCellFolder.write(folder, trained, corpus);
+    try (ExportedModel other = ExportedModel.open(folder, corpus.lexicon())) {
+      return other.predict(TEXT, other.zeroState(1)).logProbabilities();
+    }
+  }
+
+  @Test
+  void the_lookup_keeps_the_drawn_tokens_that_the_window_forgets() {
+    ExportedModel.Outputs outputs = model.predict(new int[] {7}, model.zeroState(1));
+    for (int drawn = 1; drawn <= 4; drawn++) {
+      outputs = model.afterOwn(drawn, outputs, drawn, 0);
+    }
+
+    assertThat(
+            Arrays.copyOf(outputs.state(), trained.shape().sizes().state() + TextIndex.CONTEXT - 1))
+        .endsWith(8, 2, 3, 4, 5);
   }
 }

@@ -57,6 +57,7 @@ class CellTraineeTest {
                 new FinalsPlan.Limits(1, 0, 1, 1), 1, hash -> new Identity(hash, Map.of())),
             SmallTraining.CORPUS,
             seat,
+            Optional.empty(),
             () -> 0)
         .run(
             new Work.TrainFromScratch(

@@ -18,10 +18,10 @@ class JointStepsTest {
   private final SmallTraining.Notes notes = new SmallTraining.Notes();
 
   /** Trains a worker's part of 50 minibatches. Every mean is the first delta that was ever sent. */
-  private WeightSet train(int part) {
+  private WeightSet train(int part, int period) {
     Work.TrainFromScratch work =
         new Work.TrainFromScratch(List.of(), "finals-1", false, 0, 0, 50, 50)
-            .sharedAs(new Share(part, 4, 8));
+            .sharedAs(new Share(part, 4, period));
     try (ScratchTrainer trainer = SmallTraining.trainer(SmallTraining.bounded())) {
       trainer.join(
           work,
@@ -44,7 +44,7 @@ class JointStepsTest {
 
   @Test
   void workers_meet_after_each_period_before_each_validation_and_at_the_end() {
-    train(0);
+    train(0, 8);
 
     // 20 steps stand for the 50 minibatches: these are the steps 8, 9, 16, 18 and 20
     assertThat(meetings).containsExactly(20L, 22L, 40L, 45L, 50L);
@@ -53,7 +53,17 @@ class JointStepsTest {
 
   @Test
   void workers_read_different_text_and_end_with_the_same_weights() {
-    assertThat(train(3)).isEqualTo(train(0));
+    assertThat(train(3, 8)).isEqualTo(train(0, 8));
     assertThat(sent.get(5)).isNotEqualTo(sent.get(0));
+  }
+
+  @Test
+  void workers_that_average_gradients_meet_at_every_step_and_follow_only_the_mean() {
+    WeightSet first = train(0, Share.EVERY_STEP);
+
+    assertThat(meetings).hasSize(15).isSorted().doesNotHaveDuplicates();
+    assertThat(train(3, Share.EVERY_STEP)).isEqualTo(first);
+    sent.clear();
+    assertThat(train(3, Share.EVERY_STEP)).isNotEqualTo(first);
   }
 }

@@ -100,4 +100,15 @@ public final class SmallTraining {
       return epochs.stream().map(each -> each.perplexity().valid()).toList();
     }
   }
+
+  /** A corpus whose validation and test splits are the same. */
+  public static Corpus corpus(int words, int[] train, int[] others) {
+    Corpus.Part other = new Corpus.Part("other", others);
+    return new Corpus(
+        "tokens",
+        new Vocabulary(IntStream.range(0, words).mapToObj(i -> "w" + i).toList()),
+        new Corpus.Part("train", train),
+        other,
+        other);
+  }
 }

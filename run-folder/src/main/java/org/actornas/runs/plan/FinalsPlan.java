@@ -134,7 +134,8 @@ public record FinalsPlan(
     return divide(limits, searched, Integer.MAX_VALUE, false);
   }
 
-  private static Optional<FinalsPlan> divide(
+  /** Divides a budget of which the yardstick gets a share or none. */
+  public static Optional<FinalsPlan> divide(
       Limits limits, double searched, long longest, boolean yardstick) {
     if (limits.budget() == 0) {
       return Optional.empty();

@@ -94,7 +94,11 @@ record ConfigCheck(ConfigLayers layers, ConfigMessages messages, Origin origin) 
   private Config withProgramDefaults(Config merged) {
     return new ProgramDefaults(
             layers.commandLine(), layers.file.withFallback(layers.preset), layers.stored)
-        .over(origin == Origin.USER ? merged : AutoRecipe.reconciled(merged, layers.commandLine()));
+        .over(
+            origin == Origin.USER
+                ? merged
+                : OneStageKeys.reconciled(
+                    AutoRecipe.reconciled(merged, layers.commandLine()), layers.commandLine()));
   }
 
   private boolean changesDecisions(Config merged) {

@@ -59,9 +59,20 @@ final class ConfigLayers {
     if (!isDemo) {
       return given;
     }
-    return given
-        .withFallback(ProgramDefaults.ofDemo(given, resolving))
-        .withFallback(namesRecipe ? ConfigFactory.empty() : partsOfWarmStart(given));
+    Config reading = ProgramDefaults.ofDemo(given, resolving);
+    // A warm start needs the search space of the earlier run, and other defaults follow from that.
+    Optional<Config> earlier = warmStart(given);
+    Config demo =
+        given
+            .withFallback(reading)
+            .withFallback(
+                earlier
+                    .filter(any -> !namesRecipe)
+                    .orElse(ConfigFactory.empty())
+                    .withOnlyPath(PARTS));
+    return reading.isEmpty()
+        ? demo
+        : demo.withFallback(OneStageKeys.ofDemo(demo, Reference.reader(demo, resolving), earlier));
   }
 
   /** Returns sources as they count for the choice of defaults. */
@@ -81,14 +92,10 @@ final class ConfigLayers {
         .equals(Optional.of(Reading.Tokens.SUBWORDS));
   }
 
-  /**
-   * A warm start needs the search space of the earlier run, and other defaults follow from that.
-   */
-  private Config partsOfWarmStart(Config given) {
+  private Optional<Config> warmStart(Config given) {
     return SearchKeys.WARM_START
         .read(Reference.reader(given, resolving))
         .filter(run -> !run.toString().isEmpty())
-        .map(run -> ConfigSources.valuesOf(RunFile.CONFIG.in(run)).withOnlyPath(PARTS))
-        .orElse(ConfigFactory.empty());
+        .map(run -> ConfigSources.valuesOf(RunFile.CONFIG.in(run)));
   }
 }

@@ -42,6 +42,7 @@ final class NamedRecipe {
       case FIXED -> ConfigFactory.empty();
       case BOUNDED -> resource(BOUNDED_FILE);
       case PARTS -> resource(PARTS_FILE).withFallback(resource(BOUNDED_FILE));
+      case ONE_STAGE -> resource(OneStageKeys.FILE).withFallback(defaults(RecipeName.PARTS));
     };
   }
 
@@ -79,22 +80,24 @@ final class NamedRecipe {
         parts,
         (Boolean has) -> !has,
         "has no parts. For a bound with parts, give --recipe parts");
-    rule(
-        keys,
-        RecipeName.PARTS,
-        parts,
-        (Boolean has) -> has,
-        "always has parts. For a bound without parts, give --recipe bounded");
-    rule(
-        keys,
-        RecipeName.PARTS,
-        SearchKeys.STRATEGY.path(),
-        (StrategyName strategy) -> !strategy.learnsFromGradients(),
-        "has no gradient for the choice of a part, which this strategy needs. Choose another strategy, or --recipe bounded");
-    String noTime =
-        "cannot search for a time per token, which is not measured for parts. Give --recipe fixed or bounded";
-    rule(keys, RecipeName.PARTS, "objectives", (List<?> all) -> all.size() <= 1, noTime);
-    rule(keys, RecipeName.PARTS, "constraints", (List<?> all) -> all.isEmpty(), noTime);
+    for (RecipeName name : List.of(RecipeName.PARTS, RecipeName.ONE_STAGE)) {
+      rule(
+          keys,
+          name,
+          parts,
+          (Boolean has) -> has,
+          "always has parts. For a bound without parts, give --recipe bounded");
+      rule(
+          keys,
+          name,
+          SearchKeys.STRATEGY.path(),
+          (StrategyName strategy) -> !strategy.learnsFromGradients(),
+          "has no gradient for the choice of a part, which this strategy needs. Choose another strategy, or --recipe bounded");
+      String noTime =
+          "cannot search for a time per token, which is not measured for parts. Give --recipe fixed or bounded";
+      rule(keys, name, "objectives", (List<?> all) -> all.size() <= 1, noTime);
+      rule(keys, name, "constraints", (List<?> all) -> all.isEmpty(), noTime);
+    }
     rule(
         keys,
         RecipeName.PARTS,
@@ -137,7 +140,9 @@ final class NamedRecipe {
     ResolvedConfig result = config;
     for (UnusedKeys unused : UnusedKeys.of(settings)) {
       boolean fileCounts =
-          isNew && !ProgramDefaults.sets(layers.commandLine(), "nas." + unused.cause());
+          isNew
+              && (unused.isOfRecipe()
+                  || !ProgramDefaults.sets(layers.commandLine(), "nas." + unused.cause()));
       for (String key : new TreeSet<>(settings.values().keySet())) {
         if (!unused.contains(key) || isSame(config.merged(), defaults, key)) {
           continue;
@@ -148,10 +153,13 @@ final class NamedRecipe {
           problems.add(
               new ConfigProblem(
                   key,
-                  config.merged().getString(key),
+                  text(config.merged(), key),
                   config.source(key),
-                  "the recipe %s does not use this key %s. %s"
-                      .formatted(name.label(), unused.condition(), unused.remedy())));
+                  "the recipe %s does not use this key%s. %s"
+                      .formatted(
+                          name.label(),
+                          unused.isOfRecipe() ? "" : " " + unused.condition(),
+                          unused.remedy())));
         } else if (isNew && !isFitted) {
           result = result.with(key, defaults.getAnyRef(key));
         }
@@ -162,7 +170,10 @@ final class NamedRecipe {
 
   /** A flag from the command line is a text, and a number may have other digits. */
   private static boolean isSame(Config one, Config other, String key) {
-    return one.getString(key).equals(other.getString(key))
-        || one.getValue(key).equals(other.getValue(key));
+    return text(one, key).equals(text(other, key)) || one.getValue(key).equals(other.getValue(key));
+  }
+
+  private static String text(Config config, String key) {
+    return config.getAnyRef(key) instanceof List<?> list ? list.toString() : config.getString(key);
   }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
 import org.actornas.recurrent.corpus.Reading;
+import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ProblemKind.Keys;
@@ -38,7 +39,7 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
     SettingsReader reader = Reference.reader(given, resolving);
     if (SearchKeys.KIND.read(reader).filter(kind -> kind.reads(Keys.CORPUS)).isPresent()) {
       return NamedRecipe.in(reader)
-          .map(NamedRecipe::defaults)
+          .map(name -> OneStageKeys.withinBound(reader).withFallback(NamedRecipe.defaults(name)))
           .orElseGet(() -> new AutoRecipe(given, reader).values())
           .withFallback(Reference.VALUES);
     }
@@ -84,6 +85,7 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
       boolean chargesTime =
           budget.has(Budget.Part.TIME)
               && SearchKeys.PARTS.read(reader).orElse(false)
+              && !NamedRecipe.in(reader).equals(Optional.of(RecipeName.ONE_STAGE))
               && !isGiven(TIME_WEIGHT)
               && !sets(stored, TIME_WEIGHT);
       return withSharedWeights(

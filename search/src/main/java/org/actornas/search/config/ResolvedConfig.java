@@ -114,7 +114,8 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
 
   /** Whether a key has the default of a language model, which no preset or stored run has set. */
   public boolean isDefault(String key) {
-    return Stream.of("reference.conf", NamedRecipe.BOUNDED_FILE, NamedRecipe.PARTS_FILE)
+    return Stream.of(
+            "reference.conf", NamedRecipe.BOUNDED_FILE, NamedRecipe.PARTS_FILE, OneStageKeys.FILE)
         .anyMatch(source(key)::startsWith);
   }
 

@@ -350,12 +350,17 @@ public record SearchConfig(
 
   /** How the store merges the workers' changes to the shared weights. */
   public record Weights(
-      Momentum momentum, float stalenessExponent, boolean compression, boolean ownOptimizers) {}
+      Momentum momentum,
+      float stalenessExponent,
+      boolean compression,
+      boolean ownOptimizers,
+      boolean averagesGradients) {}
 
   /** When the store uses its outer optimizer. */
   public enum Momentum {
     ALWAYS,
-    SEVERAL_WORKERS
+    SEVERAL_WORKERS,
+    NEVER
   }
 
   /** How failures of workers are handled. */
@@ -465,6 +470,10 @@ public record SearchConfig(
       Map<String, String> retraining = settings(RETRAINING);
       retraining.keySet().removeAll(TRAINING_LIMITS);
       settings.putAll(retraining);
+    }
+    if (recipe.keepsWeights()) { // the other recipes act only through other keys
+      settings.putAll(settings(List.of("nas.run.recipe", "nas.from-scratch")));
+      settings.keySet().removeAll(TRAINING_LIMITS);
     }
     Map<String, String> implied = AddedKeys.texts();
     if (evaluation.kind().reads(Keys.RETRAINING)) {

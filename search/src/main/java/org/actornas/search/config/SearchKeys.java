@@ -108,13 +108,17 @@ final class SearchKeys {
 
   private static final Key<Integer> NODES = whole("search-space.nodes", 1, RecurrentCell.MAX_NODES);
   static final Key<Boolean> PARTS = flag("search-space.parts");
+  static final Key<Boolean> LOOKUP = flag("search-space.lookup");
+  static final Key<Boolean> GRADIENTS = flag("finals.average-gradients");
+  static final Key<LstmSize> LSTM = choice("finals.yardstick", LstmSize.class);
+
   private static final Setting<Cells> CELLS =
       record(
           Cells.class,
           NODES,
           choice("search-space.node", NodeForm.class),
           choice("search-space.output", CellOutput.class),
-          PARTS.as(has -> has ? Layout.withParts() : Layout.ofCell()));
+          record(LayoutKeys.class, NamedRecipe.KEY, PARTS, LOOKUP).as(LayoutKeys::layout));
   private static final Key<List<Decision>> DECISIONS = decisions("search-space.decisions");
   private static final Key<Integer> HIDDEN = whole("model.hidden-size", 1, MAX_SIZE);
 
@@ -139,7 +143,7 @@ final class SearchKeys {
               NamedRecipe.KEY,
               CELLS,
               ScratchKeys.ALL,
-              choice("finals.yardstick", LstmSize.class),
+              LSTM,
               ScratchKeys.CHOICES,
               real("search.time-weight", Range.BELOW_ONE))
           .as(RecipeKeys::recipe);
@@ -342,7 +346,8 @@ final class SearchKeys {
               choice("weights.momentum", SearchConfig.Momentum.class),
               real("weights.staleness-exponent", Range.NOT_NEGATIVE),
               flag("weights.compression"),
-              flag("weights.own-optimizers")),
+              flag("weights.own-optimizers"),
+              GRADIENTS),
           record(
               SearchConfig.Threads.class,
               whole("tensorflow.intra-op-threads", 0, 1024),
@@ -364,6 +369,16 @@ final class SearchKeys {
               Key.wholeOr("all", "evaluation.keep-files", 1, 1_000_000_000)),
           ClusterKeys.ALL,
           reader -> Optional.of(reader.texts())); // must be last: it collects the keys read above
+
+  /** The keys that say which decisions a search has. */
+  public record LayoutKeys(Optional<RecipeName> named, boolean hasParts, boolean hasLookup) {
+    Layout layout() {
+      if (named.equals(Optional.of(RecipeName.ONE_STAGE))) {
+        return Layout.ofAdditions(hasLookup);
+      }
+      return hasParts ? Layout.withParts() : Layout.ofCell();
+    }
+  }
 
   /** The keys from which the recipe is built. */
   public record RecipeKeys(
@@ -388,6 +403,7 @@ final class SearchKeys {
     SettingsReader reader = new SettingsReader(config, problems);
     Optional<SearchConfig> settings = ALL.read(reader);
     NamedRecipe.check(reader);
+    OneStageKeys.check(reader);
     SearchRules.check(reader);
     ScratchKeys.check(reader);
     ClusterKeys.compare(reader);

@@ -2,6 +2,7 @@ package org.actornas.search.config;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.actornas.recurrent.form.PartsLayout;
 import org.actornas.recurrent.scratch.model.SgdMethod;
 
@@ -47,7 +48,15 @@ public record UnusedKeys(List<String> groups, String cause, String value, String
             config.scratch().method() instanceof SgdMethod ? "sgd" : "adamw",
             SearchKeys.PARTS.path(),
             String.valueOf(config.model().cells().layout() instanceof PartsLayout));
-    return ALL.stream().filter(unused -> unused.value.equals(causes.get(unused.cause))).toList();
+    return Stream.concat(
+            ALL.stream().filter(unused -> unused.value.equals(causes.get(unused.cause))),
+            OneStageKeys.UNUSED.stream().filter(any -> config.recipe().keepsWeights()))
+        .toList();
+  }
+
+  /** Whether the recipe never reads these keys. */
+  boolean isOfRecipe() {
+    return cause.equals(NamedRecipe.KEY.path());
   }
 
   /** Names the other key, as in "with from-scratch.optimizer = sgd". */

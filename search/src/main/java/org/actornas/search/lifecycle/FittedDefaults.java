@@ -39,7 +39,7 @@ public final class FittedDefaults implements TextFit.Keys {
                 .apply(workers, settings.workers().device(0).isGpu())
             : Optional.empty();
     RecipeLines.ofSearch(defaults.config.settings()).forEach(lines);
-    fit.ifPresent(lines);
+    fit.stream().flatMap(String::lines).forEach(lines);
     return defaults.config;
   }
 

@@ -25,6 +25,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.OpenSupernet;
+import org.actornas.protocol.weights.OptimizerState;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Lease;
@@ -50,6 +51,9 @@ import org.slf4j.LoggerFactory;
 public final class SearchParts {
   /** Further workers would save a model of the finals hardly any steps. */
   private static final int MOST_PER_MODEL = 8;
+
+  /** A winner that keeps the shared weights has all workers to itself. */
+  private static final int MOST_PER_WINNER = 16;
 
   private final SearchConfig config;
   private final Problem problem;
@@ -179,7 +183,8 @@ public final class SearchParts {
 
   /** Returns the blocks of the shared weights that a worker needs for a piece of work. */
   public List<BlockName> blocksOf(Work work) {
-    if (work instanceof Work.TrainFromScratch) {
+    if (work instanceof Work.TrainFromScratch
+        && supernet().filter(Supernet::isInherited).isEmpty()) {
       return hasOpenSupernet() ? List.of(OpenSupernet.DESCRIPTION) : List.of();
     }
     return work instanceof Work.Evaluate && config.run().strategy().learnsFromGradients()
@@ -215,8 +220,13 @@ public final class SearchParts {
     WeightsSnapshot snapshot =
         saved.orElseGet(
             () ->
-                WeightsSnapshot.untrained(
-                    supernet().map(Supernet::initialValues).orElse(List.of())));
+                new WeightsSnapshot(
+                    0,
+                    supernet().map(Supernet::initialValues).orElse(List.of()),
+                    Map.of(),
+                    config.weights().momentum() == SearchConfig.Momentum.NEVER
+                        ? OptimizerState.WITHOUT_MOMENTUM
+                        : OptimizerState.NEW));
     StalenessScaling scaling = new StalenessScaling(config.weights().stalenessExponent());
     return hasOpenSupernet()
         ? SharedWeights.open(snapshot, scaling)
@@ -277,7 +287,13 @@ public final class SearchParts {
                 Lease.MAX_BYTES / architectureBytes),
         config.weights().compression(),
         weightsBytes(),
-        problem.trainsJointly() ? workers.perModel().orElse(MOST_PER_MODEL) : 1);
+        new Team.PerModel(
+            problem.trainsJointly()
+                ? workers
+                    .perModel()
+                    .orElse(config.recipe().keepsWeights() ? MOST_PER_WINNER : MOST_PER_MODEL)
+                : 1,
+            config.weights().averagesGradients()));
   }
 
   /**
@@ -300,7 +316,7 @@ public final class SearchParts {
                         random(),
                         config.session(Device.CPU)));
     try {
-      saved.ifPresent(strategy::restore);
+      saved.ifPresentOrElse(strategy::restore, () -> problem.prior().ifPresent(strategy::favour));
       return strategy;
     } catch (RuntimeException e) {
       strategy.close();

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.actornas.recurrent.recipe.PartsCost;
 import org.actornas.recurrent.scratch.model.AdamWMethod;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -184,7 +185,8 @@ class AutoRecipeTest {
     SearchConfig config = with(assignments);
 
     assertThat(config.space().names().contains("copying")).isEqualTo(parts);
-    assertThat((float) config.recipe().contest().cost(2000).weight()).isEqualTo(weight);
+    assertThat((float) ((PartsCost) config.recipe().contest().cost(2000)).weight())
+        .isEqualTo(weight);
   }
 
   @ParameterizedTest

@@ -22,8 +22,8 @@ import org.actornas.protocol.weights.BlockSize;
 
 /**
  * Averages the changes of workers that train a model of the finals together, as a {@link RoundSum}
- * does. A checkpoint has none of this, because a lease of the finals is repeated as a whole. Not
- * thread-safe.
+ * does. Of gradients it takes the plain mean. A checkpoint has none of this, because a lease of the
+ * finals is repeated as a whole. Not thread-safe.
  */
 public final class AllReduce {
   private static final Comparator<Meeting> ORDER =
@@ -111,6 +111,10 @@ public final class AllReduce {
 
   private static BlockDelta mean(List<BlockDelta> deltas) {
     BlockDelta first = deltas.get(0);
+    if (first.name().equals(BlockDelta.GRADIENT)) {
+      return new BlockDelta(
+          first.name(), 0, Bfloat16.mean(deltas.stream().map(BlockDelta::values).toList()));
+    }
     // an odd number of values is packed with one more, which no whole row takes in
     RoundSum sum = new RoundSum(BlockSize.of(2 * first.values().length, first.columns()));
     for (int part = 0; part < deltas.size(); part++) {

@@ -81,4 +81,18 @@ class AllReduceTest {
   private static List<BlockDelta> deltas(float... values) {
     return List.of(new BlockDelta(new BlockName("a"), 0, Bfloat16.pack(values), 3));
   }
+
+  @Test
+  void gradients_get_their_plain_mean() {
+    arrive(1, "winner", 1, 1, 0, gradient(4, 0, -1));
+    arrive(2, "winner", 1, 1, 1, gradient(0, 2, -2));
+
+    assertThat(answers)
+        .containsExactly(
+            new Averaged(1, gradient(2, 1, -1.5f)), new Averaged(2, gradient(2, 1, -1.5f)));
+  }
+
+  private static List<BlockDelta> gradient(float... values) {
+    return List.of(new BlockDelta(BlockDelta.GRADIENT, 0, Bfloat16.pack(values)));
+  }
 }

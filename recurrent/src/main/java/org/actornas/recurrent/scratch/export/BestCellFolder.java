@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.recurrent.cell.PartModel;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Lexicon;
 import org.actornas.recurrent.form.ArchitectureJson;
@@ -64,13 +66,14 @@ public final class BestCellFolder {
         new BufferedOutputStream(Files.newOutputStream(folder.resolve("weights.npz")))) {
       Npz.write(trained.weights(), out);
     }
+    Map<String, int[]> data = PartModel.dataOf(trained.shape().sizes().parts(), corpus);
     try (OutputStream out = Files.newOutputStream(folder.resolve("model.safetensors"))) {
-      Safetensors.write(trained.weights(), out);
+      Safetensors.write(trained.weights(), data, out);
     }
     Files.writeString(
         folder.resolve("model.py"),
-        new TorchSource(trained.shape(), trained.maxHiddenNorm()).text());
-    ServingModel.write(folder, trained);
+        new TorchSource(trained.shape(), trained.maxHiddenNorm(), data).text());
+    ServingModel.write(folder, trained, corpus);
     Files.write(folder.resolve(SAMPLES), samples(folder, corpus.lexicon(), trained.seed()));
     FileChanges.unfenced()
         .write(folder.resolve(RESULT), result(trained).getBytes(StandardCharsets.UTF_8));

@@ -19,9 +19,10 @@ import org.actornas.recurrent.scratch.model.WeightSet;
 final class Safetensors {
   private Safetensors() {}
 
-  /** Writes the arrays. Leaves the stream open. */
-  static void write(WeightSet arrays, OutputStream out) throws IOException {
-    byte[] header = header(arrays).getBytes(StandardCharsets.US_ASCII);
+  /** Writes the weights, and vectors of integers. Leaves the stream open. */
+  static void write(WeightSet arrays, Map<String, int[]> integers, OutputStream out)
+      throws IOException {
+    byte[] header = header(arrays, integers).getBytes(StandardCharsets.US_ASCII);
     out.write(
         ByteBuffer.allocate(Long.BYTES)
             .order(ByteOrder.LITTLE_ENDIAN)
@@ -34,21 +35,33 @@ final class Safetensors {
       bytes.order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer().put(array.values());
       out.write(bytes.array());
     }
+    for (int[] vector : integers.values()) {
+      ByteBuffer bytes = ByteBuffer.allocate(vector.length * Integer.BYTES);
+      bytes.order(ByteOrder.LITTLE_ENDIAN).asIntBuffer().put(vector);
+      out.write(bytes.array());
+    }
   }
 
-  private static String header(WeightSet arrays) {
+  private static String header(WeightSet arrays, Map<String, int[]> integers) {
     ObjectNode header = JsonNodeFactory.instance.objectNode();
     header.putObject("__metadata__").put("format", "pt");
     long start = 0;
     for (Map.Entry<String, FloatArray> entry : arrays.arrays().entrySet()) {
-      long end = start + (long) entry.getValue().values().length * Float.BYTES;
-      ObjectNode tensor = header.putObject(entry.getKey()).put("dtype", "F32");
-      Arrays.stream(entry.getValue().shape()).forEach(tensor.putArray("shape")::add);
-      tensor.putArray("data_offsets").add(start).add(end);
-      start = end;
+      start = describe(header.putObject(entry.getKey()), "F32", start, entry.getValue().shape());
+    }
+    for (Map.Entry<String, int[]> entry : integers.entrySet()) {
+      start = describe(header.putObject(entry.getKey()), "I32", start, entry.getValue().length);
     }
     String text = header.toString();
     // readers map the arrays into memory, so the arrays must be aligned
     return text + " ".repeat(Math.floorMod(-text.length(), Long.BYTES));
+  }
+
+  /** Describes an array whose numbers have four bytes. Returns the offset of its end. */
+  private static long describe(ObjectNode tensor, String type, long start, int... shape) {
+    long end = start + FloatArray.size(shape) * Float.BYTES;
+    Arrays.stream(shape).forEach(tensor.put("dtype", type).putArray("shape")::add);
+    tensor.putArray("data_offsets").add(start).add(end);
+    return end;
   }
 }

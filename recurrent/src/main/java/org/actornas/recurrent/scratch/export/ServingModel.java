@@ -7,8 +7,10 @@ import static org.actornas.recurrent.inference.ExportedModel.STATE;
 import static org.actornas.recurrent.inference.ExportedModel.TOKENS;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,8 @@ import org.actornas.recurrent.cell.PartInputs;
 import org.actornas.recurrent.cell.PartModel;
 import org.actornas.recurrent.cell.Prediction;
 import org.actornas.recurrent.cell.TextInput;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.inference.ExportedModel;
 import org.actornas.recurrent.scratch.TrainedCell;
@@ -55,7 +59,7 @@ public final class ServingModel {
   /**
    * @param folder the folder that gets {@code saved_model/}
    */
-  static void write(Path folder, TrainedCell trained) throws IOException {
+  static void write(Path folder, TrainedCell trained, Corpus corpus) throws IOException {
     MetaGraphDef.Builder metaGraph = MetaGraphDef.newBuilder();
     metaGraph.getMetaInfoDefBuilder().addTags(SavedModelBundle.DEFAULT_TAG);
     try (Graph graph = new Graph()) {
@@ -65,19 +69,20 @@ public final class ServingModel {
               scope,
               trained.shape(),
               () -> constants(scope.tf(), trained.shape(), trained.weights()),
-              trained.maxHiddenNorm());
+              trained.maxHiddenNorm(),
+              corpus);
       metaGraph.setGraphDef(graph.toGraphDef());
       metaGraph.putSignatureDef(signature.key(), definition(signature));
     }
     Path file = folder.resolve(GRAPH_FILE);
     Files.createDirectories(file.getParent());
-    Files.write(
-        file,
-        SavedModel.newBuilder()
-            .setSavedModelSchemaVersion(1)
-            .addMetaGraphs(metaGraph)
-            .build()
-            .toByteArray());
+    try (OutputStream out = Files.newOutputStream(file)) {
+      SavedModel.newBuilder()
+          .setSavedModelSchemaVersion(1)
+          .addMetaGraphs(metaGraph)
+          .build()
+          .writeTo(out);
+    }
   }
 
   /** Adds the weights of a model to a graph. */
@@ -96,11 +101,15 @@ public final class ServingModel {
 
   /** Adds a model to a graph. Models of the same sizes can share their weights. */
   public static Signature build(
-      GraphScope scope, CellShape shape, Supplier<CellWeights> weights, float maxHiddenNorm) {
+      GraphScope scope,
+      CellShape shape,
+      Supplier<CellWeights> weights,
+      float maxHiddenNorm,
+      Corpus corpus) {
     Ops tf = scope.tf();
     Parts parts = shape.sizes().parts();
     int hidden = shape.sizes().state();
-    int size = hidden + PartModel.remembered(parts);
+    int size = PartModel.exportedState(shape.sizes());
     Shape anyBatchAndSteps = Shape.of(Shape.UNKNOWN_SIZE, Shape.UNKNOWN_SIZE);
     Placeholder<TInt32> tokens =
         tf.withName(TOKENS).placeholder(TInt32.class, Placeholder.shape(anyBatchAndSteps));
@@ -114,12 +123,24 @@ public final class ServingModel {
     Operand<TInt32> timeMajor =
         tf.reshape(tf.dtypes.cast(transposed, TInt32.class), tf.constant(new int[] {-1}));
     Operand<TInt32> steps = tf.gather(tf.shape(tokens), tf.constant(1), tf.constant(0));
-    Operand<TFloat32> text = // the remembered tokens and the new ones, as ids plus 1
-        sideBySide(
-            tf,
-            tf.slice(state, tf.array(0, hidden), tf.array(-1, -1)),
-            tf.math.add(ids, tf.constant(1f)));
-    PartInputs inputs = PartInputs.exported(tf, parts, text, steps);
+    Operand<TFloat32> fresh = tf.math.add(ids, tf.constant(1f));
+    Map<PartKind, Operand<TFloat32>> texts =
+        new HashMap<>(); // the remembered tokens and the new ones
+    List<Operand<TFloat32>> remembered = new ArrayList<>();
+    int column = hidden;
+    for (Map.Entry<PartKind, Integer> part : PartModel.remembered(parts).entrySet()) {
+      Operand<TFloat32> text =
+          sideBySide(
+              tf, tf.slice(state, tf.array(0, column), tf.array(-1, part.getValue())), fresh);
+      Operand<TFloat32> last =
+          tf.slice(text, tf.stack(List.of(tf.constant(0), steps)), tf.array(-1, -1));
+      Ops named = part.getKey() == PartKind.COPYING ? tf.withName(ExportedModel.REMEMBERED) : tf;
+      remembered.add(named.reshape(last, tf.array(-1, part.getValue())));
+      texts.put(part.getKey(), text);
+      column += part.getValue();
+    }
+    PartInputs inputs =
+        PartInputs.exported(tf, parts, part -> texts.getOrDefault(part, fresh), steps, corpus);
     Operand<TFloat32> carry = tf.slice(state, tf.array(0, 0), tf.array(-1, hidden));
     Prediction prediction =
         new LanguageModel(
@@ -129,16 +150,9 @@ public final class ServingModel {
                 weights.get(),
                 new FixedArchitecture(shape.cell()))
             .predict(new TextInput(shape.sizes(), steps, timeMajor, timeMajor, carry, inputs));
-    Operand<TFloat32> nextState = prediction.carry();
-    if (size > hidden) {
-      Operand<TFloat32> last =
-          tf.slice(text, tf.stack(List.of(tf.constant(0), steps)), tf.array(-1, -1));
-      nextState =
-          sideBySide(
-              tf,
-              nextState,
-              tf.withName(ExportedModel.REMEMBERED).reshape(last, tf.array(-1, size - hidden)));
-    }
+    Operand<TFloat32> nextState =
+        remembered.stream()
+            .reduce(prediction.carry(), (left, right) -> sideBySide(tf, left, right));
 
     // Reshape to restore the static shapes, which TensorFlow loses in the time loop.
     Operand<TInt32> ofProbabilities =

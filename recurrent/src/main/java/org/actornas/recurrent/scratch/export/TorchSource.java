@@ -6,12 +6,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.actornas.recurrent.cell.PartModel;
+import org.actornas.recurrent.cell.ResidualLayer;
 import org.actornas.recurrent.cell.WeightSpec;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.form.Activation;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.model.CellShape;
 
@@ -19,10 +22,18 @@ import org.actornas.recurrent.scratch.model.CellShape;
 final class TorchSource {
   private static final String TEMPLATE = "model.py.template";
 
-  private static final List<String> SPLIT_STATE =
-      List.of(
-          "text = torch.cat([state[:, -REMEMBERED:].long(), tokens + 1], dim=1)",
-          "state = state[:, :-REMEMBERED]");
+  /**
+   * The variable with the tokens that a part reads, and the start of those that the state holds.
+   */
+  private static final Map<PartKind, List<String>> TOKENS =
+      Map.of(
+          PartKind.COPYING,
+          List.of("text", "-REMEMBERED"),
+          PartKind.LOOKUP,
+          List.of("latest", "-EARLIER"));
+
+  private static final String MASS =
+      "\n        shares = shares / (shares[..., :1] + 1e-30)  # the lookup normalizes them";
 
   /** Keeps a sum within the 88 columns that Python's formatters allow. */
   private static final int TERMS_PER_LINE = 11;
@@ -30,13 +41,16 @@ final class TorchSource {
   private final RecurrentCell cell;
   private final WeightsShape sizes;
   private final List<PartModel.Torch> parts;
-  private final int remembered;
+  private final Map<PartKind, Integer> remembered;
+  private final Map<String, int[]> data;
   private final float maxHiddenNorm;
 
   /**
    * @param maxHiddenNorm infinity for no limit
+   * @param data the arrays besides the weights
    */
-  TorchSource(CellShape shape, float maxHiddenNorm) {
+  TorchSource(CellShape shape, float maxHiddenNorm, Map<String, int[]> data) {
+    this.data = data;
     this.cell = shape.cell();
     this.sizes = shape.sizes();
     this.parts =
@@ -58,10 +72,36 @@ final class TorchSource {
         .replace("@CONSTANTS@", String.join("\n", constants()))
         .replace("@WEIGHTS@", methodBody(weights()))
         .replace("@CELL@", methodBody(equations()))
-        .replace("@SPLIT@", remembered > 0 ? "\n" + methodBody(SPLIT_STATE) : "")
+        .replace("@SPLIT@", remembered.isEmpty() ? "" : "\n" + methodBody(splitState()))
+        .replace("@OUTPUT@", String.join("\n" + " ".repeat(12), output()))
         .replace("@PROJECTION@", sizes.projected() ? " @ self.projection" : "")
         .replace("@DECODER@", sizes.tied() ? "embedding" : "decoder")
-        .replace("@RETURN@", end);
+        .replace("@RETURN@", end)
+        .replace("@MASS@", sizes.parts().size(PartKind.LOOKUP) > 0 ? MASS : "");
+  }
+
+  /** Takes the tokens of each part from the end of the state. */
+  private List<String> splitState() {
+    List<String> lines = new ArrayList<>();
+    for (PartKind part : remembered.keySet()) {
+      lines.addAll(
+          0,
+          List.of(
+              ofTokens(part, "%s = torch.cat([state[:, %s:].long(), tokens + 1], dim=1)"),
+              ofTokens(part, "state = state[:, :%2$s]")));
+    }
+    return lines;
+  }
+
+  private static String ofTokens(PartKind part, String code) {
+    return code.formatted(Objects.requireNonNull(TOKENS.get(part)).toArray());
+  }
+
+  private List<String> output() {
+    List<String> lines = new ArrayList<>();
+    String result = through(PartModel.Place.OUTPUT, "state[:, :HIDDEN]", "output", lines);
+    lines.add("states.append(%s)".formatted(result));
+    return lines;
   }
 
   /**
@@ -83,11 +123,14 @@ final class TorchSource {
     List<String> lines = new ArrayList<>();
     String result =
         through(PartModel.Place.PREDICTION, "logits.log_softmax(dim=-1)", "mixed", lines);
-    lines.add(
-        "return %s, %s"
-            .formatted(
-                result,
-                remembered > 0 ? "torch.cat([state, text[:, -REMEMBERED:]], dim=1)" : "state"));
+    String state = "state";
+    for (PartKind part : remembered.keySet()) {
+      if (!state.equals("state")) {
+        lines.add("state = " + state);
+      }
+      state = ofTokens(part, "torch.cat([state, %s[:, %s:]], dim=1)");
+    }
+    lines.add("return %s, %s".formatted(result, state));
     return lines;
   }
 
@@ -107,10 +150,10 @@ final class TorchSource {
     lines.add("VOCABULARY = " + sizes.vocabulary());
     lines.add("EMBEDDING = " + sizes.embedding());
     lines.add("HIDDEN = " + sizes.hidden());
-    lines.add("STATE = " + (sizes.state() + remembered));
-    lines.add("REMEMBERED = " + remembered);
+    lines.add("STATE = " + PartModel.exportedState(sizes));
+    lines.add("REMEMBERED = " + remembered.getOrDefault(PartKind.COPYING, 0));
     parts.forEach(part -> lines.addAll(part.constants()));
-    if (Float.isFinite(maxHiddenNorm) && !sizes.isLstm()) {
+    if (Float.isFinite(maxHiddenNorm) && (!sizes.isLstm() || sizes.layerUnits() > 0)) {
       lines.add("MAX_HIDDEN_NORM = " + maxHiddenNorm);
     }
     return lines;
@@ -126,7 +169,7 @@ final class TorchSource {
     lines.add("self.w_input = matrix(EMBEDDING, %s)".formatted(columns));
     lines.add("self.b_input = nn.Parameter(torch.zeros(%s))".formatted(columns));
     lines.add("self.w_recurrent = matrix(HIDDEN, %s)".formatted(columns));
-    for (int node = 1; node < cell.nodes(); node++) {
+    for (int node = 1; node < sizes.nodes(); node++) {
       lines.add("self.edge_%s = matrix(HIDDEN, %s)".formatted(node, columns));
     }
     if (!sizes.tied()) {
@@ -135,7 +178,12 @@ final class TorchSource {
     if (sizes.projected()) {
       lines.add("self.projection = matrix(HIDDEN, EMBEDDING)");
     }
-    for (WeightSpec one : sizes.partWeights()) {
+    data.forEach(
+        (name, values) ->
+            lines.add(
+                "self.register_buffer(\"%s\", torch.zeros(%s, dtype=torch.int32))"
+                    .formatted(name, values.length)));
+    for (WeightSpec one : new CellShape(cell, sizes).partWeights()) {
       lines.add(
           one.role() == WeightSpec.Role.BIAS
               ? "self.%s = nn.Parameter(torch.zeros(%s))".formatted(one.name(), one.columns())
@@ -147,7 +195,9 @@ final class TorchSource {
 
   private List<String> equations() {
     List<String> lines = new ArrayList<>();
-    if (sizes.state() > sizes.hidden()) {
+    if (sizes.layerUnits() > 0) {
+      lines.add("state, memory, layer = state.tensor_split([HIDDEN, 2 * HIDDEN], dim=-1)");
+    } else if (sizes.state() > sizes.hidden()) {
       lines.add("state, memory = torch.chunk(state, 2, dim=-1)");
     }
     String read = through(PartModel.Place.STATE, "state", "gated", lines);
@@ -155,10 +205,14 @@ final class TorchSource {
     if (sizes.isLstm()) {
       lines.add("write, keep, update, read = torch.chunk(z, 4, dim=-1)");
       lines.add("memory = keep.sigmoid() * memory + write.sigmoid() * update.tanh()");
-      lines.add("return torch.cat([read.sigmoid() * memory.tanh(), memory], dim=-1)");
-      return lines;
+      if (sizes.layerUnits() == 0) {
+        lines.add("return torch.cat([read.sigmoid() * memory.tanh(), memory], dim=-1)");
+        return lines;
+      }
+      lines.add("state = read.sigmoid() * memory.tanh()");
+      lines.add("z = state @ self.layer_input + self.layer_bias + layer @ self.layer_recurrent");
     }
-    if (sizes.nodeForm() == NodeForm.HIGHWAY) {
+    if (nodeForm() == NodeForm.HIGHWAY) {
       lines.add("# Each node mixes its input with an update: lerp(a, b, g) = (1 - g) a + g b.");
     }
     for (int node = 0; node < cell.nodes(); node++) {
@@ -169,7 +223,9 @@ final class TorchSource {
       lines.add("norm: Tensor = torch.linalg.vector_norm(output, dim=-1, keepdim=True)");
       lines.add("output = output * (MAX_HIDDEN_NORM / norm.clamp(min=MAX_HIDDEN_NORM))");
     }
-    if (sizes.memory()) {
+    if (sizes.isLstm()) {
+      lines.add("return torch.cat([state, memory, output], dim=-1)");
+    } else if (sizes.memory()) {
       lines.add("return torch.cat([output, h0], dim=-1)");
     } else {
       lines.add(lines.remove(lines.size() - 1).replace("output =", "return"));
@@ -177,10 +233,21 @@ final class TorchSource {
     return lines;
   }
 
+  /** The cell of an LSTM is its residual layer. */
+  private NodeForm nodeForm() {
+    return sizes.isLstm() ? NodeForm.HIGHWAY : sizes.nodeForm();
+  }
+
   private List<String> node(int node) {
-    String parent = node > 0 ? "h" + cell.parent(node) : sizes.memory() ? "memory" : "state";
-    String product = node == 0 ? "z" : parent + " @ self.edge_" + node;
-    return switch (sizes.nodeForm()) {
+    String previous = sizes.isLstm() ? "layer" : sizes.memory() ? "memory" : "state";
+    String parent = node > 0 ? "h" + cell.parent(node) : previous;
+    String product =
+        node == 0
+            ? "z"
+            : parent
+                + " @ self."
+                + (sizes.isLstm() ? ResidualLayer.edge(cell.parent(node), node) : "edge_" + node);
+    return switch (nodeForm()) {
       case PLAIN -> List.of("h%s = %s".formatted(node, activated(node, product)));
       case HIGHWAY ->
           List.of(

@@ -61,7 +61,7 @@ public record AdamWMethod(float weightDecay, int warmUp, float teamMomentum)
       Variable variable,
       Operand<TFloat32> gradient,
       List<Variable> moments,
-      Operand<TFloat32> step) {
+      AdamW.StepCount step) {
     optimizer.add(
         variable,
         gradient,

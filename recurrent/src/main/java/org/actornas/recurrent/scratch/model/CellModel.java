@@ -2,6 +2,7 @@ package org.actornas.recurrent.scratch.model;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.recurrent.cell.EvaluationGraph;
@@ -137,6 +138,27 @@ public final class CellModel implements AutoCloseable {
     try (Feeds run = new Feeds(session)) {
       trained.feed(run, counter);
       return training.train(run, minibatch, carry, shape.sizes().parts(), learningRate, counter);
+    }
+  }
+
+  /**
+   * Trains as a member of a team.
+   *
+   * @param averaging overwrites this worker's gradients with the team's
+   */
+  public TrainingStep train(
+      Minibatch minibatch,
+      float[] carry,
+      float learningRate,
+      long counter,
+      Consumer<List<float[]>> averaging) {
+    try (Feeds first = new Feeds(session);
+        Feeds second = new Feeds(session)) {
+      TrainingGraph.Gradient gradient =
+          training.gradient(first, minibatch, carry, shape.sizes().parts(), counter);
+      averaging.accept(gradient.values());
+      trained.feed(second, counter);
+      return gradient.step(second, learningRate);
     }
   }
 

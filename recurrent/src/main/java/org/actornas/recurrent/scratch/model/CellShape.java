@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
 import org.actornas.recurrent.cell.CellWeights;
+import org.actornas.recurrent.cell.ResidualLayer;
 import org.actornas.recurrent.cell.WeightSpec;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.form.Parts;
@@ -23,8 +24,10 @@ import org.tensorflow.types.TFloat32;
  * {@link org.actornas.recurrent.cell}.
  *
  * @param sizes the model's dimensions and its node form (highway or plain)
+ * @param hasAllEdges whether the residual layer has the matrices of every wiring, as shared weights
+ *     do
  */
-public record CellShape(RecurrentCell cell, WeightsShape sizes) {
+public record CellShape(RecurrentCell cell, WeightsShape sizes, boolean hasAllEdges) {
   /** The embedding matrix, [V, E]. */
   static final String EMBEDDING = "embedding";
 
@@ -42,6 +45,10 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
 
   /** The bias b of the input projection, [C]. */
   static final String INPUT_BIAS = "b_input";
+
+  public CellShape(RecurrentCell cell, WeightsShape sizes) {
+    this(cell, sizes, false);
+  }
 
   /** Returns the shape of a plain LSTM with this vocabulary. A tied embedding stays tied. */
   public CellShape asLstm(int hidden) {
@@ -68,7 +75,7 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
     }
     specs.add(WeightSpec.matrix(INPUT, sizes.embedding(), sizes.cellColumns(), 2));
     specs.add(WeightSpec.bias(INPUT_BIAS, sizes.cellColumns()));
-    for (int node = 0; node < cell.nodes(); node++) {
+    for (int node = 0; node < sizes.nodes(); node++) {
       specs.add(WeightSpec.matrix(matrix(node), sizes.hidden(), sizes.cellColumns(), 1));
     }
     specs.addAll(furtherWeights());
@@ -80,8 +87,14 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
     if (sizes.projected()) {
       specs.add(WeightSpec.matrix(PROJECTION, sizes.hidden(), sizes.embedding(), 3));
     }
-    specs.addAll(sizes.partWeights());
+    specs.addAll(partWeights());
     return specs;
+  }
+
+  public List<WeightSpec> partWeights() {
+    return sizes.partWeights().stream()
+        .filter(one -> hasAllEdges || !ResidualLayer.isUnused(one.name(), cell))
+        .toList();
   }
 
   WeightSpec spec(String name) {
@@ -103,7 +116,7 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
         byName.apply(sizes.tied() ? EMBEDDING : DECODER),
         byName.apply(INPUT),
         byName.apply(INPUT_BIAS),
-        IntStream.range(0, cell.nodes()).mapToObj(node -> byName.apply(matrix(node))).toList(),
+        IntStream.range(0, sizes.nodes()).mapToObj(node -> byName.apply(matrix(node))).toList(),
         furtherWeights().stream()
             .map(WeightSpec::name)
             .collect(Collectors.toMap(name -> name, byName)));
@@ -118,6 +131,19 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes) {
       hidden++;
     }
     return new CellShape(cell, sizes.projecting(embedding, hidden));
+  }
+
+  /** Collects the values of all weights. */
+  WeightSet collect(Function<WeightSpec, float[]> values) {
+    Map<String, FloatArray> arrays = new LinkedHashMap<>();
+    specs()
+        .forEach(
+            one -> arrays.put(one.name(), new FloatArray(one.dimensions(), values.apply(one))));
+    return new WeightSet(arrays);
+  }
+
+  WeightSet zeros() {
+    return collect(one -> new float[one.rows() * one.columns()]);
   }
 
   /** The number of weights. */

@@ -3,7 +3,11 @@ package org.actornas.recurrent.scratch.model;
 /** How large the LSTM is with which a cell is compared. */
 public enum LstmSize {
   SAME_PARAMETERS,
-  SAME_WIDTH;
+  SAME_WIDTH,
+  /** The same parameters, and as many minibatches as take the time of the whole search. */
+  SAME_TIME,
+  /** No LSTM is trained. */
+  NONE;
 
   /** Returns the LSTM for a cell. Its softmax reuses the embedding if the cell's does. */
   public CellShape beside(CellShape cell) {

@@ -9,6 +9,7 @@ import org.actornas.recurrent.cell.Wiring;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.Variable;
 import org.tensorflow.Operand;
+import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
@@ -51,7 +52,7 @@ final class NamedVariables {
     named.put(CellShape.EMBEDDING, gradients.embedding());
     named.put(CellShape.INPUT, gradients.input());
     named.put(CellShape.INPUT_BIAS, gradients.inputBias());
-    for (List<Integer> group : wiring.groups()) {
+    for (List<Integer> group : shape.sizes().isLstm() ? List.of(List.of(0)) : wiring.groups()) {
       for (int node : group) {
         named.put(CellShape.matrix(node), gradients.matrices().get(node));
       }
@@ -61,28 +62,30 @@ final class NamedVariables {
     return named;
   }
 
+  /** Reads all variables in one run, because each new run takes long to plan. */
   WeightSet read(Session session) {
-    Map<String, FloatArray> arrays = new LinkedHashMap<>();
-    shape
-        .weights()
-        .forEach(
-            (name, size) -> {
-              try (Feeds run = new Feeds(session)) {
-                arrays.put(name, new FloatArray(size, get(name).read(run)));
-              }
-            });
-    return new WeightSet(arrays);
+    try (Feeds run = new Feeds(session)) {
+      variables.values().forEach(variable -> run.fetch(variable.value()));
+      try (Result result = run.run()) {
+        Map<String, FloatArray> arrays = new LinkedHashMap<>();
+        shape
+            .weights()
+            .forEach(
+                (name, size) ->
+                    arrays.put(name, new FloatArray(size, Feeds.array(result, arrays.size()))));
+        return new WeightSet(arrays);
+      }
+    }
   }
 
   void write(Session session, WeightSet weights) {
     weights.requireShape(shape);
-    weights
-        .arrays()
-        .forEach(
-            (name, array) -> {
-              try (Feeds run = new Feeds(session)) {
-                get(name).write(run, array.values());
-              }
-            });
+    try (Feeds run = new Feeds(session)) {
+      variables.forEach(
+          (name, variable) ->
+              run.array(variable.input(), variable.shape(), weights.get(name).values())
+                  .target(variable.assignment()));
+      run.run().close();
+    }
   }
 }

@@ -106,7 +106,14 @@ class TorchSourceTest {
     export(cell("0", CellOutput.LEAVES), NodeForm.PLAIN, 5, NO_LIMIT, Tokens.WORDS);
 
     exportBounded();
-    for (String model : List.of("lstm + gate + copying 32", "0 0 1 + copying 210", "3 + gate")) {
+    for (String model :
+        List.of(
+            "lstm + gate + copying 32",
+            "0 0 1 + copying 210",
+            "3 + gate",
+            "lstm + lookup 6",
+            "lstm + layer 1",
+            "lstm + gate + copying 32 + lookup 100 + layer 0 0 1 0 3")) {
       export(
           ArchitectureText.parse(model).architecture(),
           NodeForm.HIGHWAY,
@@ -140,7 +147,7 @@ class TorchSourceTest {
         BestCellFolderTest.trained(
             corpus,
             NodeForm.HIGHWAY,
-            ArchitectureText.parse("0 + copying 400").architecture(),
+            ArchitectureText.parse("0 + copying 400 + lookup 64").architecture(),
             7,
             NO_LIMIT);
     BestCellFolder.write(dir, trained, corpus);

@@ -1,0 +1,148 @@
+package org.actornas.benchmarks.demo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import org.actornas.benchmarks.harness.Result;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.InvalidConfigException;
+import org.actornas.search.config.SearchConfig;
+
+/**
+ * Compares the recipe one-stage with compressors, with its default model, and with two random
+ * searches. Each seed has one core.
+ */
+public final class OneStageProcess {
+  /** The defaults are tuned on other seeds. */
+  private static final List<Integer> SEEDS = List.of(4, 5);
+
+  private static final int SECONDS = 100;
+
+  /**
+   * The seconds in which nas starts, reads the text, tests the model and exports it. The rivals do
+   * not count that work.
+   */
+  private static final int AROUND_TRAINING = 8;
+
+  /** As in the recipe parts. */
+  private static final int FINALISTS = 7;
+
+  private OneStageProcess() {}
+
+  /** Measures one text, which is named as for {@code --text}. */
+  public static List<Result> measure(String text, Path directory) throws Exception {
+    Path runs = Files.createTempDirectory(directory, "one-stage-");
+    List<Result> results = new ArrayList<>();
+    ExecutorService cores = Executors.newFixedThreadPool(SEEDS.size());
+    try {
+      for (Future<Result> row :
+          cores.invokeAll(
+              SEEDS.stream().<Callable<Result>>map(seed -> () -> row(text, seed, runs)).toList())) {
+        results.add(row.get());
+      }
+    } finally {
+      cores.shutdownNow();
+    }
+    Corpus corpus = settings(runs, SEEDS.get(0)).corpus().load();
+    results.add(
+        Result.of("Bits per byte of compressors", text)
+            .with("PPMd", Compressor.PPMD.bitsPerByte(corpus))
+            .with("zpaq", Compressor.ZPAQ.bitsPerByte(corpus)));
+    return results;
+  }
+
+  private static Result row(String text, int seed, Path runs) throws Exception {
+    JsonNode search = search(text, seed, runs, "enas-memory");
+    JsonNode random = search(text, seed, runs, "random");
+    SearchConfig config = settings(runs, seed);
+    Corpus corpus = config.corpus().load();
+    Cells cells = config.model().cells();
+    SplittableRandom draws = new SplittableRandom(seed);
+    List<RecurrentCell> samples =
+        Stream.generate(
+                () ->
+                    cells.cell(
+                        Architecture.of(
+                            cells.space().decisions().stream()
+                                .mapToInt(one -> draws.nextInt(one.choices().size()))
+                                .toArray())))
+            .limit(FINALISTS)
+            .toList();
+    ToDoubleFunction<List<RecurrentCell>> rival =
+        models ->
+            TimedFinals.winner(models, config.scratch(), corpus, SECONDS - AROUND_TRAINING)
+                .scores()
+                .test()
+                .perplexity();
+    return Result.of(
+            "One stage",
+            "%s, seed %d: %s".formatted(text, seed, search.required("best_cell").asText()))
+        .with("bits per byte", search.requiredAt("/finals/winner/test_bits_per_byte").asDouble())
+        .with("test perplexity", WorthProcess.test(search, "winner"))
+        .with(
+            "of the default model",
+            rival.applyAsDouble(List.of(cells.layout().standard().orElseThrow())))
+        .with("of the strategy random", WorthProcess.test(random, "winner"))
+        .with("of random finalists", rival.applyAsDouble(samples))
+        .with("seconds of the search", search.required("elapsed_seconds").asDouble());
+  }
+
+  private static JsonNode search(String text, int seed, Path runs, String strategy)
+      throws IOException, InterruptedException {
+    return WorthProcess.run(
+        runs,
+        strategy + "-" + seed,
+        "--text=" + text,
+        "--recipe=one-stage",
+        "--time=" + SECONDS + "s",
+        "--workers=1",
+        "--seed=" + seed,
+        "--strategy=" + strategy);
+  }
+
+  private static SearchConfig settings(Path runs, int seed) throws InvalidConfigException {
+    return new ConfigSources()
+        .run(RunFile.CONFIG.in(runs.resolve("enas-memory-" + seed)))
+        .resolve()
+        .settings();
+  }
+
+  /** Runs the demo with each seed, and once with the recipe parts. */
+  public static List<Result> measureDemo(Path directory) throws IOException, InterruptedException {
+    Path runs = Files.createTempDirectory(directory, "demo-");
+    List<Result> results = new ArrayList<>(List.of(demo(runs, "parts", SEEDS.get(0))));
+    for (int seed : SEEDS) {
+      results.add(demo(runs, "one-stage", seed));
+    }
+    return results;
+  }
+
+  private static Result demo(Path runs, String recipe, int seed)
+      throws IOException, InterruptedException {
+    JsonNode summary =
+        WorthProcess.run(runs, recipe + "-" + seed, "--recipe=" + recipe, "--seed=" + seed);
+    return Result.of(
+            "The demo",
+            "%s, seed %d: %s".formatted(recipe, seed, summary.required("best_cell").asText()))
+        .with("seconds", summary.required("elapsed_seconds").asDouble())
+        .with("bits per byte", summary.requiredAt("/finals/winner/test_bits_per_byte").asDouble())
+        .with(
+            "of the plain LSTM",
+            summary.requiredAt("/finals/yardstick/test_bits_per_byte").asDouble());
+  }
+}

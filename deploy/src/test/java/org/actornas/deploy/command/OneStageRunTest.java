@@ -1,0 +1,220 @@
+package org.actornas.deploy.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.actornas.recurrent.TrainedResult;
+import org.actornas.recurrent.scratch.export.TrainingResult;
+import org.actornas.runs.FinalsResult;
+import org.actornas.search.SmallRuns;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Searches with the recipe one-stage, on a text whose lines come back too late for any window but
+ * the longest.
+ */
+class OneStageRunTest {
+  private static final JsonMapper JSON = new JsonMapper();
+
+  @TempDir private static Path home;
+  private static Path book;
+  private static Path run;
+  private static String summary;
+
+  @BeforeAll
+  static void search() throws IOException {
+    book =
+        Files.writeString(
+            home.resolve("book.txt"),
+            new SplittableRandom(1)
+                .ints(4000, 0, 500)
+                .mapToObj(id -> line(id) + "\n")
+                .collect(Collectors.joining()));
+    run = home.resolve("whole");
+    summary = nas(small("whole").toArray());
+  }
+
+  private static String line(int id) {
+    return Long.toHexString(new SplittableRandom(id).nextLong());
+  }
+
+  private static List<String> small(String id, String... options) {
+    return Stream.concat(
+            Stream.of(
+                "run",
+                "--recipe=one-stage",
+                "--text=" + book,
+                "--out=" + home,
+                "--run-id=" + id,
+                "--workers=2",
+                "--epochs=3",
+                "--set=corpus.vocabulary.max-size=256",
+                "--set=from-scratch.hidden-size=16",
+                "--set=from-scratch.batch-size=8",
+                "--set=search.shared-minibatches=20",
+                "--set=search.controller-steps=3",
+                "--set=search.final-samples=4",
+                "--set=finals.minibatches=400",
+                "--set=finals.minibatches-per-lease=100",
+                "--set=checkpoint.interval=100ms"),
+            Stream.of(options))
+        .toList();
+  }
+
+  private static String nas(Object... arguments) {
+    SmallSearch.Ended ended =
+        SmallSearch.plain(Stream.of(arguments).map(Object::toString).toArray(String[]::new));
+    assertThat(ended.code()).as(ended.err()).isZero();
+    return (ended.err() + ended.out()).replaceAll("\\s+", " ");
+  }
+
+  @Test
+  void the_run_says_that_its_model_contains_the_text_and_trains_no_yardstick() throws IOException {
+    assertThat(summary)
+        .startsWith("recipe one-stage")
+        .contains("the model will contain its training text")
+        .containsPattern("The model contains its training text \\(6\\d,\\d+ tokens, 0.5 MB")
+        .doesNotContain("from scratch", "LSTM could not", " warn ");
+    assertThat(nas("show", run)).contains("contains its training text");
+    assertThat(run.resolve("best/cell.svg")).content().contains("lookup", "training text");
+    assertThat(run.resolve("best/yardstick")).doesNotExist();
+    assertThat(
+            Files.readAllLines(run.resolve("history.jsonl")).stream()
+                .filter(line -> line.contains("derivation"))
+                .findFirst()
+                .orElseThrow())
+        .contains("[1,3,2,0,");
+  }
+
+  @Test
+  void the_model_completes_a_line_of_its_text_and_reproduces_its_score() throws IOException {
+    TrainingResult result = TrainedResult.whole(run).orElseThrow();
+    nas("corpus", "--config", run.resolve("config.conf"), "--out", home.resolve("splits"));
+
+    assertThat(
+            nas(
+                "generate",
+                run,
+                "--prompt",
+                line(7).substring(0, 6),
+                "--tokens=12",
+                "--temperature=0"))
+        .contains(line(7));
+    assertThat(
+            JSON.readTree(
+                    nas(
+                        "score",
+                        run,
+                        home.resolve("splits/test.txt"),
+                        "--json",
+                        "--streams",
+                        result.testStreams()))
+                .get("perplexity")
+                .asDouble())
+        .isCloseTo(result.testPerplexity(), withinPercentage(1e-2));
+  }
+
+  @Test
+  void the_report_covers_the_parts_and_the_training_goes_on() throws IOException {
+    Path copy = SmallRuns.copy(run, home.resolve("copy"));
+    nas("report", copy, "--permutations=9");
+
+    assertThat(copy.resolve("figures/table1.csv")).content().contains("around the cell");
+    assertThat(nas("train", copy, "--epochs=2")).contains("training-resumed", "+ lookup");
+    assertThat(copy.resolve("best-of-finals-1")).doesNotExist();
+  }
+
+  @Test
+  void the_winner_keeps_the_shared_weights_and_a_yardstick_gets_their_time() throws IOException {
+    FinalsResult finals = withShortFinals(20);
+    FinalsResult untrained = withShortFinals(1);
+
+    assertThat(finals.winner().get("perplexity"))
+        .isLessThan(0.99 * untrained.winner().get("perplexity"));
+    assertThat(finals.yardstick().get("perplexity"))
+        .isEqualTo(untrained.yardstick().get("perplexity"));
+    assertThat(finals.yardstick().get("minibatches")).isGreaterThan(2);
+    assertThat(finals.yardstick().get("parameters"))
+        .isCloseTo(finals.winner().get("parameters"), withinPercentage(3));
+  }
+
+  @Tag("main-job")
+  @Test
+  void a_search_that_is_killed_before_and_after_its_choice_ends_with_the_same_weights()
+      throws Exception {
+    Path killed = home.resolve("killed");
+    killAfter(small("killed"), "2/3 ");
+    killAfter(List.of("resume", killed.toString()), " 50 %");
+    assertThat(killed.resolve("best/weights.npz")).doesNotExist();
+
+    nas("resume", killed);
+
+    assertThat(killed.resolve("best/weights.npz"))
+        .hasSameBinaryContentAs(run.resolve("best/weights.npz"));
+  }
+
+  private static void killAfter(List<String> arguments, String words) throws Exception {
+    Path output = Files.createTempFile(home, "output", ".txt");
+    Process process = SmallSearch.process(output, arguments);
+    try {
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(2))
+          .pollInterval(Duration.ofMillis(20))
+          .until(() -> Files.readString(output).contains(words));
+    } finally {
+      process.destroyForcibly().waitFor();
+    }
+  }
+
+  @Tag("main-job")
+  @Test
+  void a_bound_holds_without_a_lookup_and_the_plan_repeats_a_timed_search() throws IOException {
+    Path timed = home.resolve("timed");
+
+    assertThat(
+            nas(
+                "run",
+                "--recipe=one-stage",
+                "--text",
+                book,
+                "--parameters=20k",
+                "--time=15s",
+                "--out",
+                home,
+                "--run-id=timed"))
+        .doesNotContain("training text");
+    nas("run", "--config", timed.resolve("plan.conf"), "--run-id=again");
+
+    assertThat(TrainedResult.whole(timed).orElseThrow().parameters()).isBetween(14_000L, 20_000L);
+    assertThat(home.resolve("again/best/weights.npz"))
+        .hasSameBinaryContentAs(timed.resolve("best/weights.npz"));
+  }
+
+  private static FinalsResult withShortFinals(int shared) throws IOException {
+    String id = "kept-" + shared;
+    assertThat(
+            nas(
+                small(
+                        id,
+                        "--set=search.shared-minibatches=" + shared,
+                        "--set=search.final-samples=1",
+                        "--set=finals.minibatches=2",
+                        "--set=finals.yardstick=same-time")
+                    .toArray()))
+        .contains("after about as much processor time");
+    return FinalsResult.read(home.resolve(id)).orElseThrow();
+  }
+}

@@ -1,0 +1,195 @@
+package org.actornas.recurrent;
+
+import java.time.Duration;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import org.actornas.protocol.work.Share;
+import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.recipe.StepCost;
+import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.recurrent.scratch.model.LstmSize;
+import org.actornas.recurrent.scratch.model.Sizing;
+import org.actornas.recurrent.subword.Subwords;
+import org.actornas.runs.plan.FinalsPlan;
+
+/**
+ * The part of a {@link TextFit} for a search whose winner keeps the shared weights. Shared weights
+ * prefer narrow models, so rules give the widths. They assume a usual speed, so that a command
+ * chooses the same model each time.
+ */
+final class OneStageFit {
+  private static final String SCRATCH = "nas.from-scratch.";
+
+  /** The {@link StepCost} times the tokens that a core trains on in a second. */
+  private static final double OF_CORE = 1e10;
+
+  /** The share of the time that is left for training, beside evaluations and the start. */
+  private static final double OF_TRAINING = 0.85;
+
+  /**
+   * The share of the minibatches that come before the choice. With their evaluations they take an
+   * eighth of the time.
+   */
+  private static final double OF_SEARCH = 0.07;
+
+  /** A lost worker costs its team a lease, and a new one waits for the end of one. */
+  private static final int SECONDS_OF_LEASE = 15;
+
+  private static final int TOKENS_PER_PARAMETER = 12;
+  private static final int MOST_PARAMETERS_PER_TOKEN = 2;
+  private static final int FEWEST_UNITS = 64;
+  private static final int MOST_UNITS = 4096;
+  private static final int SUBWORDS_PER_UNIT = 11;
+  private static final int BYTES_PER_SUBWORD = 400;
+  private static final int FEWEST_SUBWORDS = 300;
+
+  private final TextFit.Keys keys;
+  private final TextSurvey text;
+  private final RecurrentProblem given;
+  private final ScratchSettings training;
+  private final boolean fitsVocabulary;
+  private final int workers;
+  private final int cores;
+  private final Duration time;
+
+  /**
+   * @param cores how many cores the device of each worker is worth
+   */
+  OneStageFit(TextFit.Keys keys, TextSurvey text, boolean fitsVocabulary, int workers, int cores) {
+    this.keys = keys;
+    this.text = text;
+    this.given = keys.problem();
+    this.training = given.recipe().training();
+    this.fitsVocabulary = fitsVocabulary;
+    this.workers = workers;
+    this.cores = cores;
+    this.time = given.schedule().budget().time();
+  }
+
+  /** Sets the widths, the vocabulary and the lengths of the phases. Returns the default model. */
+  CellShape apply() {
+    CellShape model = choose();
+    if (training.sizing().bound().isEmpty()) {
+      keys.set(SCRATCH + "hidden-size", model.sizes().hidden());
+      keys.set(SCRATCH + "embedding-size", model.sizes().embedding());
+    }
+    if (fitsVocabulary) {
+      keys.set(TextFit.VOCABULARY, model.sizes().vocabulary());
+    }
+    if (cores > 1) {
+      keys.set("nas.finals.average-gradients", false);
+    }
+    double perSecond = cores * OF_CORE / StepCost.of(model) / training.sizes().tokens();
+    keys.set(
+        "nas.finals.minibatches-per-lease",
+        (int) TextRules.rounded(Math.max(FinalsPlan.SHORTEST_ROUND, SECONDS_OF_LEASE * perSecond)));
+    fitEpochs(model);
+    return model;
+  }
+
+  private CellShape choose() {
+    Sizing sizing = training.sizing();
+    if (sizing.bound().isPresent()) {
+      // the state of a model that fills a bound has about this size
+      return model(sizing, (int) Math.sqrt(sizing.bound().getAsInt() / 11.0));
+    }
+    if (!keys.isDefault(SCRATCH + "hidden-size")) {
+      return withUnits(sizing.givenHidden().orElseThrow());
+    }
+    return IntStream.iterate(FEWEST_UNITS, units -> units <= MOST_UNITS, units -> units + 16)
+        .mapToObj(this::withUnits)
+        .takeWhile(
+            one ->
+                one.parameters()
+                    <= Math.min(
+                        affordable(one) / TOKENS_PER_PARAMETER,
+                        (double) MOST_PARAMETERS_PER_TOKEN * tokens(one)))
+        .reduce(withUnits(FEWEST_UNITS), (smaller, larger) -> larger);
+  }
+
+  private CellShape withUnits(int units) {
+    int embedding =
+        keys.isDefault(SCRATCH + "embedding-size")
+            ? 8 * Math.max(1, Math.round(units / 21f))
+            : training.sizing().embedding();
+    return model(
+        new Sizing.Common(embedding, units, OptionalInt.empty(), given.recipe().cells().largest()),
+        units);
+  }
+
+  private CellShape model(Sizing sizing, int units) {
+    Cells cells = given.recipe().cells();
+    return training
+        .with(sizing)
+        .shape(cells.layout().standard().orElseThrow(), cells.nodeForm(), vocabulary(units));
+  }
+
+  /** A lookup makes up for short tokens, so there are fewer than in the other recipes. */
+  private int vocabulary(int units) {
+    int all = text.facts().vocabulary();
+    if (!fitsVocabulary) {
+      return all;
+    }
+    if (text.bytes() == 0) {
+      int most = text.vocabularyFor().applyAsInt(16 * units * units);
+      return most == 0 ? all : Math.min(most, all);
+    }
+    int wanted = Math.min(SUBWORDS_PER_UNIT * units, text.bytes() / BYTES_PER_SUBWORD);
+    return (int) TextRules.rounded(Math.max(FEWEST_SUBWORDS, Math.min(Subwords.MOST, wanted)));
+  }
+
+  private int tokens(CellShape model) {
+    return text.tokensWith(model.sizes().vocabulary());
+  }
+
+  /** The tokens on which the budget lets a model train, as a single worker would need them. */
+  private double affordable(CellShape model) {
+    if (time.isZero()) {
+      FinalsPlan.Limits finals = given.trainings().finals();
+      double searched =
+          (double) given.schedule().epochs() * given.schedule().shared().minibatches();
+      return (searched + finals.minibatches().orElse((int) (finals.budget() * searched)))
+          * training.sizes().tokens();
+    }
+    double own = given.recipe().lstm() == LstmSize.NONE ? workers : workers / 2.0;
+    double speed = own < 1 ? own : 1 / Share.cost((int) own);
+    return time.toSeconds() * OF_TRAINING * OF_CORE * cores * speed / StepCost.of(model);
+  }
+
+  private double trained(CellShape model) {
+    return Math.min(affordable(model), (double) training.limits().maxEpochs() * tokens(model));
+  }
+
+  /** Whether the limit on the passes ends the training before its budget does. */
+  boolean endsEarly(CellShape model) {
+    return trained(model) < affordable(model);
+  }
+
+  TextRules rules(CellShape model) {
+    return new TextRules(tokens(model), trained(model) * model.parameters());
+  }
+
+  /**
+   * Without a time, the epochs give the length of the whole training, so only a short text changes
+   * them.
+   */
+  private void fitEpochs(CellShape model) {
+    if (time.isZero() && !endsEarly(model)) {
+      return;
+    }
+    double share = time.isZero() ? 1 / (1 + given.trainings().finals().budget()) : OF_SEARCH;
+    double wanted =
+        Math.min(
+            100_000,
+            share * trained(model) / training.sizes().tokens() / given.schedule().epochs());
+    int lease = (int) Math.max(2, Math.min(Share.SHORTEST_PERIOD, wanted / workers / 2));
+    int minibatches = lease * workers * (int) Math.max(1, Math.round(wanted / lease / workers));
+    if (time.isZero()) {
+      minibatches = (int) Math.min(given.schedule().shared().minibatches(), Math.ceil(wanted));
+    }
+    keys.set("nas.search.minibatches-per-lease", lease);
+    keys.set("nas.search.shared-minibatches", minibatches);
+    keys.set("nas.search.controller-steps", 6 * Math.max(1, Math.min(30, minibatches / 20)));
+  }
+}

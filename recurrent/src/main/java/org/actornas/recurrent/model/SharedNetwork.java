@@ -1,0 +1,57 @@
+package org.actornas.recurrent.model;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockValue;
+import org.actornas.recurrent.cell.ChoiceGraph;
+import org.actornas.recurrent.cell.MinibatchScore;
+import org.actornas.recurrent.cell.TrainingStep;
+import org.actornas.recurrent.corpus.Minibatch;
+import org.actornas.recurrent.form.RecurrentCell;
+
+/**
+ * A worker's copy of the shared weights, with graphs that train and score any architecture of the
+ * search space. Close it to free its native memory. Only one thread may use it at a time.
+ */
+public interface SharedNetwork extends AutoCloseable {
+  /** Overwrites some blocks. */
+  void write(List<BlockValue> blocks);
+
+  /** Returns a function that gives the current values of a block in a new array. */
+  Function<BlockName, float[]> reader();
+
+  /** Returns the means to compute deltas on the device; empty if the host computes them. */
+  default Optional<DeviceDeltas> deviceDeltas() {
+    return Optional.empty();
+  }
+
+  /**
+   * Begins a lease of training with a cursor's carry, and returns the hidden state in it. Both are
+   * empty at first.
+   */
+  default float[] resume(float[] carry) {
+    return carry;
+  }
+
+  /** Ends a lease of training with a hidden state, and returns the cursor's carry. */
+  default float[] suspend(float[] state) {
+    return state;
+  }
+
+  /** Lets only the first nodes of each cell count from now on, if the depth is no decision. */
+  default void limitDepth(int nodes) {}
+
+  TrainingStep train(
+      RecurrentCell cell, Minibatch minibatch, float[] carry, float learningRate, long counter);
+
+  MinibatchScore evaluate(RecurrentCell cell, Minibatch minibatch, float[] carry);
+
+  default ChoiceGraph.Scored evaluateChoices(RecurrentCell cell, Minibatch minibatch) {
+    throw new UnsupportedOperationException("the choices of this model have no gradient");
+  }
+
+  @Override
+  void close();
+}

@@ -1,0 +1,94 @@
+package org.actornas.recurrent.recipe;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.form.Parts;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.scratch.Choice;
+import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.runs.FinalsResult;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.Lineup;
+import org.actornas.runs.plan.Variants;
+
+/**
+ * The finals of a search whose best candidate trains on from the shared weights, without a rival.
+ *
+ * @param timeWeight the percent of perplexity that one percent of time costs
+ */
+record OneStageContest(
+    Cells cells, ScratchSettings training, float timeWeight, boolean hasYardstick)
+    implements Contest {
+  /**
+   * A candidate must beat the default by this factor, because a small early lead often does not
+   * last.
+   */
+  private static final double MARGIN = 1.005;
+
+  @Override
+  public List<Choice> choices() {
+    return List.of();
+  }
+
+  @Override
+  public int fewestNodes() {
+    return 1;
+  }
+
+  @Override
+  public Optional<FinalsPlan> plan(FinalsPlan.Limits limits, double searched, long longest) {
+    return FinalsPlan.divide(limits, searched, longest, false)
+        .map(plan -> plan.withYardstick(hasYardstick));
+  }
+
+  @Override
+  public Variants variants(int vocabulary, double sharedWork, double tested, long longest) {
+    int decisions = cells.space().size();
+    Lineup.Continuation continuation =
+        new Lineup.Continuation(
+            cells.architecture(cells.layout().standard().orElseThrow()), longest);
+    return new Variants(
+        new CellVariants(this, cells, training, vocabulary).all(nodes -> decisions),
+        1,
+        tested / 2 / training.sizes().tokens(),
+        new BestCandidate(cells, cost(vocabulary), continuation));
+  }
+
+  @Override
+  public TimeCharge cost(int vocabulary) {
+    ToDoubleFunction<RecurrentCell> step =
+        model -> StepCost.of(training.shape(model, cells.nodeForm(), vocabulary));
+    double plain = step.applyAsDouble(RecurrentCell.lstm(Parts.NONE));
+    return model -> StrictMath.pow(step.applyAsDouble(model) / plain, timeWeight);
+  }
+
+  @Override
+  public FinalsModels models(FinalsResult finals) {
+    return new OneStageFinals(finals, cells);
+  }
+
+  private record BestCandidate(Cells cells, TimeCharge cost, Lineup.Continuation rules)
+      implements Lineup {
+    @Override
+    public List<Trial> finalists(List<Trial> ranked) {
+      return ranked.stream().min(Comparator.comparingDouble(this::value)).stream().toList();
+    }
+
+    private double value(Trial trial) {
+      RecurrentCell model = cells.cell(trial.architecture());
+      return Objective.PERPLEXITY.of(trial.result())
+          * cost.handicap(model)
+          * (model.equals(cells.cell(rules.standard())) ? 1 : MARGIN);
+    }
+
+    @Override
+    public Optional<Lineup.Continuation> continuation() {
+      return Optional.of(rules);
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package org.actornas.search.config;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.actornas.protocol.log.Labelled;
+import org.actornas.recurrent.recipe.RecipeName;
+import org.actornas.recurrent.scratch.model.LstmSize;
+
+/**
+ * The keys that only the recipe one-stage has or lacks, and the demo commands that get this recipe.
+ */
+final class OneStageKeys {
+  static final String FILE = "one-stage-defaults.conf";
+
+  static final List<UnusedKeys> UNUSED =
+      List.of(
+          unused(
+              "The shared model is the trained one, so use the keys of from-scratch, such as from-scratch.hidden-size",
+              "model",
+              "regularization",
+              "search.learning-rate"),
+          unused(
+              "Remove it, because only the best candidate trains on",
+              "finals.candidates",
+              "finals.halving-share",
+              "finals.choose"),
+          unused(
+              "Remove it, because the residual cell has the paper's highway nodes and averages its leaves",
+              "search-space.node",
+              "search-space.output",
+              "from-scratch.memory"));
+
+  /** The further keys with which a demo command has a meaning that this recipe would change. */
+  private static final List<String> OF_OTHER_DEMOS =
+      List.of(
+          "start-with",
+          "from-scratch.optimizer",
+          "evaluation.compare-from-step",
+          "policy.architectures-per-step",
+          "finals.rounds");
+
+  private static final Set<LstmSize> YARDSTICKS = Set.of(LstmSize.NONE, LstmSize.SAME_TIME);
+  private static final Optional<RecipeName> NAME = Optional.of(RecipeName.ONE_STAGE);
+  private static final String RECIPE = "nas." + NamedRecipe.KEY.path();
+  private static final String YARDSTICK = "nas." + SearchKeys.LSTM.path();
+  private static final String LOOKUP = "nas." + SearchKeys.LOOKUP.path();
+
+  private OneStageKeys() {}
+
+  private static UnusedKeys unused(String remedy, String... groups) {
+    return new UnusedKeys(
+        List.of(groups), NamedRecipe.KEY.path(), RecipeName.ONE_STAGE.label(), remedy);
+  }
+
+  /**
+   * Returns the defaults that a bound changes. A model that contained its text would not be small.
+   */
+  static Config withinBound(SettingsReader given) {
+    return NamedRecipe.in(given).equals(NAME) && ScratchKeys.PARAMETERS.read(given).orElse(0) > 0
+        ? ConfigFactory.parseMap(
+            Map.of(
+                LOOKUP,
+                false,
+                "nas.from-scratch.hidden-size",
+                0,
+                "nas.from-scratch.embedding-size",
+                0),
+            FILE)
+        : ConfigFactory.empty();
+  }
+
+  /** Lets a bound on the command line replace the widths of a stored run. */
+  static Config reconciled(Config stored, Config commandLine) {
+    return ProgramDefaults.sets(commandLine, "nas." + ScratchKeys.PARAMETERS.path())
+        ? commandLine
+            .withOnlyPath("nas.from-scratch")
+            .resolveWith(stored)
+            .withFallback(
+                withinBound(new SettingsReader(stored, new ArrayList<>())).withoutPath(LOOKUP))
+            .withFallback(stored)
+        : stored;
+  }
+
+  /**
+   * Returns the demo's recipe and yardstick; nothing if its command needs another recipe.
+   *
+   * @param earlier the configuration of the run of its warm start, if it has one
+   */
+  static Config ofDemo(Config given, SettingsReader reader, Optional<Config> earlier) {
+    boolean applies =
+        ProgramDefaults.sets(given, RECIPE)
+            ? NamedRecipe.in(reader).equals(NAME)
+            : suits(given, reader)
+                && earlier.stream()
+                    .allMatch(
+                        run ->
+                            run.hasPath(RECIPE)
+                                && run.getString(RECIPE).equals(RecipeName.ONE_STAGE.label()));
+    return applies
+        ? ConfigFactory.parseMap(
+            Map.of(
+                RECIPE,
+                RecipeName.ONE_STAGE.label(),
+                YARDSTICK,
+                Labelled.labelOf(LstmSize.SAME_TIME)),
+            FILE)
+        : ConfigFactory.empty();
+  }
+
+  private static boolean suits(Config given, SettingsReader reader) {
+    Config released =
+        SearchKeys.LSTM.read(reader).filter(YARDSTICKS::contains).isPresent()
+            ? given.withoutPath(YARDSTICK)
+            : given;
+    Config chosen = new AutoRecipe(released, reader).values().withoutPath("nas.model");
+    return chosen.equals(NamedRecipe.defaults(RecipeName.PARTS).withoutPath("nas.model"))
+        && !ProgramDefaults.sets(released, YARDSTICK)
+        && Stream.concat(
+                UNUSED.stream().flatMap(unused -> unused.groups().stream()),
+                OF_OTHER_DEMOS.stream())
+            .noneMatch(key -> ProgramDefaults.sets(given, "nas." + key));
+  }
+
+  static void check(SettingsReader keys) {
+    for (Key<Boolean> key : List.of(SearchKeys.LOOKUP, SearchKeys.GRADIENTS)) {
+      keys.compare(
+          key.path(),
+          NamedRecipe.KEY.path(),
+          (Boolean isOn, Optional<RecipeName> name) -> !isOn || name.equals(NAME),
+          "needs --recipe one-stage, but the recipe is %s");
+    }
+    boolean isOneStage = keys.has(NamedRecipe.KEY.path(), NAME);
+    keys.compare(
+        SearchKeys.LSTM.path(),
+        NamedRecipe.KEY.path(),
+        (LstmSize size, Optional<RecipeName> name) -> YARDSTICKS.contains(size) == isOneStage,
+        isOneStage
+            ? "expected none or same-time with the recipe %s"
+            : "needs --recipe one-stage, but the recipe is %s");
+    keys.compare(
+        "from-scratch.hidden-size",
+        ScratchKeys.PARAMETERS.path(),
+        (Integer hidden, Integer bound) -> !isOneStage || hidden > 0 || bound > 0,
+        "expected at least 1 with nas.from-scratch.parameters = %s, because there is no bound to fill");
+  }
+}

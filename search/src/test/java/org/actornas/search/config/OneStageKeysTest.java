@@ -1,0 +1,125 @@
+package org.actornas.search.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.actornas.checkpoint.Identity;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.Parts;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.recipe.RecipeName;
+import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.model.LstmSize;
+import org.actornas.search.lifecycle.FittedDefaults;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class OneStageKeysTest {
+  private static ResolvedConfig demo(String assignments) throws InvalidConfigException {
+    ConfigSources sources = new ConfigSources().demo();
+    Stream.of(assignments.split(" ")).forEach(sources::assignment);
+    return sources.resolve();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "run.seed=2, SAME_TIME, true",
+    "budget.time=60s run.strategy=random search-space.nodes=3, SAME_TIME, true",
+    "from-scratch.parameters=100k, SAME_TIME, false",
+    "finals.yardstick=none search-space.lookup=false, NONE, false",
+    "run.recipe=one-stage corpus.tokens=subwords, NONE, true"
+  })
+  void only_the_demo_has_a_yardstick_and_a_bound_turns_the_lookup_off(
+      String keys, LstmSize lstm, boolean looksUp) throws InvalidConfigException {
+    Recipe recipe = demo(keys).settings().recipe();
+
+    assertThat(recipe.name()).isEqualTo(RecipeName.ONE_STAGE);
+    assertThat(recipe.lstm()).isEqualTo(lstm);
+    assertThat(recipe.mayLookUp()).isEqualTo(looksUp);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "model.hidden-size=32",
+        "model.batch-size=8",
+        "finals.candidates=3",
+        "finals.budget=0",
+        "from-scratch.parameters=0",
+        "run.strategy=darts",
+        "search-space.parts=false",
+        "search-space.node=plain",
+        "search.learning-rate.initial=5",
+        "finals.yardstick=same-width from-scratch.parameters=100k",
+        "start-with=[{cell=\"0\"}]"
+      })
+  void a_demo_with_a_key_of_another_recipe_follows_the_released_rules(String keys)
+      throws InvalidConfigException {
+    assertThat(demo(keys).settings().values())
+        .isEqualTo(demo(keys + " corpus.tokens=subwords").settings().values());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "one-stage, model.hidden-size=32, such as from-scratch.hidden-size",
+    "one-stage, finals.choose=[dropout], only the best candidate trains on",
+    "one-stage, finals.yardstick=same-width, expected none or same-time",
+    "one-stage, from-scratch.hidden-size=0, no bound to fill",
+    "one-stage, run.strategy=darts, has no gradient",
+    "one-stage, start-with=[{cell=\"0\"}], lstm + layer 0",
+    "parts, search-space.lookup=true, needs --recipe one-stage",
+    "auto, finals.yardstick=none, needs --recipe one-stage"
+  })
+  void a_key_that_a_named_recipe_cannot_honour_is_rejected(
+      String recipe, String key, String advice) {
+    assertThatThrownBy(() -> demo("run.recipe=" + recipe + " " + key))
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContaining(advice);
+  }
+
+  @Test
+  void a_resumed_search_cannot_change_its_model() throws InvalidConfigException {
+    Identity begun = demo("run.seed=1").settings().searchOf("");
+
+    assertThat(begun.settings()).containsKeys("nas.run.recipe", "nas.from-scratch.hidden-size");
+  }
+
+  @Test
+  void a_bound_replaces_the_widths_of_a_stored_run(@TempDir Path run) throws Exception {
+    Path file = Files.writeString(run.resolve("config.conf"), demo("run.seed=1").runText());
+
+    ScratchSettings training =
+        new ConfigSources()
+            .run(file)
+            .assignment("from-scratch.parameters=1M")
+            .resolve()
+            .settings()
+            .scratch();
+
+    assertThat(training.shape(RecurrentCell.lstm(Parts.NONE), NodeForm.HIGHWAY, 2000).parameters())
+        .isBetween(600_000L, 1_000_000L);
+  }
+
+  @Test
+  void the_model_grows_with_the_time_and_the_workers_and_its_leases_stay_short() throws Exception {
+    SearchConfig brief = FittedDefaults.of(demo("budget.time=2m"), 2, line -> {}).settings();
+    SearchConfig longer = FittedDefaults.of(demo("budget.time=1h"), 2, line -> {}).settings();
+    SearchConfig wider = FittedDefaults.of(demo("budget.time=1h"), 8, line -> {}).settings();
+
+    assertThat(
+            Stream.of(brief, longer, wider)
+                .map(one -> one.scratch().sizing().givenHidden().orElseThrow()))
+        .isSorted()
+        .doesNotHaveDuplicates();
+    assertThat(longer.search().shared().minibatches())
+        .isGreaterThan(brief.search().shared().minibatches());
+    assertThat(longer.finals().lease()).isLessThan(brief.finals().lease());
+  }
+}
