@@ -273,7 +273,7 @@ paths:
                   output: {enum: [leaves, all], description: the nodes whose mean is the output}
                   activations: {type: array, items: {type: string}}
                   notation: {type: string, description: the architecture in one line}
-                  parts: {type: object, description: "only in a search with parts: lstm, gate, and the window of copying or 0"}
+                  parts: {type: object, description: "only in a search with parts: lstm, gate, and the window of copying or 0; in the recipe one-stage also the matches of the lookup"}
                   parents: {type: array, items: {type: integer}, description: the nodes that nodes 1 to N-1 read}
                   decisions: {$ref: "#/components/schemas/Decisions"}
                   names: {type: array, items: {type: string}, description: "names of the decisions: act_0, prev_1, ..."}

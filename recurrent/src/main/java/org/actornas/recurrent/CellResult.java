@@ -24,8 +24,12 @@ import org.actornas.runs.ValueTable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Judges the best cell of a search by its text, and puts the result into words and JSON. */
-record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text) {
+/**
+ * Judges the best cell of a search by its text, and puts the result into words and JSON.
+ *
+ * @param scoresPart whether the final candidates read only a part of the validation split
+ */
+record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, boolean scoresPart) {
   static final String TOKENS = "tokens";
   private static final String FROM_SCRATCH = "from scratch";
 
@@ -49,10 +53,18 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text) {
       @Nullable FinalsResult finals) {}
 
   static CellResult of(Recipe recipe, Summary summary) {
-    return new CellResult(recipe, summary.best(), summary.result().corpus().orElseThrow());
+    CorpusFacts text = summary.result().corpus().orElseThrow();
+    return new CellResult(
+        recipe,
+        summary.best(),
+        text,
+        recipe.keepsWeights() && summary.result().problem().finals(text).isPresent());
   }
 
-  static String measuredOn(Trial trial) {
+  static String measuredOn(Trial trial, boolean scoresPart) {
+    if (scoresPart && trial.stage() == Phase.DERIVATION) {
+      return "a part of the validation split";
+    }
     return isOnMinibatch(trial) ? "one minibatch" : "the whole validation split";
   }
 
@@ -92,7 +104,7 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text) {
         .formatted(
             notation(cell),
             PERPLEXITY.text(perplexity()),
-            measuredOn(cell),
+            measuredOn(cell, scoresPart),
             doubt().map(doubt -> "; " + doubt).orElse(""));
   }
 
@@ -139,7 +151,7 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text) {
             text.rawText().isEmpty() ? "word frequencies only" : "subword frequencies",
             text.unigramPerplexity(),
             isEarly ? "on the whole split" : ""));
-    if (recipe.keepsWeights() && summary.result().problem().finals(text).isPresent()) {
+    if (scoresPart) {
       return new ValueTable(
           "Validation perplexity",
           rows,

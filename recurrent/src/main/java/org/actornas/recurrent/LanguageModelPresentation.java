@@ -69,7 +69,10 @@ final class LanguageModelPresentation extends CellPresentation {
         TrainedResult.read(run.folder()),
         finals.map(
             result ->
-                new LanguageModelReport.Comparison(comparison(result).sentence(), models(result))));
+                new LanguageModelReport.Comparison(
+                    comparison(result).sentence()
+                        + comparison(result).contents().map(" "::concat).orElse(""),
+                    models(result))));
   }
 
   @Override
@@ -117,6 +120,9 @@ final class LanguageModelPresentation extends CellPresentation {
             ? " on a part of the validation split"
             : " on the whole validation split";
     words.put("in_derivation", scored);
+    if (recipe.keepsWeights() && hasFinals) {
+      words.put("trained", "trained on");
+    }
     words.put(
         "list_note",
         "mean ppl: mean perplexity of the last epoch's cells, each on one minibatch. best ppl: the"
@@ -175,7 +181,7 @@ final class LanguageModelPresentation extends CellPresentation {
 
   @Override
   public Optional<String> measuredOn(Trial trial) {
-    return Optional.of(CellResult.measuredOn(trial));
+    return Optional.of(CellResult.measuredOn(trial, recipe.keepsWeights() && hasFinals));
   }
 
   @Override
@@ -193,7 +199,9 @@ final class LanguageModelPresentation extends CellPresentation {
         .or(() -> missingWinner(run))
         .ifPresent(notes::add);
     run.corpus()
-        .flatMap(text -> new CellResult(recipe, run.best(), text).note())
+        .flatMap(
+            text ->
+                new CellResult(recipe, run.best(), text, recipe.keepsWeights() && hasFinals).note())
         .ifPresent(notes::add);
     notes.addAll(super.notes(run, general));
     if (!notes.isEmpty() && run.plan().strategy() != StrategyName.RANDOM) {

@@ -22,7 +22,7 @@ final class OneStageFit {
   private static final String SCRATCH = "nas.from-scratch.";
 
   /** The {@link StepCost} times the tokens that a core trains on in a second. */
-  private static final double OF_CORE = 1e10;
+  private static final double OF_CORE = 9e9;
 
   /** The share of the time that is left for training, beside evaluations and the start. */
   private static final double OF_TRAINING = 0.85;
@@ -31,13 +31,18 @@ final class OneStageFit {
    * The share of the minibatches that come before the choice. With their evaluations they take an
    * eighth of the time.
    */
-  private static final double OF_SEARCH = 0.07;
+  private static final double OF_SEARCH = 0.06;
 
   /** A lost worker costs its team a lease, and a new one waits for the end of one. */
   private static final int SECONDS_OF_LEASE = 15;
 
   private static final int TOKENS_PER_PARAMETER = 12;
   private static final int MOST_PARAMETERS_PER_TOKEN = 2;
+  private static final int MOST_PASSES = 16;
+
+  /** The percent of perplexity that one percent of time is worth, while the text is new. */
+  private static final double WORTH_OF_TIME = 0.1;
+
   private static final int FEWEST_UNITS = 64;
   private static final int MOST_UNITS = 4096;
   private static final int SUBWORDS_PER_UNIT = 11;
@@ -52,6 +57,7 @@ final class OneStageFit {
   private final int workers;
   private final int cores;
   private final Duration time;
+  private final int mostPasses;
 
   /**
    * @param cores how many cores the device of each worker is worth
@@ -64,6 +70,8 @@ final class OneStageFit {
     this.fitsVocabulary = fitsVocabulary;
     this.workers = workers;
     this.cores = cores;
+    this.mostPasses =
+        keys.isDefault(SCRATCH + "epochs") ? MOST_PASSES : training.limits().maxEpochs();
     this.time = given.schedule().budget().time();
   }
 
@@ -84,6 +92,11 @@ final class OneStageFit {
     keys.set(
         "nas.finals.minibatches-per-lease",
         (int) TextRules.rounded(Math.max(FinalsPlan.SHORTEST_ROUND, SECONDS_OF_LEASE * perSecond)));
+    double passes = trained(model) / tokens(model);
+    if (passes > 2) {
+      keys.set(SCRATCH + "epochs", mostPasses);
+      keys.set("nas.search.time-weight", TextRules.rounded(WORTH_OF_TIME * 2 / passes));
+    }
     fitEpochs(model);
     return model;
   }
@@ -158,7 +171,7 @@ final class OneStageFit {
   }
 
   private double trained(CellShape model) {
-    return Math.min(affordable(model), (double) training.limits().maxEpochs() * tokens(model));
+    return Math.min(affordable(model), (double) mostPasses * tokens(model));
   }
 
   /** Whether the limit on the passes ends the training before its budget does. */
@@ -167,7 +180,8 @@ final class OneStageFit {
   }
 
   TextRules rules(CellShape model) {
-    return new TextRules(tokens(model), trained(model) * model.parameters());
+    return new TextRules(
+        tokens(model), trained(model) * TextRules.rounded((double) model.parameters()));
   }
 
   /**
@@ -190,6 +204,6 @@ final class OneStageFit {
     }
     keys.set("nas.search.minibatches-per-lease", lease);
     keys.set("nas.search.shared-minibatches", minibatches);
-    keys.set("nas.search.controller-steps", 6 * Math.max(1, Math.min(30, minibatches / 20)));
+    keys.set("nas.search.controller-steps", 3 * Math.max(1, Math.min(60, minibatches / 10)));
   }
 }

@@ -122,7 +122,8 @@ public record SearchActors(
                         search
                             .search()
                             .allowsAnotherEpoch(
-                                parts.problem().schedule(), parts.problem().objectives()))) {
+                                parts.problem().schedule(),
+                                parts.controllerSettings().subject()))) {
           KeptModel.setAside(run, "the search goes on");
           storage.fence().delete(RunFile.PLAN.in(run));
         }

@@ -52,7 +52,7 @@ final class CandidatesSection {
             Gallery.of(
                 study.say("Figure 2: how good the sampled {nouns} are"),
                 study.say(
-                        "Share of the sampled {nouns} in each bin of {objective}, on the whole validation split under the run's own shared weights; {better} is better. All panels have the same axes. All seeds of a strategy count together.")
+                        "Share of the sampled {nouns} in each bin of {objective}, on the validation split under the run's own shared weights; {better} is better. All panels have the same axes. All seeds of a strategy count together.")
                     + histogram.map(counts -> beyond(study, counts)).orElse("")
                     + " The paper's Figure 2.",
                 histogram.map(counts -> figure2(study, counts)).orElse(List.of()),

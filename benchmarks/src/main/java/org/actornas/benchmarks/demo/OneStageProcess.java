@@ -17,6 +17,7 @@ import org.actornas.benchmarks.harness.Result;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.search.config.ConfigSources;
@@ -32,12 +33,6 @@ public final class OneStageProcess {
   private static final List<Integer> SEEDS = List.of(4, 5);
 
   private static final int SECONDS = 100;
-
-  /**
-   * The seconds in which nas starts, reads the text, tests the model and exports it. The rivals do
-   * not count that work.
-   */
-  private static final int AROUND_TRAINING = 8;
 
   /** As in the recipe parts. */
   private static final int FINALISTS = 7;
@@ -85,7 +80,7 @@ public final class OneStageProcess {
             .toList();
     ToDoubleFunction<List<RecurrentCell>> rival =
         models ->
-            TimedFinals.winner(models, config.scratch(), corpus, SECONDS - AROUND_TRAINING)
+            TimedFinals.winner(models, config.scratch(), corpus, secondsToTrain(search, corpus))
                 .scores()
                 .test()
                 .perplexity();
@@ -100,6 +95,16 @@ public final class OneStageProcess {
         .with("of the strategy random", WorthProcess.test(random, "winner"))
         .with("of random finalists", rival.applyAsDouble(samples))
         .with("seconds of the search", search.required("elapsed_seconds").asDouble());
+  }
+
+  /**
+   * The time of a search, without what any training needs to read the text and to score two splits.
+   */
+  private static double secondsToTrain(JsonNode search, Corpus corpus) {
+    double scored = corpus.tokens(Split.VALID).length + corpus.tokens(Split.TEST).length;
+    return search.required("elapsed_seconds").asDouble()
+        - search.requiredAt("/phase_seconds/preparing").asDouble()
+        - scored * search.requiredAt("/finals/winner/scoring_microseconds").asDouble() / 1e6;
   }
 
   private static JsonNode search(String text, int seed, Path runs, String strategy)

@@ -235,7 +235,8 @@ public final class Finals {
     List<Task> tasks = new ArrayList<>();
     for (Finalist one : behind()) {
       if (open.values().stream().noneMatch(task -> task.finalist().is(one))) {
-        FinalsPlan.Stretch lease = plan.next(one.done(), one.yardstick());
+        FinalsPlan.Stretch lease =
+            plan.withLease(pace.lease(plan)).next(one.done(), one.yardstick());
         Task.ScratchTraining task =
             new Task.ScratchTraining(first + tasks.size(), one, lease.goal(), lease.total());
         open.put(task.id(), task);

@@ -129,8 +129,25 @@ public final class FinalsPace {
     long rest = Math.max(FinalsPlan.SHORTEST_ROUND, further);
     boolean isLast =
         budget() == 0 || left <= LAST_ROUND * budget() || rest <= 2 * FinalsPlan.SHORTEST_ROUND;
-    long length = isLast ? rest : Math.max(FinalsPlan.SHORTEST_ROUND, rest / (done == 0 ? 8 : 2));
-    return new FinalsPlan.Stretch(done + Math.min(length, plan.lease()), done + rest);
+    // The first leases are short, because the speed of a process that has just started says little.
+    long length =
+        isLast
+            ? rest
+            : Math.max(
+                FinalsPlan.SHORTEST_ROUND, done == 0 ? rest / 8 : Math.min(3 * done, rest / 2));
+    return new FinalsPlan.Stretch(done + Math.min(length, lease(plan)), done + rest);
+  }
+
+  /**
+   * The most minibatches of a lease. The team of a winner that trains on gets more, so that its
+   * leases last as long as one worker's.
+   */
+  int lease(FinalsPlan plan) {
+    int team =
+        variants.lineup().continuation().isPresent()
+            ? workersPerModel.applyAsInt(1 + plan.yardsticks())
+            : 1;
+    return (int) (plan.lease() / Share.cost(team));
   }
 
   /** The time that a worker needs for a minibatch. At first, the epochs give a guess. */

@@ -8,12 +8,14 @@ import org.actornas.controller.finals.Derivation;
 import org.actornas.controller.finals.FinalStages;
 import org.actornas.controller.finals.Finals;
 import org.actornas.controller.finals.Retraining;
+import org.actornas.controller.task.Subject;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.BudgetUse;
+import org.actornas.runs.plan.Lineup;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochStatistics;
@@ -112,8 +114,21 @@ public record SearchSnapshot(
    * Whether these settings let a search with shared weights go on after its last epoch. If time or
    * a target has ended the epochs, the finals are finished first.
    */
-  public boolean allowsAnotherEpoch(SearchSettings settings, Objectives objectives) {
+  public boolean allowsAnotherEpoch(SearchSettings settings, Subject subject) {
     Budget budget = settings.budget();
+    Objectives objectives = subject.objectives();
+    long longest =
+        subject
+            .finalsRules()
+            .variants()
+            .lineup()
+            .continuation()
+            .map(Lineup.Continuation::longest)
+            .orElse(Long.MAX_VALUE);
+    if (budget.has(Budget.Part.TIME)
+        && phases.finals().stream().anyMatch(done -> done.plan().total() >= longest)) {
+      return false; // the text has ended the training, so the time that is left is of no use
+    }
     boolean waits =
         (budget.has(Budget.Part.TIME)
                 || budget.has(Budget.Part.TARGET)

@@ -522,7 +522,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     spending.started(snapshot.trials(settings));
     spending.review(snapshot.effort().time(), progress.best());
     if (!progress.hasEpochsLeft()
-        && snapshot.allowsAnotherEpoch(settings, subject.objectives())
+        && snapshot.allowsAnotherEpoch(settings, subject)
         && !isExhausted()) {
       beginNextEpoch();
       return;

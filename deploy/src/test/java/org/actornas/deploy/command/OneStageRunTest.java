@@ -68,7 +68,7 @@ class OneStageRunTest {
                 "--set=search.controller-steps=3",
                 "--set=search.final-samples=4",
                 "--set=finals.minibatches=400",
-                "--set=finals.minibatches-per-lease=100",
+                "--set=finals.minibatches-per-lease=61",
                 "--set=checkpoint.interval=100ms"),
             Stream.of(options))
         .toList();
@@ -143,7 +143,7 @@ class OneStageRunTest {
     FinalsResult untrained = withShortFinals(1);
 
     assertThat(finals.winner().get("perplexity"))
-        .isLessThan(0.99 * untrained.winner().get("perplexity"));
+        .isLessThan(0.99 * untrained.models().get(0).number("perplexity"));
     assertThat(finals.yardstick().get("perplexity"))
         .isEqualTo(untrained.yardstick().get("perplexity"));
     assertThat(finals.yardstick().get("minibatches")).isGreaterThan(2);

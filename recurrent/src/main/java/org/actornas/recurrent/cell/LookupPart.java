@@ -37,7 +37,7 @@ final class LookupPart extends PartModel {
 
   @Override
   public double cost(int matches) {
-    return 10_000 + 1_400.0 * Successors.offered(matches) + 50.0 * matches;
+    return 15_000 + 2_400.0 * Successors.offered(matches) + 35.0 * matches;
   }
 
   @Override

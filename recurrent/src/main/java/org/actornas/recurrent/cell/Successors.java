@@ -20,6 +20,8 @@ final class Successors {
   /** The integer that stands for the weight 1. Integers give the same order on all devices. */
   static final int WHOLE_VOTE = 2048;
 
+  private static final int MOST_OFFERED = 32;
+
   /** The logarithms of all counts and weights. The weights of one length sum to 1 at most. */
   private static final float[] LOG = new float[WHOLE_VOTE * TextIndex.CONTEXT + 1];
 
@@ -68,10 +70,13 @@ final class Successors {
     for (int row = 0; matches > 0 && row < shard.streams(); row++) {
       TextIndex index = minibatch.history().index();
       int[] text = read(minibatch, shard.from() + row);
+      int[] ranks = index.ranks(text);
       int first = minibatch.history().place(shard.from() + row);
       for (int step = 0; step < minibatch.steps(); step++) {
         int place = first == TextIndex.ELSEWHERE ? first : first + step;
-        int found = index.match(text, TextIndex.CONTEXT - 1 + step, place, successors, lengths);
+        int found =
+            index.match(
+                text, TextIndex.CONTEXT - 1 + step, ranks[step], place, successors, lengths);
         offer(found, (step * shard.streams() + row) * offered);
       }
     }
@@ -79,7 +84,7 @@ final class Successors {
 
   /** The number of offered tokens, K. */
   static int offered(int matches) {
-    return Math.max(1, (int) (1.5 * Math.sqrt(matches)));
+    return Math.max(1, Math.min(MOST_OFFERED, (int) (1.5 * Math.sqrt(matches))));
   }
 
   /** Returns the inputs of a stream, after the rest of the first one's context. */

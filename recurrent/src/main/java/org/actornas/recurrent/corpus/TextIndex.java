@@ -171,15 +171,16 @@ public final class TextIndex {
    *
    * @param tokens has the context, with -1 for a missing token
    * @param last the index of the context's latest token
+   * @param rank see {@link #ranks}
    * @param place the place of that token in the training text, or {@link #ELSEWHERE}
    * @param successors receives the token that has followed each match. Its length limits the
    *     matches
    * @param lengths receives the number of tokens that each match shares with the context
    */
-  public int match(int[] tokens, int last, int place, int[] successors, int[] lengths) {
+  public int match(int[] tokens, int last, int rank, int place, int[] successors, int[] lengths) {
     int from = starts[tokens[last]];
     int to = starts[tokens[last] + 1];
-    int rank = rank(tokens, last, from, to);
+
     int centre = place == ELSEWHERE ? 0 : indexed(place);
     int reach =
         place == ELSEWHERE ? -1 : Math.max(CONTEXT, Math.min(SURROUNDINGS, text.length / 50));
@@ -206,19 +207,47 @@ public final class TextIndex {
     return found;
   }
 
-  /** Returns the first rank in a range whose context is not below the given one. */
-  private int rank(int[] tokens, int last, int from, int to) {
-    int low = from;
-    for (int high = to; low < high; ) {
-      int middle = (low + high) >>> 1;
-      int shared = shared(tokens, last, order[middle]);
-      if (shared < CONTEXT && before(order[middle], shared) < tokens[last - shared]) {
-        low = middle + 1;
-      } else {
-        high = middle;
+  /**
+   * Returns the number of lower contexts for each token that has a whole context before it. The
+   * binary searches run in step, so that their reads from memory overlap.
+   */
+  public int[] ranks(int[] tokens) {
+    int first = CONTEXT - 1;
+    int[] low = new int[tokens.length - first];
+    int[] high = new int[low.length];
+    int[] places = new int[low.length];
+    int[] second = new int[low.length]; // the token before each place
+    int widest = 0;
+    for (int i = 0; i < low.length; i++) {
+      low[i] = starts[tokens[first + i]];
+      high[i] = starts[tokens[first + i] + 1];
+      widest = Math.max(widest, high[i] - low[i]);
+    }
+    for (; widest > 0; widest /= 2) {
+      for (int i = 0; i < low.length; i++) {
+        places[i] = order[Math.min(order.length - 1, (low[i] + high[i]) >>> 1)];
+      }
+      for (int i = 0; i < low.length; i++) {
+        second[i] = before(places[i], 1);
+      }
+      for (int i = 0; i < low.length; i++) {
+        int middle = (low[i] + high[i]) >>> 1;
+        int wanted = tokens[first + i - 1];
+        boolean isLower =
+            low[i] < high[i]
+                && (second[i] == wanted
+                    ? isLower(places[i], tokens, first + i)
+                    : second[i] < wanted);
+        low[i] = isLower ? middle + 1 : low[i];
+        high[i] = isLower ? high[i] : middle;
       }
     }
     return low;
+  }
+
+  private boolean isLower(int place, int[] tokens, int last) {
+    int shared = shared(tokens, last, place);
+    return shared < CONTEXT && before(place, shared) < tokens[last - shared];
   }
 
   /** Counts the tokens that two contexts with the same latest token share. */

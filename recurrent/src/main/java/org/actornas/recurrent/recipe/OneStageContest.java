@@ -28,7 +28,7 @@ record OneStageContest(
    * A candidate must beat the default by this factor, because a small early lead often does not
    * last.
    */
-  private static final double MARGIN = 1.005;
+  private static final double MARGIN = 1.01;
 
   @Override
   public List<Choice> choices() {

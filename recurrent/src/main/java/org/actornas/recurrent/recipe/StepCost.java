@@ -10,7 +10,7 @@ import org.actornas.recurrent.scratch.model.CellShape;
  */
 public final class StepCost {
   private static final double OF_TOKEN = 10;
-  private static final double OF_UNIT = 300;
+  private static final double OF_UNIT = 150;
 
   private StepCost() {}
 

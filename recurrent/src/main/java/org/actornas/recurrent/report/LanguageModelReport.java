@@ -96,14 +96,19 @@ public final class LanguageModelReport extends CellReport {
     return texts;
   }
 
+  private boolean keepsWeights() {
+    return comparison.isPresent() && cells.layout().standard().isPresent();
+  }
+
   @Override
   public Optional<FinalsTable> finals() {
     return comparison.flatMap(Comparison::models);
   }
 
-  private static String fromScratch(TrainedBest best) {
-    return "After training from scratch for %s, the cell reaches a test perplexity of %s (validation %s).%s%s"
+  private String fromScratch(TrainedBest best) {
+    return "After training %s for %s, the cell reaches a test perplexity of %s (validation %s).%s%s"
         .formatted(
+            keepsWeights() ? "on from the shared weights" : "from scratch",
             best.epochs() == 1 ? "1 epoch" : best.epochs() + " epochs",
             PERPLEXITY.text(best.testPerplexity()),
             PERPLEXITY.text(best.validPerplexity()),
@@ -127,7 +132,11 @@ public final class LanguageModelReport extends CellReport {
     facts.put("corpus", corpus.name());
     facts.put("corpus SHA-256", corpus.hash());
     facts.putAll(corpus.shown());
-    if (estimated) {
+    if (keepsWeights()) {
+      facts.put(
+          "perplexity of the sampled cells",
+          "measured or estimated on a part of the validation split; nas study scores all of it");
+    } else if (estimated) {
       facts.put(
           "perplexity of the sampled cells",
           "estimated for cells that could not win; with search.race-size = 1, all are measured");

@@ -16,20 +16,29 @@ import org.actornas.recurrent.scratch.model.CellModel;
  */
 public record Preview(double perplexity, double secondsPerToken) {
   private static final int STEPS = 20;
-  private static final int MINIBATCHES = 24;
+
+  /** The minibatches of a preview that ranks models, and of one that only shows the progress. */
+  static final int TO_RANK = 24;
+
+  static final int TO_SHOW = 4;
 
   /**
    * @param state a state from the training, with at least as many streams as the text. If it has
    *     run away, the perplexity shows that
    */
   static Preview of(
-      CellModel model, Streams text, float[] state, LongSupplier nanoTime, Runnable progress) {
+      CellModel model,
+      Streams text,
+      int minibatches,
+      float[] state,
+      LongSupplier nanoTime,
+      Runnable progress) {
     float[] carry = Arrays.copyOf(state, text.batch() * model.shape().sizes().state());
     double loss = 0;
     long tokens = 0;
     double seconds = Double.POSITIVE_INFINITY;
 
-    for (int i = 0; i < Math.min(MINIBATCHES, text.minibatchCount(STEPS)); i++) {
+    for (int i = 0; i < Math.min(minibatches, text.minibatchCount(STEPS)); i++) {
       Minibatch minibatch = text.at(i * STEPS, STEPS);
       long began = nanoTime.getAsLong();
       MinibatchScore score = model.evaluate(CellModel.Weights.AVERAGED, minibatch, carry);

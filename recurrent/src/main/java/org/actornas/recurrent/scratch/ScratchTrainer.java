@@ -44,6 +44,12 @@ public final class ScratchTrainer implements AutoCloseable {
 
   private static final double NANOS = 1e9;
 
+  /**
+   * A split of up to this many tokens is scored quickly, and belongs to a text that is soon
+   * overfitted.
+   */
+  private static final int SHORT_SPLIT = 20_000;
+
   /** A model that copies must learn to begin with an empty window, as it does on any new text. */
   private static final int FORGETTING = 1 << 14;
 
@@ -166,8 +172,9 @@ public final class ScratchTrainer implements AutoCloseable {
   }
 
   /**
-   * Lets a team of n workers validate only every n-th epoch, because validation gains nothing from
-   * them. Only a cell is then tested for {@linkplain #runsAway running away}.
+   * Saves time for a model that has no rival. Its previews are short, a team of n workers validates
+   * a long split only every n-th epoch, and only a residual cell is tested for {@linkplain
+   * #runsAway running away}.
    */
   public void spareValidations() {
     sparesValidations = true;
@@ -322,7 +329,12 @@ public final class ScratchTrainer implements AutoCloseable {
   public Preview preview(TrainingListener listener) {
     int streams = Math.max(1, Math.min(settings.sizes().batch(), validation.targets() / 200));
     return Preview.of(
-        model, corpus.streams(Split.VALID, streams), carry, nanoTime, listener::validating);
+        model,
+        corpus.streams(Split.VALID, streams),
+        sparesValidations ? Preview.TO_SHOW : Preview.TO_RANK,
+        carry,
+        nanoTime,
+        listener::validating);
   }
 
   /** Ends the training of a finalist. Validates the weights if an epoch is under way. */
@@ -334,7 +346,10 @@ public final class ScratchTrainer implements AutoCloseable {
   }
 
   private boolean skipsValidation(int epoch) {
-    return sparesValidations && joint != null && epoch % joint.parts() != 0;
+    return sparesValidations
+        && joint != null
+        && validation.targets() > SHORT_SPLIT
+        && epoch % joint.parts() != 0;
   }
 
   private void endEpoch(TrainingListener listener, double tokensPerSecond, DoubleSupplier spent) {

@@ -51,8 +51,8 @@ public final class CellTrainee implements Trainee {
   /** A retraining lets the worker request its next task after this share of its last epoch. */
   private static final double NEARLY_DONE = 0.95;
 
-  /** The work of a search before its finals, as a multiple of its shared training. */
-  private static final double SEARCH_WORK = 1.8;
+  /** The usual work of a whole search with a yardstick, as a multiple of its winner's training. */
+  private static final double WITH_SEARCH = 1.27;
 
   /**
    * Does the leases of one worker.
@@ -138,9 +138,8 @@ public final class CellTrainee implements Trainee {
    * The LSTM's minibatches for each of the winner's. They are cheaper, and also make up for the
    * search.
    */
-  private double stretch(CellShape winner, CellShape lstm) {
-    return Math.max(1, StepCost.of(winner) / StepCost.of(lstm))
-        * (1 + SEARCH_WORK / bench.trainings.finals().budget());
+  private static double stretch(CellShape winner, CellShape lstm) {
+    return Math.max(1, StepCost.of(winner) / StepCost.of(lstm)) * WITH_SEARCH;
   }
 
   @Override

@@ -26,7 +26,17 @@ class TextIndexTest {
   private static List<Match> matches(TextIndex index, int[] text, int last, int place) {
     int[] successors = new int[10];
     int[] lengths = new int[10];
-    return IntStream.range(0, index.match(text, last, place, successors, lengths))
+    return IntStream.range(
+            0,
+            index.match(
+                text,
+                last,
+                index
+                    .ranks(Arrays.copyOfRange(text, last - LAST, Math.min(text.length, last + 3)))[
+                    0],
+                place,
+                successors,
+                lengths))
         .mapToObj(i -> new Match(successors[i], lengths[i]))
         .toList();
   }

@@ -37,7 +37,7 @@ class OneStageContestTest {
     DEFAULT + " + layer 0 0 1, 99, false",
     DEFAULT + " + layer 0 0 1, 97, true",
     "lstm + copying 6400 + lookup 256, 100, false",
-    "lstm + gate + lookup 256, 100, true"
+    "lstm + gate + lookup 256, 99.5, true"
   })
   void a_rival_of_the_default_must_earn_its_time_and_a_margin(
       String model, double perplexity, boolean wins) {

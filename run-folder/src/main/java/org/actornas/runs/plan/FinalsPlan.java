@@ -193,6 +193,10 @@ public record FinalsPlan(
     return new FinalsPlan(finalists, rounds, lease, count, plannedAt, brackets);
   }
 
+  public FinalsPlan withLease(int minibatches) {
+    return new FinalsPlan(finalists, rounds, minibatches, yardsticks, plannedAt, brackets);
+  }
+
   public FinalsPlan withBrackets(List<Integer> sizes) {
     return new FinalsPlan(finalists, rounds, lease, yardsticks, plannedAt, List.copyOf(sizes));
   }

@@ -92,13 +92,14 @@ record ConfigCheck(ConfigLayers layers, ConfigMessages messages, Origin origin) 
   }
 
   private Config withProgramDefaults(Config merged) {
+    Config values =
+        origin == Origin.USER ? merged : AutoRecipe.reconciled(merged, layers.commandLine());
+    if (origin != Origin.USER || AddedKeys.areAllThatIsMissing(layers.file)) {
+      values = OneStageKeys.reconciled(values, layers.commandLine());
+    }
     return new ProgramDefaults(
             layers.commandLine(), layers.file.withFallback(layers.preset), layers.stored)
-        .over(
-            origin == Origin.USER
-                ? merged
-                : OneStageKeys.reconciled(
-                    AutoRecipe.reconciled(merged, layers.commandLine()), layers.commandLine()));
+        .over(values);
   }
 
   private boolean changesDecisions(Config merged) {

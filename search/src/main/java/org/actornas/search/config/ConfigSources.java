@@ -204,15 +204,16 @@ public final class ConfigSources {
   }
 
   /**
-   * Takes from a run's config.conf what its first file did not say: whether it has a bound, and if
-   * so, all that was chosen for it. Takes nothing if that file cannot be read.
+   * Takes from a run's config.conf what its first file did not say: whether it has a bound or one
+   * stage, and if so, all that was chosen for it. Takes nothing if that file cannot be read.
    */
   public ConfigSources withModelOf(Path path) {
     Config run = valuesOf(path);
     if (ScratchKeys.PARAMETERS
-            .read(new SettingsReader(run.withFallback(AddedKeys.VALUES), new ArrayList<>()))
-            .orElse(0)
-        > 0) {
+                .read(new SettingsReader(run.withFallback(AddedKeys.VALUES), new ArrayList<>()))
+                .orElse(0)
+            > 0
+        || OneStageKeys.isIn(run)) {
       layers.stored = run;
     }
     return forTraining();

@@ -2,6 +2,7 @@ package org.actornas.search.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ final class OneStageKeys {
               "regularization",
               "search.learning-rate"),
           unused(
-              "Remove it, because only the best candidate trains on",
+              "Remove it, because only the best candidate trains on. --recipe parts has several finalists",
               "finals.candidates",
               "finals.halving-share",
               "finals.choose"),
@@ -75,16 +76,26 @@ final class OneStageKeys {
         : ConfigFactory.empty();
   }
 
-  /** Lets a bound on the command line replace the widths of a stored run. */
-  static Config reconciled(Config stored, Config commandLine) {
-    return ProgramDefaults.sets(commandLine, "nas." + ScratchKeys.PARAMETERS.path())
-        ? commandLine
-            .withOnlyPath("nas.from-scratch")
-            .resolveWith(stored)
-            .withFallback(
-                withinBound(new SettingsReader(stored, new ArrayList<>())).withoutPath(LOOKUP))
-            .withFallback(stored)
-        : stored;
+  /** Whether a stored run has this recipe. */
+  static boolean isIn(Config run) {
+    return run.hasPath(RECIPE) && run.getString(RECIPE).equals(RecipeName.ONE_STAGE.label());
+  }
+
+  /**
+   * Lets a bound on the command line replace the widths and the lookup in the config.conf of a run.
+   */
+  static Config reconciled(Config merged, Config commandLine) {
+    Config result = merged;
+    if (ProgramDefaults.sets(commandLine, "nas." + ScratchKeys.PARAMETERS.path())) {
+      for (Map.Entry<String, ConfigValue> key :
+          withinBound(new SettingsReader(merged, new ArrayList<>())).entrySet()) {
+        result =
+            ProgramDefaults.sets(commandLine, key.getKey())
+                ? result
+                : result.withValue(key.getKey(), key.getValue());
+      }
+    }
+    return result;
   }
 
   /**
@@ -96,12 +107,7 @@ final class OneStageKeys {
     boolean applies =
         ProgramDefaults.sets(given, RECIPE)
             ? NamedRecipe.in(reader).equals(NAME)
-            : suits(given, reader)
-                && earlier.stream()
-                    .allMatch(
-                        run ->
-                            run.hasPath(RECIPE)
-                                && run.getString(RECIPE).equals(RecipeName.ONE_STAGE.label()));
+            : suits(given, reader) && earlier.stream().allMatch(OneStageKeys::isIn);
     return applies
         ? ConfigFactory.parseMap(
             Map.of(

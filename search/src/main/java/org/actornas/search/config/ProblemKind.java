@@ -62,7 +62,10 @@ public abstract class ProblemKind {
 
   /** The hidden size H of the model that is trained during the search. */
   protected int trainedHidden(SearchConfig config) {
-    return config.model().hidden();
+    int shared = config.model().hidden();
+    return config.recipe().keepsWeights()
+        ? config.scratch().sizing().givenHidden().orElse(shared)
+        : shared;
   }
 
   public final boolean reads(Keys group) {

@@ -35,7 +35,7 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
    * @param cores the number of cores of this machine
    */
   public ResolvedConfig on(int cores) {
-    SearchConfig.Threads threads = settings.threads().chosen(settings.trainedHidden(), cores);
+    SearchConfig.Threads threads = settings.threadsOn(cores);
     return withWorkers(cores)
         .withPrecision()
         .with("nas.tensorflow.intra-op-threads", threads.intraOp())
@@ -45,7 +45,7 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
 
   /** Chooses the number of workers and their devices if they are auto. */
   public ResolvedConfig withWorkers(int cores) {
-    SearchConfig.Threads threads = settings.threads().chosen(settings.trainedHidden(), cores);
+    SearchConfig.Threads threads = settings.threadsOn(cores);
     SearchConfig.Workers workers = settings.workers();
     boolean fillsCores =
         settings.evaluation().kind().reads(ProblemKind.Keys.SHARED_WEIGHTS)

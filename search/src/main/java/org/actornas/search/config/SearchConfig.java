@@ -521,6 +521,15 @@ public record SearchConfig(
     return settings;
   }
 
+  /**
+   * Chooses the threads on one machine. A model of one stage is sized for a number of workers,
+   * which share the cores.
+   */
+  Threads threadsOn(int cores) {
+    int sharing = recipe.keepsWeights() ? workers.countToFill(new Threads(1, 1), cores) : 1;
+    return threads.chosen(trainedHidden(), Math.max(1, cores / sharing));
+  }
+
   /** The hidden size H of the model that is trained during the search. */
   int trainedHidden() {
     return evaluation.kind().trainedHidden(this);

@@ -47,7 +47,7 @@ public final class FittedDefaults implements TextFit.Keys {
    * A warm start needs the nodes and the text of the earlier search, so the demo reads as it did.
    */
   private void follow(SearchConfig earlier) {
-    if (!areIndependent()) {
+    if (!areIndependent() || isDefault("nas.run.recipe")) {
       set("nas.search-space.nodes", earlier.model().cells().nodes());
     }
     if (isDefault(TOKENS) && !earlier.corpus().reading().isRaw()) {

@@ -46,6 +46,12 @@ public final class WarmStart {
   /** What a new search begins with. */
   private sealed interface Source {}
 
+  /**
+   * The demo has decisions that another command may lack. That command then runs without its
+   * policy.
+   */
+  private record Nothing(String reason) implements Source {}
+
   private record Policy(PolicySnapshot snapshot) implements Source {}
 
   private record History(EarlierResults results, List<String> warnings, boolean isComparable)
@@ -105,12 +111,16 @@ public final class WarmStart {
   /** Returns the strategy's initial state; empty if no warm start is configured. */
   public static Optional<PolicySnapshot> policy(SearchConfig config) throws UnfitFilesException {
     try {
-      return source(config)
-          .map(
-              source ->
-                  source instanceof History history
-                      ? learned(history, config)
-                      : ((Policy) source).snapshot());
+      Optional<Source> found = source(config);
+      if (found.orElse(null) instanceof Nothing nothing) {
+        new SettingNote("run.warm-start", nothing.reason()).log();
+        return Optional.empty();
+      }
+      return found.map(
+          source ->
+              source instanceof History history
+                  ? learned(history, config)
+                  : ((Policy) source).snapshot());
     } catch (IOException e) {
       throw new UnfitFilesException(
           "nas.run.warm-start = %s: %s".formatted(config.run().warmStart(), e.getMessage()), e);
@@ -140,6 +150,12 @@ public final class WarmStart {
     }
     SearchConfig before = settings(earlier);
     boolean isSame = EarlierResults.isSame(before.space(), config.space());
+    if (!isSame && !takesResults && before.recipe().keepsWeights()) {
+      return Optional.of(
+          new Nothing(
+              "no effect, because that search had other decisions. To take its policy, give --recipe one-stage --set search-space.lookup=%s --set search-space.nodes=%d"
+                  .formatted(before.recipe().mayLookUp(), before.model().cells().nodes())));
+    }
     if (!isSame && !takesResults) {
       throw new IOException("that search had another search space" + wayToSpaceOf(before, config));
     }
