@@ -363,7 +363,9 @@ class PolicyNetworkTest {
 
   @Test
   void an_untrained_policy_prefers_the_favoured_choices_and_leaves_the_others_open() {
-    try (PolicyNetwork network = Policies.network(SETTINGS, 3, 1)) {
+    PolicySettings usual =
+        new PolicySettings(8, 5, 2.5f, 0.1f, 0.01f, SETTINGS.entropy(), SETTINGS.reconstruction());
+    try (PolicyNetwork network = Policies.network(usual, 3, 1)) {
       network.favour(Architecture.of(2, 0, 3));
 
       float[] logs =

@@ -117,7 +117,7 @@ class NamedRecipeTest {
     assertThatThrownBy(() -> sources("run.recipe=parts evaluation.kind=java").resolve())
         .hasMessageContaining("only the language model has recipes");
     assertThatThrownBy(() -> sources("run.recipe=part").resolve())
-        .hasMessageContainingAll("fixed, bounded, parts, auto", "did you mean parts");
+        .hasMessageContainingAll("fixed, bounded, parts, one-stage, auto", "did you mean parts");
   }
 
   @Test
