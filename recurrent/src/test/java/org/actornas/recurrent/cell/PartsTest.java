@@ -96,11 +96,17 @@ class PartsTest {
         3e-4);
   }
 
-  @Test
-  void without_a_query_the_gradient_of_the_embedding_is_the_finite_difference_too() {
-    CellShape shape = shape("lstm + gate + copying 400 + lookup 16 + layer 0");
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"lstm + gate + copying 400", "lstm + gate + copying 400 + lookup 16 + layer 0"})
+  void without_a_query_the_gradient_of_the_embedding_is_the_finite_difference_too(String text) {
+    CellShape shape = shape(text);
     WeightSet weights = weights(shape);
-    for (String name : List.of(Copying.WEIGHTS, Copying.BIAS, Lookup.WEIGHTS, Lookup.BIAS)) {
+    List<String> heads =
+        text.contains("lookup")
+            ? List.of(Copying.WEIGHTS, Copying.BIAS, Lookup.WEIGHTS, Lookup.BIAS)
+            : List.of(Copying.WEIGHTS, Copying.BIAS);
+    for (String name : heads) {
       int columns = (name.endsWith("copy") ? Copying.PRIOR : Lookup.PRIOR).size() + Drawn.HIDDEN;
       float[] values = weights.get(name).values();
       for (int end = columns; end <= values.length; end += columns) {

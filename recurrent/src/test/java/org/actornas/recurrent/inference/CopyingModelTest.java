@@ -2,16 +2,12 @@ package org.actornas.recurrent.inference;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.stream.IntStream;
-import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Split;
-import org.actornas.recurrent.corpus.TextIndex;
 import org.actornas.recurrent.form.ArchitectureText;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
@@ -24,24 +20,27 @@ import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the export of a model that copies from its window and from its training text. */
+/** Runs the export of a model that copies. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CopyingModelTest {
-  private static final int V = SmallTraining.WORDS;
-  private static final int[] TEXT = Arrays.copyOf(SmallTraining.CORPUS.tokens(Split.TRAIN), 300);
+  static final int V = SmallTraining.WORDS;
+  static final int[] TEXT = Arrays.copyOf(SmallTraining.CORPUS.tokens(Split.TRAIN), 300);
 
-  @TempDir private static Path best;
-  private static ExportedModel model;
-  private static TrainedCell trained;
+  ExportedModel model;
+  TrainedCell trained;
+
+  String architecture() {
+    return "0 0 1 + gate + copying 250";
+  }
 
   @BeforeAll
-  static void export() throws IOException {
-    RecurrentCell cell =
-        ArchitectureText.parse("lstm + gate + copying 250 + lookup 32 + layer 0 0 1")
-            .architecture();
+  void export(@TempDir Path best) throws IOException {
+    RecurrentCell cell = ArchitectureText.parse(architecture()).architecture();
     try (ScratchTrainer trainer =
         new ScratchTrainer(
             SmallTraining.bounded(),
@@ -58,11 +57,11 @@ class CopyingModelTest {
   }
 
   @AfterAll
-  static void close() {
+  void close() {
     model.close();
   }
 
-  private static float[] predict(int[] text) {
+  float[] predict(int[] text) {
     return model.predict(text, model.zeroState(1)).logProbabilities();
   }
 
@@ -110,41 +109,5 @@ class CopyingModelTest {
 
     assertThat(outputs.state()).endsWith(0, 8, 9, 0, 0, 4, 5);
     assertThat(model.afterOwn(5, outputs, 5000, 3000).state()).endsWith(4, 5, 6);
-  }
-
-  @Test
-  void the_export_finds_the_matches_that_the_training_finds() {
-    List<String> test =
-        IntStream.of(SmallTraining.CORPUS.tokens(Split.TEST)).mapToObj(id -> "w" + id).toList();
-
-    assertThat(TextScore.inStreams(model, test, trained.scores().streams()).perplexity())
-        .isCloseTo(trained.scores().test().perplexity(), withinPercentage(1e-3));
-  }
-
-  @Test
-  void no_token_of_the_other_splits_reaches_a_prediction(@TempDir Path other) throws IOException {
-    int[] train = SmallTraining.CORPUS.tokens(Split.TRAIN);
-
-    assertThat(predictWith(SmallTraining.corpus(V, train, TEXT), other)).isEqualTo(predict(TEXT));
-    assertThat(predictWith(SmallTraining.corpus(V, TEXT, TEXT), other)).isNotEqualTo(predict(TEXT));
-  }
-
-  private static float[] predictWith(Corpus corpus, Path folder) throws IOException {
-    BestCellFolder.write(folder, trained, corpus);
-    try (ExportedModel other = ExportedModel.open(folder, corpus.lexicon())) {
-      return other.predict(TEXT, other.zeroState(1)).logProbabilities();
-    }
-  }
-
-  @Test
-  void the_lookup_keeps_the_drawn_tokens_that_the_window_forgets() {
-    ExportedModel.Outputs outputs = model.predict(new int[] {7}, model.zeroState(1));
-    for (int drawn = 1; drawn <= 4; drawn++) {
-      outputs = model.afterOwn(drawn, outputs, drawn, 0);
-    }
-
-    assertThat(
-            Arrays.copyOf(outputs.state(), trained.shape().sizes().state() + TextIndex.CONTEXT - 1))
-        .endsWith(8, 2, 3, 4, 5);
   }
 }

@@ -37,6 +37,8 @@ import org.actornas.recurrent.subword.AnyText;
 import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs exported models in the Python that NAS_PYTORCH names. It needs torch, safetensors,
@@ -137,8 +139,10 @@ class TorchSourceTest {
     python("-m", "ruff", "format", "--isolated", "--diff", ".");
   }
 
-  @Test
-  void hugging_face_and_pytorch_agree_with_the_subwords_of_any_text() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"0 + copying 400", "0 + copying 400 + lookup 64"})
+  void hugging_face_and_pytorch_agree_with_the_subwords_of_any_text(String architecture)
+      throws Exception {
     assumeTrue(!PYTHON.isEmpty(), "NAS_PYTORCH names no Python with PyTorch");
     Path book = Files.writeString(dir.resolve("book.txt"), "a" + AnyText.of(1, 2500));
     Corpus corpus = RawText.read(book, "").tokenize(new Reading(600, Tokens.SUBWORDS, ""));
@@ -147,7 +151,7 @@ class TorchSourceTest {
         BestCellFolderTest.trained(
             corpus,
             NodeForm.HIGHWAY,
-            ArchitectureText.parse("0 + copying 400 + lookup 64").architecture(),
+            ArchitectureText.parse(architecture).architecture(),
             7,
             NO_LIMIT);
     BestCellFolder.write(dir, trained, corpus);

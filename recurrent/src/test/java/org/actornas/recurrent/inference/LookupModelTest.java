@@ -1,0 +1,61 @@
+package org.actornas.recurrent.inference;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.corpus.Split;
+import org.actornas.recurrent.corpus.TextIndex;
+import org.actornas.recurrent.scratch.SmallTraining;
+import org.actornas.recurrent.scratch.export.BestCellFolder;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the export of a model that also copies from its training text. */
+class LookupModelTest extends CopyingModelTest {
+  @Override
+  String architecture() {
+    return "lstm + gate + copying 250 + lookup 32 + layer 0 0 1";
+  }
+
+  @Test
+  void the_export_finds_the_matches_that_the_training_finds() {
+    List<String> test =
+        IntStream.of(SmallTraining.CORPUS.tokens(Split.TEST)).mapToObj(id -> "w" + id).toList();
+
+    assertThat(TextScore.inStreams(model, test, trained.scores().streams()).perplexity())
+        .isCloseTo(trained.scores().test().perplexity(), withinPercentage(1e-3));
+  }
+
+  @Test
+  void no_token_of_the_other_splits_reaches_a_prediction(@TempDir Path other) throws IOException {
+    int[] train = SmallTraining.CORPUS.tokens(Split.TRAIN);
+
+    assertThat(predictWith(SmallTraining.corpus(V, train, TEXT), other)).isEqualTo(predict(TEXT));
+    assertThat(predictWith(SmallTraining.corpus(V, TEXT, TEXT), other)).isNotEqualTo(predict(TEXT));
+  }
+
+  private float[] predictWith(Corpus corpus, Path folder) throws IOException {
+    BestCellFolder.write(folder, trained, corpus);
+    try (ExportedModel other = ExportedModel.open(folder, corpus.lexicon())) {
+      return other.predict(TEXT, other.zeroState(1)).logProbabilities();
+    }
+  }
+
+  @Test
+  void the_lookup_keeps_the_drawn_tokens_that_the_window_forgets() {
+    ExportedModel.Outputs outputs = model.predict(new int[] {7}, model.zeroState(1));
+    for (int drawn = 1; drawn <= 4; drawn++) {
+      outputs = model.afterOwn(drawn, outputs, drawn, 0);
+    }
+
+    assertThat(
+            Arrays.copyOf(outputs.state(), trained.shape().sizes().state() + TextIndex.CONTEXT - 1))
+        .endsWith(8, 2, 3, 4, 5);
+  }
+}
