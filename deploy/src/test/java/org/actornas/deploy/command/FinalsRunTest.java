@@ -22,7 +22,6 @@ import org.actornas.recurrent.TrainedResult;
 import org.actornas.recurrent.scratch.export.TrainingResult;
 import org.actornas.runs.FinalsResult;
 import org.actornas.search.SmallRuns;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -215,16 +214,7 @@ class FinalsRunTest {
 
   private void endAfterAFinalist(List<String> command, Consumer<Process> end) throws Exception {
     Path output = Files.createTempFile(folder, "output", ".txt");
-    Process process = SmallSearch.process(output, command);
-    try {
-      Awaitility.await()
-          .atMost(Duration.ofMinutes(3))
-          .pollInterval(Duration.ofMillis(10))
-          .until(() -> Files.readString(output), text -> text.contains("Finals, round"));
-    } finally {
-      end.accept(process);
-      process.waitFor();
-    }
+    SmallSearch.endAfter(output, command, "Finals, round", Duration.ofMinutes(3), end);
     assertThat(Files.readString(output)).doesNotContain("search-finished");
   }
 

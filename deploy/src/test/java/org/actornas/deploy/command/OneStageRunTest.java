@@ -16,7 +16,6 @@ import org.actornas.recurrent.TrainedResult;
 import org.actornas.recurrent.scratch.export.TrainingResult;
 import org.actornas.runs.FinalsResult;
 import org.actornas.search.SmallRuns;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -168,15 +167,7 @@ class OneStageRunTest {
 
   private static void killAfter(List<String> arguments, String words) throws Exception {
     Path output = Files.createTempFile(home, "output", ".txt");
-    Process process = SmallSearch.process(output, arguments);
-    try {
-      Awaitility.await()
-          .atMost(Duration.ofMinutes(2))
-          .pollInterval(Duration.ofMillis(20))
-          .until(() -> Files.readString(output).contains(words));
-    } finally {
-      process.destroyForcibly().waitFor();
-    }
+    SmallSearch.endAfter(output, arguments, words, Duration.ofMinutes(2), Process::destroyForcibly);
   }
 
   @Tag("main-job")

@@ -3,13 +3,17 @@ package org.actornas.deploy.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.actornas.search.SmallRuns;
 import org.actornas.search.local.LocalSearch;
+import org.awaitility.Awaitility;
 
 /** Runs real commands on a corpus of a few words, which takes seconds. */
 public final class SmallSearch {
@@ -72,6 +76,22 @@ public final class SmallSearch {
             .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
     builder.environment().putAll(environment);
     return builder.start();
+  }
+
+  /** Runs a command in a new process, and ends it once it has printed some words. */
+  static void endAfter(
+      Path output, List<String> arguments, String words, Duration timeout, Consumer<Process> end)
+      throws IOException, InterruptedException {
+    Process process = process(output, arguments);
+    try {
+      Awaitility.await()
+          .atMost(timeout)
+          .pollInterval(Duration.ofMillis(10))
+          .until(() -> Files.readString(output), text -> text.contains(words));
+    } finally {
+      end.accept(process);
+      process.waitFor();
+    }
   }
 
   /** The command of nas, with text to append to its class path. */
