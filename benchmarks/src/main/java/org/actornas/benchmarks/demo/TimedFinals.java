@@ -17,8 +17,8 @@ import org.actornas.tensorflow.SessionSettings;
 
 /**
  * Trains models from scratch on one core, in successive halving, as the finals of the recipe parts
- * do. It has no actors, checkpoints or yardstick, so all its time is training. A single model gets
- * the whole time.
+ * do. It has no actors, checkpoints or yardstick. Its time includes the validation and the index of
+ * a lookup. A single model gets the whole time.
  */
 final class TimedFinals {
   private static final double HALVING_SHARE = 0.15;

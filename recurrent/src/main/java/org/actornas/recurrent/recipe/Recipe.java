@@ -14,9 +14,9 @@ import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.recurrent.scratch.model.Sizing;
 
 /**
- * How a language model is searched and trained. Other code asks the components, and never which
- * recipe it has: the {@link Layout} of the cells, the {@link Sizing} and the {@link TrainingMethod}
- * of the training, and the {@link Contest}.
+ * How a language model is searched and trained. Other code asks {@link #keepsWeights} and the
+ * components: the {@link Layout} of the cells, the {@link Sizing} and the {@link TrainingMethod} of
+ * the training, and the {@link Contest}.
  *
  * @param training the settings for all training from scratch
  * @param lstm the size of the LSTM with which the winner is compared
