@@ -105,7 +105,7 @@ public final class Finals {
           winner.trial().result().numbersByName(),
           yardstick.map(one -> withMain(one, main)).orElse(Map.of()),
           all.stream()
-              .filter(one -> one.variant().isPresent())
+              .filter(one -> one.variant().isPresent() && (one.done() > 0 || one.restarts() > 0))
               .map(
                   one ->
                       new FinalsResult.Model(

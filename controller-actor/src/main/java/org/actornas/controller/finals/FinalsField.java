@@ -82,8 +82,11 @@ final class FinalsField {
     List<Finalist> models = models(given, lineup.finalists(found), pace.variants().all());
     Variants tried =
         new Variants(models.stream().map(one -> one.variant().orElseThrow()).toList(), 1, 0);
-    FinalsPlan plan = pace.begin(usual, Math.min(least, models.size()), models.size(), tried);
-    all.addAll(models.subList(0, plan.finalists()));
+    // Only one model trains on from the shared weights. Any other waits in case that one diverges.
+    boolean trainsOn = lineup.continuation().isPresent();
+    int rivals = trainsOn ? 1 : models.size();
+    FinalsPlan plan = pace.begin(usual, Math.min(least, rivals), rivals, tried);
+    all.addAll(trainsOn ? models : models.subList(0, plan.finalists()));
     Trial first = all.get(0).trial();
     Trial yardstick = lineup.yardstick().map(first::with).orElse(first);
     for (Variant variant : tried.ofYardstick(plan.yardsticks() == 0 ? 0 : plan.finalists())) {

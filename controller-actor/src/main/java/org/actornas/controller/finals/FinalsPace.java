@@ -31,6 +31,11 @@ public final class FinalsPace {
   private final Variants variants;
   private Effort effort = Effort.NONE;
   private int workers = 1;
+
+  /** The pace of the latest round in which no worker came or went; 0 before there is one. */
+  private double steadyPace;
+
+  private boolean isUnsteady;
   private long architectures;
   private IntUnaryOperator workersPerModel = models -> 1;
 
@@ -60,6 +65,7 @@ public final class FinalsPace {
   public void review(Effort spent, int present, long sampled) {
     architectures = sampled;
     effort = spent;
+    isUnsteady |= workers != Math.max(1, present);
     workers = Math.max(1, present);
   }
 
@@ -90,7 +96,7 @@ public final class FinalsPace {
   FinalsPlan extend(FinalsPlan plan) {
     int round = plan.rounds().size();
     long done = plan.goal(round - 1);
-    double pace = Math.max(1e-6, pace(plan));
+    double pace = Math.max(1e-6, trustedPace(plan));
     double left =
         budget() == 0 ? pace * turns(plan, plan.halvings(), done, plan.total()) : left(plan, pace);
     double share = round < plan.halvings() ? limits.halvingShare() / plan.halvings() : 0;
@@ -135,7 +141,9 @@ public final class FinalsPace {
             ? rest
             : Math.max(
                 FinalsPlan.SHORTEST_ROUND, done == 0 ? rest / 8 : Math.min(3 * done, rest / 2));
-    return new FinalsPlan.Stretch(done + Math.min(length, lease(plan)), done + rest);
+    long leased = Math.min(length, lease(plan));
+    boolean leavesTooLittle = rest - leased < FinalsPlan.SHORTEST_ROUND;
+    return new FinalsPlan.Stretch(done + (leavesTooLittle ? rest : leased), done + rest);
   }
 
   /**
@@ -148,6 +156,19 @@ public final class FinalsPace {
             ? workersPerModel.applyAsInt(1 + plan.yardsticks())
             : 1;
     return (int) (plan.lease() / Share.cost(team));
+  }
+
+  /**
+   * The round of a winner that trains on is one lease. If the workers have changed, that lease has
+   * waited for a lost one or lacked a new one, and says little about the next.
+   */
+  private double trustedPace(FinalsPlan plan) {
+    boolean isMeasured = !isUnsteady && !plan.rounds().isEmpty();
+    isUnsteady = false;
+    if (isMeasured && variants.lineup().continuation().isPresent()) {
+      steadyPace = pace(plan);
+    }
+    return steadyPace > 0 ? steadyPace : pace(plan);
   }
 
   /** The time that a worker needs for a minibatch. At first, the epochs give a guess. */

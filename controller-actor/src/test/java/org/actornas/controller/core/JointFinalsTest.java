@@ -233,7 +233,7 @@ class JointFinalsTest {
         new Lineup() {
           @Override
           public List<Trial> finalists(List<Trial> ranked) {
-            return ranked.subList(0, 1);
+            return ranked.subList(0, 2);
           }
 
           @Override
@@ -263,6 +263,41 @@ class JointFinalsTest {
     assertThat(parts(team.run(100))).startsWith(2).contains(1).endsWith(3);
     assertThat(team.trainedAt.get(team.epochs.size() - 1)).isBetween(1000 * SECOND, 1400 * SECOND);
     assertThat(team.now).isBetween(9_800 * SECOND, 10_000 * SECOND);
+  }
+
+  @Test
+  void the_wait_for_a_lost_worker_does_not_shorten_the_rest_of_the_training() {
+    TimedTeam team = continuing(Long.MAX_VALUE);
+    team.after(9000 * SECOND, () -> team.silence("w0"));
+    team.after(9400 * SECOND, () -> team.kill("w0"));
+
+    List<Long> totals = team.run(100).legs.stream().map(Work.TrainFromScratch::total).toList();
+
+    long last = totals.get(totals.size() - 1);
+    assertThat(totals.subList(totals.size() / 2, totals.size()))
+        .allMatch(total -> total > last - 50, "the learning rate does not fall too early");
+    assertThat(team.now).isBetween(9_800 * SECOND, 10_000 * SECOND);
+  }
+
+  @Test
+  void a_reserve_trains_only_if_the_winner_diverges() {
+    List<Architecture> healthy = models(continuing(700));
+    TimedTeam team = continuing(700);
+    team.diverges =
+        leg -> !leg.yardstick() && leg.architectures().equals(healthy) && leg.until() > 200;
+
+    assertThat(healthy).hasSize(1);
+    assertThat(models(team)).hasSize(2).startsWith(healthy.get(0));
+    assertThat(team.legs).noneMatch(leg -> leg.restarts() > 0);
+    assertThat(team.legs).last().extracting(Work.TrainFromScratch::until).isEqualTo(700L);
+  }
+
+  private static List<Architecture> models(TimedTeam team) {
+    return team.run(100).legs.stream()
+        .filter(leg -> !leg.yardstick())
+        .map(leg -> leg.architectures().get(0))
+        .distinct()
+        .toList();
   }
 
   @Test

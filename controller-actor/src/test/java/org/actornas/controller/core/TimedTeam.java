@@ -13,6 +13,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.actornas.controller.Cells;
 import org.actornas.controller.lease.LeaseDesk;
 import org.actornas.controller.lease.Team;
@@ -24,6 +25,7 @@ import org.actornas.controller.task.FinalsRules;
 import org.actornas.controller.task.Subject;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.buffer.MemorySchedule;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease;
@@ -71,6 +73,9 @@ final class TimedTeam {
 
   /** The leases that each worker has lost. */
   final Map<String, Set<LeaseId>> revoked = new HashMap<>();
+
+  /** The leases of the finals in which a model diverges. */
+  Predicate<Work.TrainFromScratch> diverges = leg -> false;
 
   Duration transfer = Duration.ZERO;
 
@@ -223,6 +228,8 @@ final class TimedTeam {
     } else if (action instanceof ControllerAction.MergeRound<String>) {
       rounds.add(pushes);
       pushes = 0;
+    } else if (action instanceof ControllerAction.Save<String>) {
+      after(0, () -> core.onSaved(now));
     } else if (action instanceof ControllerAction.Wake<String> wake) {
       after(wake.delay().toNanos(), () -> core.onTick(now));
     } else if (action instanceof ControllerAction.RecordHistory<String> record) {
@@ -288,7 +295,10 @@ final class TimedTeam {
     Outcome outcome =
         work instanceof Work.TrainFromScratch leg && leg.assists()
             ? Outcome.Evaluated.of(List.of())
-            : SmallSchedule.outcome(work);
+            : work instanceof Work.TrainFromScratch leg && diverges.test(leg)
+                ? Outcome.Evaluated.of(
+                    List.of(Objective.PERPLEXITY.report(Double.POSITIVE_INFINITY, 0)))
+                : SmallSchedule.outcome(work);
     core.onDone(lease.id(), id, outcome, waited, now);
   }
 }

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.recurrent.form.Cells;
@@ -74,16 +75,25 @@ record OneStageContest(
 
   private record BestCandidate(Cells cells, TimeCharge cost, Lineup.Continuation rules)
       implements Lineup {
+    /** Returns the best candidate, and then the default as its reserve. */
     @Override
     public List<Trial> finalists(List<Trial> ranked) {
-      return ranked.stream().min(Comparator.comparingDouble(this::value)).stream().toList();
+      return Stream.concat(
+              ranked.stream().min(Comparator.comparingDouble(this::value)).stream(),
+              ranked.stream().filter(this::isDefault).limit(1))
+          .distinct()
+          .toList();
+    }
+
+    private boolean isDefault(Trial trial) {
+      return cells.cell(trial.architecture()).equals(cells.cell(rules.standard()));
     }
 
     private double value(Trial trial) {
       RecurrentCell model = cells.cell(trial.architecture());
       return Objective.PERPLEXITY.of(trial.result())
           * cost.handicap(model)
-          * (model.equals(cells.cell(rules.standard())) ? 1 : MARGIN);
+          * (isDefault(trial) ? 1 : MARGIN);
     }
 
     @Override

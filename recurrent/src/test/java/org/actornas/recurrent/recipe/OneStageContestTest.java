@@ -52,7 +52,7 @@ class OneStageContestTest {
     List<Trial> both = List.of(candidate(model, perplexity), candidate(DEFAULT, 100));
 
     assertThat(recipe.contest().variants(1400, 1, 1, 1).lineup().finalists(both))
-        .containsExactly(both.get(wins ? 0 : 1));
+        .isEqualTo(wins ? both : both.subList(1, 2));
   }
 
   @Test
