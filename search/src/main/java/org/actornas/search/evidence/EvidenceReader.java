@@ -178,6 +178,7 @@ public final class EvidenceReader {
             new CounterRandom(plan.seed()),
             SessionSettings.singleThreaded(),
             plan.strategy().auxiliaryTask())) {
+      plan.problem().prior().ifPresent(policy::favour);
       ControllerTrace untrained = trace(space.binned(), policy.sample(0, samples));
       if (plan.strategy().hasPolicy()) {
         policy.restore(new PolicyFile(run.folder()).read());
