@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.cluster.client.ClusterException;
 import org.actornas.deploy.terminal.SuggestedCommand;
+import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.programs.files.TrialFiles;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Printable;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +85,7 @@ final class FetchCommand implements Callable<Integer> {
       target = download("copy", List.of(named), "run", GivenRun.RUNS.resolve(run));
       printed.printf("a local copy of %s is in %s%n", run, target);
       if (Files.exists(RunFile.TRAINING_RESULT.in(target))) {
+        nameContents(RunFile.BEST.in(target), printed);
         printed.println(
             "To train its model further: " + SuggestedCommand.of("train", target.toString()));
       }
@@ -159,7 +162,19 @@ final class FetchCommand implements Callable<Integer> {
     if (Files.exists(weights)) {
       printed.println("the trained weights are in " + weights);
     } else if (Files.exists(target.resolve(RunFile.TRAINING_RESULT.fileName()))) {
+      nameContents(target, printed);
       printed.println("To generate text: " + SuggestedCommand.of("generate", target.toString()));
+    }
+  }
+
+  private static void nameContents(Path model, PrintWriter printed) {
+    String file = model.resolve(RunFile.BEST_ARCHITECTURE.fileName()).toString();
+    try {
+      if (GivenArchitecture.read(file).architecture().parts().size(PartKind.LOOKUP) > 0) {
+        printed.println(TrainingSummary.CONTAINS_TEXT);
+      }
+    } catch (CommandException e) {
+      // Only a language model has a lookup, and this is another model.
     }
   }
 }

@@ -398,7 +398,8 @@ final class TrainCommand implements Callable<Integer> {
                 plan.cell(),
                 TrainingResult.of(trained.get()),
                 Optional.of(config.scratch().limits()),
-                plan.directory()),
+                plan.directory(),
+                TrainingRun.hasKeptWeights(plan.directory())),
             time);
       } else if (!json) {
         out.println(

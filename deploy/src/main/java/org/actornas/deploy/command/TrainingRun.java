@@ -22,8 +22,11 @@ import org.actornas.recurrent.scratch.TrainingCheckpoints;
 import org.actornas.recurrent.scratch.export.TrainingResult;
 import org.actornas.runs.KeptModel;
 import org.actornas.runs.LockFile;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.lifecycle.LifeCycle;
 import org.actornas.search.text.FailureText;
 
 /** Reads what {@code nas train} has written to a folder. */
@@ -45,7 +48,21 @@ final class TrainingRun {
     }
     return Optional.of(
         new TrainingSummary(
-            GivenArchitecture.best(run).architecture(), result.get(), Optional.empty(), run));
+            GivenArchitecture.best(run).architecture(),
+            result.get(),
+            Optional.empty(),
+            run,
+            hasKeptWeights(run)));
+  }
+
+  /** Whether the model of a run has begun at the shared weights of its search. */
+  static boolean hasKeptWeights(Path run) {
+    try {
+      return Files.exists(RunFile.FINALS_RESULT.in(run))
+          && LifeCycle.stored(run).settings().recipe().keepsWeights();
+    } catch (InvalidConfigException | SearchFailedException e) {
+      return false; // the result can be shown without its configuration
+    }
   }
 
   /**

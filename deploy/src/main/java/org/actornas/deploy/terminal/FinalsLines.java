@@ -24,12 +24,14 @@ public final class FinalsLines extends AppenderBase<ILoggingEvent> {
   private final Objective objective;
   private final Presentation presentation;
   private final Consumer<String> sink;
+  private final boolean hasTime;
   private String heading = "";
 
   public FinalsLines(ProblemDefinition problem, Consumer<String> sink) {
     this.objective = problem.objectives().main();
     this.presentation = problem.presentation();
     this.sink = sink;
+    this.hasTime = !problem.schedule().budget().time().isZero();
   }
 
   @Override
@@ -38,14 +40,16 @@ public final class FinalsLines extends AppenderBase<ILoggingEvent> {
       return;
     }
     long goal = number(event, "round_minibatches").longValue();
+    boolean followsTime = hasTime && number(event, "rounds").intValue() == 1;
     String round =
         String.format(
             Locale.ROOT,
-            "Finals, round %s of %s: %s, up to minibatch %,d",
+            "Finals, round %s of %s: %s%s",
             number(event, "round"),
             number(event, "rounds"),
             presentation.training(),
-            goal);
+            // such a goal changes with each lease
+            followsTime ? "" : String.format(Locale.ROOT, ", up to minibatch %,d", goal));
     if (!round.equals(heading)) {
       heading = round;
       sink.accept(round);

@@ -26,12 +26,20 @@ import org.actornas.recurrent.scratch.export.TrainingResult;
  * @param limits the limits of the training; empty for a stored result, because the options of
  *     {@code nas train} may have overridden those of the run
  * @param run the folder of the run
+ * @param hasKeptWeights whether the training began at the shared weights of a search
  */
 public record TrainingSummary(
-    RecurrentCell cell, TrainingResult result, Optional<Limits> limits, Path run) {
+    RecurrentCell cell,
+    TrainingResult result,
+    Optional<Limits> limits,
+    Path run,
+    boolean hasKeptWeights) {
+  public static final String CONTAINS_TEXT =
+      "The model contains its training text, so share it only with those who may read the text.";
 
   public List<String> lines(TerminalProbe probe) {
-    List<String> lines = new ArrayList<>(probe.wrapped(List.of("trained from scratch   " + cell)));
+    String origin = hasKeptWeights ? "trained model          " : "trained from scratch   ";
+    List<String> lines = new ArrayList<>(probe.wrapped(List.of(origin + cell)));
     lines.add(
         number("validation", PERPLEXITY.text(result.validPerplexity()))
             + result
@@ -87,9 +95,7 @@ public record TrainingSummary(
 
   private List<String> doubts() {
     return Stream.of(
-            Optional.of(
-                    "The model contains its training text, so share it only with those who may read the text.")
-                .filter(any -> cell.parts().size(PartKind.LOOKUP) > 0),
+            Optional.of(CONTAINS_TEXT).filter(any -> cell.parts().size(PartKind.LOOKUP) > 0),
             quality(),
             Optional.ofNullable(result.unknownWords()).flatMap(UnknownWords::warning))
         .flatMap(Optional::stream)

@@ -41,7 +41,7 @@ class FetchCommandTest {
     new Random(1).nextBytes(weights);
     Files.createDirectories(best.resolve("model/empty"));
     Files.write(best.resolve("model/weights"), weights);
-    Files.writeString(best.resolve("architecture.json"), "{}");
+    Files.writeString(best.resolve("architecture.json"), "lstm + lookup 64");
     Files.writeString(best.resolve("result.json"), "");
     SmallRuns.copy(best, best("resumed", SearchStage.RUNNING));
     Files.createSymbolicLink(best.resolve("file-link"), runs.resolve("done/search.json"));
@@ -71,7 +71,7 @@ class FetchCommandTest {
       Ended ended = fetch("done", out);
 
       assertThat(ended.code()).as(ended.err()).isZero();
-      assertThat(ended.out()).contains("nas generate " + out);
+      assertThat(ended.out()).contains("nas generate " + out, "contains its training text");
       assertThat(out.toFile().list()).containsOnly("architecture.json", "result.json", "model");
       assertThat(out.resolve("model/empty")).isEmptyDirectory();
       assertThat(out.resolve("model/weights"))

@@ -87,7 +87,10 @@ class OneStageRunTest {
         .contains("the model will contain its training text")
         .containsPattern("The model contains its training text \\(6\\d,\\d+ tokens, 0.5 MB")
         .doesNotContain("from scratch", "LSTM could not", " warn ");
-    assertThat(nas("show", run)).contains("contains its training text");
+    assertThat(nas("show", run))
+        .contains("contains its training text")
+        .doesNotContain("from scratch");
+    assertThat(SmallSearch.plain("resume", run.toString()).err()).contains("use nas train");
     assertThat(run.resolve("best/cell.svg")).content().contains("lookup", "training text");
     assertThat(run.resolve("best/yardstick")).doesNotExist();
     assertThat(
@@ -132,6 +135,9 @@ class OneStageRunTest {
     nas("report", copy, "--permutations=9");
 
     assertThat(copy.resolve("figures/table1.csv")).content().contains("around the cell");
+    assertThat(Files.readAllLines(copy.resolve("figures/figure1-parts.csv")))
+        .as("the untrained policy already prefers the default")
+        .anyMatch(line -> line.startsWith("untrained,gate,0.8"));
     assertThat(nas("train", copy, "--epochs=2")).contains("training-resumed", "+ lookup");
     assertThat(copy.resolve("best-of-finals-1")).doesNotExist();
   }
@@ -186,6 +192,7 @@ class OneStageRunTest {
                 "--out",
                 home,
                 "--run-id=timed"))
+        .containsOnlyOnce("Finals, round")
         .doesNotContain("training text");
     nas("run", "--config", timed.resolve("plan.conf"), "--run-id=again");
 

@@ -88,6 +88,7 @@ final class RunInterfaces {
         "json nas show",
         SmallSearch.plain("show", "--json", folder.resolve(PROGRAM).toString()));
     addRawText(inventory, Files.createDirectories(folder.resolveSibling("raw")));
+    addOneStage(inventory, Files.createDirectories(folder.resolveSibling("one-stage")));
     addResume(inventory, Files.createDirectories(folder.resolveSibling("resumed")));
     addPlan(inventory, Files.createDirectories(folder.resolveSibling("timed")));
     // a real supernet needs NumPy, so SupernetCommandsTest checks that its training prints this
@@ -123,7 +124,9 @@ final class RunInterfaces {
     inventory.addKeys(
         "file " + CELLS + " best/architecture.json",
         JSON.readTree(
-            SmallSearch.plain("export", "--format=json", "lstm + gate + copying 400").out()));
+            SmallSearch.plain(
+                    "export", "--format=json", "lstm + gate + copying 400 + lookup 64 + layer 0")
+                .out()));
     inventory.addKeys(
         "file " + CELLS + " best/finals.json",
         JSON.readTree(folder.resolve("parts/best/finals.json").toFile()));
@@ -139,6 +142,31 @@ final class RunInterfaces {
         SmallSearch.plain(
             "score", "--json", "--per-line", run.toString(), text.resolve("test.txt").toString()));
     addFiles(inventory, "file " + CELLS + " ", run);
+  }
+
+  /** The only final sample is the default, so the winner has a lookup. */
+  private static void addOneStage(Inventory inventory, Path folder) throws IOException {
+    addLines(
+        inventory,
+        "json nas run " + CELLS,
+        SmallSearch.plain(
+            "run",
+            "--json",
+            "--recipe=one-stage",
+            "--text=" + SmallRuns.corpus(folder),
+            "--out=" + folder,
+            "--run-id=" + CELLS,
+            "--epochs=1",
+            "--set=from-scratch.hidden-size=8",
+            "--set=from-scratch.batch-size=4",
+            "--set=evaluation.batch-size=2",
+            "--set=evaluation.split-streams=2",
+            "--set=search.final-samples=1",
+            "--set=finals.minibatches=2",
+            "--set=finals.yardstick=same-time"));
+    inventory.addKeys(
+        "file " + CELLS + " best/finals.json",
+        JSON.readTree(folder.resolve(CELLS).resolve("best/finals.json").toFile()));
   }
 
   /** Adds the files of settings, of which a search by time has one more. */

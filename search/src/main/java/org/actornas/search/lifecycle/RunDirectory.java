@@ -214,18 +214,19 @@ public record RunDirectory(String id, Path path) {
    * Checks that the search can continue.
    *
    * @param epochs the number of epochs that the search should have
+   * @param advice ends the message about a complete search
    * @throws SearchFailedException if the search is already complete with at least this many epochs,
    *     or if {@code nas train} has trained its best cell. Also thrown if the run has a file where
    *     a folder belongs, or vice versa
    */
-  private void requireUnfinished(int epochs) throws SearchFailedException {
+  private void requireUnfinished(int epochs, String advice) throws SearchFailedException {
     requireKind(FOLDERS, Files::isRegularFile, "a file. It should be a folder");
     requireKind(FILES, Files::isDirectory, "a folder. It should be a file");
     if (isComplete(path) && facts(path).epochs() >= epochs) {
       throw new SearchFailedException(
           Reason.COMPLETE,
-          "the run in %s is complete. To continue it, add --epochs with more than %d."
-              .formatted(path, facts(path).epochs()));
+          "the run in %s is complete. To continue it, add --epochs with more than %d.%s"
+              .formatted(path, facts(path).epochs(), advice));
     }
     // the model of the finals is no obstacle, because the resumed search sets it aside
     boolean isOfFinals =
@@ -256,7 +257,13 @@ public record RunDirectory(String id, Path path) {
     }
     // the epochs may have ended a search that has time left
     boolean isSame = budget.equals(stored.search().budget()) && !budget.replacesEpochs();
-    requireUnfinished(isSame ? schedule.epochs() : schedule.mostEpochs());
+    requireUnfinished(isSame ? schedule.epochs() : schedule.mostEpochs(), otherWay(config));
+  }
+
+  private String otherWay(SearchConfig config) {
+    return config.recipe().keepsWeights() && Files.exists(RunFile.TRAINING_RESULT.in(path))
+        ? " That begins the winner's training again. To train the present model further, use nas train."
+        : "";
   }
 
   private void requireBudget(SearchConfig config, SearchSettings schedule)
@@ -299,8 +306,12 @@ public record RunDirectory(String id, Path path) {
       throw new SearchFailedException(
           Reason.COMPLETE,
           part == Budget.Part.TIME && !run.ranksAllTrials()
-              ? "the run in %s is complete: budget.time = %s leaves too little for new finals. To continue it, add --time with a total of at least %ds."
-                  .formatted(path, schedule.budget().text(part), Math.round(2 * seconds) + 1)
+              ? "the run in %s is complete: budget.time = %s leaves too little for new finals. To continue it, add --time with a total of at least %ds.%s"
+                  .formatted(
+                      path,
+                      schedule.budget().text(part),
+                      Math.round(2 * seconds) + 1,
+                      otherWay(config))
               : "the run in %s is complete: it has reached budget.%s = %s. To continue it, add --%s with a %s."
                   .formatted(
                       path,
