@@ -34,9 +34,6 @@ public final class OneStageProcess {
 
   private static final int SECONDS = 100;
 
-  /** As in the recipe parts. */
-  private static final int FINALISTS = 7;
-
   private OneStageProcess() {}
 
   /** Measures one text, which is named as for {@code --text}. */
@@ -76,7 +73,7 @@ public final class OneStageProcess {
                             cells.space().decisions().stream()
                                 .mapToInt(one -> draws.nextInt(one.choices().size()))
                                 .toArray())))
-            .limit(FINALISTS)
+            .limit(WorthProcess.RANDOM_SAMPLES)
             .toList();
     ToDoubleFunction<List<RecurrentCell>> rival =
         models ->

@@ -40,7 +40,7 @@ public final class WorthProcess {
   /** The budget for a text other than the demo's. */
   private static final String TIME = "--time=90s";
 
-  private static final int RANDOM_SAMPLES = 12;
+  static final int RANDOM_SAMPLES = 12;
   private static final RecurrentCell BY_HAND =
       RecurrentCell.lstm(Parts.NONE.with(PartKind.COPYING, 6400));
   private static final ObjectMapper JSON = new ObjectMapper();

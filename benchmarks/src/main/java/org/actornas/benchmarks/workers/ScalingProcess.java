@@ -3,7 +3,6 @@ package org.actornas.benchmarks.workers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.actornas.benchmarks.harness.Result;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.ConfigSources;
@@ -14,15 +13,18 @@ import org.actornas.search.lifecycle.FittedDefaults;
 
 /**
  * Measures how much sooner the demo, without its yardstick, reaches a test loss with more workers,
- * on a simulated cluster with 10 Gbit/s. One worker also runs with shorter finals. Its loss is
- * taken to fall with the logarithm of its time, which says how long it needs for the loss that
- * several workers reach. It has the better of two sizes of the minibatch.
+ * on a simulated cluster with 10 Gbit/s. One worker also runs with longer finals. Its loss is taken
+ * to fall with the logarithm of its time, which says how long it needs for the loss that several
+ * workers reach.
+ *
+ * <p>One worker has the better of two sizes of the minibatch, each with its best learning rate. A
+ * smaller minibatch is worse, and a longer training favours the larger one.
  */
 public final class ScalingProcess {
   private static final int MEGABITS = 10_000;
   private static final List<Integer> WORKERS = List.of(4, 16);
-  private static final double SHORTER = 0.5;
-  private static final double RATE_OF_DOUBLE = 1.3;
+  private static final double LONGER = 2.5;
+  private static final double RATE_OF_DOUBLE = 1.5;
 
   private ScalingProcess() {}
 
@@ -31,41 +33,48 @@ public final class ScalingProcess {
     ResolvedConfig fitted =
         fitted(seed, new ConfigSources().demo().assignment("finals.yardstick=none"));
     SearchConfig demo = onNode(fitted);
-    // The model keeps its sizes, which would otherwise follow from the budget.
-    ConfigSources half =
-        new ConfigSources()
-            .text(fitted.searchText(), "the demo")
-            .assignment("finals.budget=" + SHORTER * demo.finals().budget());
-    SimulatedSearch shorter = SimulatedSearch.of(onNode(half.resolve()), 1, MEGABITS);
+    // The longest search comes first, because it loses least to the JVM's warm-up.
+    SimulatedSearch longer = SimulatedSearch.of(withDoubleMinibatch(fitted, LONGER), 1, MEGABITS);
+    SimulatedSearch larger = SimulatedSearch.of(withDoubleMinibatch(fitted, 1), 1, MEGABITS);
     SimulatedSearch alone = SimulatedSearch.of(demo, 1, MEGABITS);
-    double slope =
-        Math.log(alone.seconds() / shorter.seconds()) / (alone.testLoss() - shorter.testLoss());
     List<Result> results =
         new ArrayList<>(
             List.of(
-                row("1 worker with half the finals", seed, shorter, 1),
-                row("1 worker", seed, alone, 1)));
-    ConfigSources doubled =
+                row("1 worker", seed, alone),
+                row("1 worker with twice the minibatch", seed, larger),
+                row("the same with longer finals", seed, longer)));
+    for (int workers : WORKERS) {
+      SimulatedSearch search = SimulatedSearch.of(demo, workers, MEGABITS);
+      double sameLoss =
+          Math.min(
+              secondsTo(search.testLoss(), alone, longer),
+              secondsTo(search.testLoss(), larger, longer));
+      results.add(
+          row(workers + " workers", seed, search)
+              .with("speed-up to the same loss", sameLoss / search.seconds()));
+    }
+    return results;
+  }
+
+  /** The model keeps its sizes, which would otherwise follow from the budget. */
+  private static SearchConfig withDoubleMinibatch(ResolvedConfig fitted, double ofFinals)
+      throws InvalidConfigException {
+    SearchConfig demo = fitted.settings();
+    return onNode(
         new ConfigSources()
             .text(fitted.searchText(), "the demo")
+            .assignment("finals.budget=" + ofFinals * demo.finals().budget())
             .assignment("from-scratch.batch-size=" + 2 * demo.scratch().sizes().batch())
             .assignment(
                 "from-scratch.adamw.learning-rate="
                     + RATE_OF_DOUBLE * demo.scratch().descent().learningRate())
-            .assignment("search.shared-minibatches=" + demo.search().shared().minibatches() / 2);
-    SimulatedSearch larger = SimulatedSearch.of(onNode(doubled.resolve()), 1, MEGABITS);
-    results.add(row("1 worker with twice the minibatch", seed, larger, 1));
-    for (int workers : WORKERS) {
-      SimulatedSearch search = SimulatedSearch.of(demo, workers, MEGABITS);
-      double sameLoss =
-          Stream.of(alone, larger)
-              .mapToDouble(
-                  one -> one.seconds() * Math.exp(slope * (search.testLoss() - one.testLoss())))
-              .min()
-              .orElseThrow();
-      results.add(row(workers + " workers", seed, search, sameLoss / search.seconds()));
-    }
-    return results;
+            .assignment("search.shared-minibatches=" + demo.search().shared().minibatches() / 2)
+            .resolve());
+  }
+
+  private static double secondsTo(double loss, SimulatedSearch shorter, SimulatedSearch longer) {
+    double way = (shorter.testLoss() - loss) / (shorter.testLoss() - longer.testLoss());
+    return shorter.seconds() * Math.pow(longer.seconds() / shorter.seconds(), way);
   }
 
   /** The settings that {@code nas submit} gives to a cluster whose workers have one core each. */
@@ -78,11 +87,10 @@ public final class ScalingProcess {
     return config.settings().onNode(config.settings(), "benchmark", 1);
   }
 
-  private static Result row(String subject, String seed, SimulatedSearch search, double speedUp) {
+  private static Result row(String subject, String seed, SimulatedSearch search) {
     return Result.of("The demo on a simulated cluster", subject + ", seed " + seed)
         .with("seconds", search.seconds())
         .with("seconds of the finals", search.secondsOfFinals())
-        .with("test perplexity", Math.exp(search.testLoss()))
-        .with("speed-up to the same loss", speedUp);
+        .with("test perplexity", Math.exp(search.testLoss()));
   }
 }
