@@ -1,7 +1,9 @@
 package org.actornas.controller.finals;
 
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.IntUnaryOperator;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.Share;
@@ -26,16 +28,14 @@ public final class FinalsPace {
   /** A trial takes about as long as this many steps of training. */
   private static final double STEPS_PER_TRIAL = 2;
 
+  private static final int PACES = 3;
+
   private final SearchSettings settings;
   private final FinalsPlan.Limits limits;
   private final Variants variants;
+  private final Queue<Double> latestPaces = new ArrayDeque<>();
   private Effort effort = Effort.NONE;
   private int workers = 1;
-
-  /** The pace of the latest round in which no worker came or went; 0 before there is one. */
-  private double steadyPace;
-
-  private boolean isUnsteady;
   private long architectures;
   private IntUnaryOperator workersPerModel = models -> 1;
 
@@ -65,7 +65,6 @@ public final class FinalsPace {
   public void review(Effort spent, int present, long sampled) {
     architectures = sampled;
     effort = spent;
-    isUnsteady |= workers != Math.max(1, present);
     workers = Math.max(1, present);
   }
 
@@ -159,16 +158,18 @@ public final class FinalsPace {
   }
 
   /**
-   * The round of a winner that trains on is one lease. If the workers have changed, that lease has
-   * waited for a lost one or lacked a new one, and says little about the next.
+   * The round of a winner that trains on is one lease, which may have waited for a lost worker or
+   * for a model that began again. So the median of the latest rounds counts.
    */
   private double trustedPace(FinalsPlan plan) {
-    boolean isMeasured = !isUnsteady && !plan.rounds().isEmpty();
-    isUnsteady = false;
-    if (isMeasured && variants.lineup().continuation().isPresent()) {
-      steadyPace = pace(plan);
+    if (variants.lineup().continuation().isEmpty() || plan.rounds().isEmpty()) {
+      return pace(plan);
     }
-    return steadyPace > 0 ? steadyPace : pace(plan);
+    latestPaces.add(pace(plan));
+    if (latestPaces.size() > PACES) {
+      latestPaces.remove();
+    }
+    return latestPaces.stream().sorted().toList().get((latestPaces.size() - 1) / 2);
   }
 
   /** The time that a worker needs for a minibatch. At first, the epochs give a guess. */

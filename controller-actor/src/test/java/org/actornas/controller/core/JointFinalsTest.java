@@ -292,6 +292,15 @@ class JointFinalsTest {
     assertThat(team.legs).last().extracting(Work.TrainFromScratch::until).isEqualTo(700L);
   }
 
+  @Test
+  void a_reserve_that_has_caught_up_uses_the_rest_of_the_time() {
+    TimedTeam team = continuing(Long.MAX_VALUE);
+    team.diverges = leg -> leg.name().equals(team.legs.get(0).name()) && leg.until() > 7000;
+
+    assertThat(models(team)).hasSize(2);
+    assertThat(team.now).isBetween(9_800 * SECOND, 10_000 * SECOND);
+  }
+
   private static List<Architecture> models(TimedTeam team) {
     return team.run(100).legs.stream()
         .filter(leg -> !leg.yardstick())
