@@ -13,17 +13,15 @@ import org.tensorflow.types.TFloat32;
  *
  * @param first the variable m
  * @param second the variable v
- * @param step the number of this step
+ * @param step the number of this step, from 1; a scalar
  * @param scale s, a factor on the learning rate
  * @param decay d
  */
-public record AdamW(Variable first, Variable second, StepCount step, float scale, float decay) {
+public record AdamW(
+    Variable first, Variable second, Operand<TFloat32> step, float scale, float decay) {
   private static final float FIRST_DECAY = 0.8f;
   private static final float SECOND_DECAY = 0.99f;
   private static final float EPSILON = 1e-8f;
-
-  /** The steps since each moment was zero, including this one; scalars. */
-  public record StepCount(Operand<TFloat32> ofFirst, Operand<TFloat32> ofSecond) {}
 
   Op update(Ops tf, Variable weights, Operand<TFloat32> gradient, Operand<TFloat32> rate) {
     Op decayed =
@@ -35,8 +33,8 @@ public record AdamW(Variable first, Variable second, StepCount step, float scale
             weights.handle(),
             first.handle(),
             second.handle(),
-            tf.math.pow(tf.constant(FIRST_DECAY), step.ofFirst()),
-            tf.math.pow(tf.constant(SECOND_DECAY), step.ofSecond()),
+            tf.math.pow(tf.constant(FIRST_DECAY), step),
+            tf.math.pow(tf.constant(SECOND_DECAY), step),
             tf.math.mul(rate, tf.constant(scale)),
             tf.constant(FIRST_DECAY),
             tf.constant(SECOND_DECAY),

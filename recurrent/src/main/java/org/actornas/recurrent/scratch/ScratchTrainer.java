@@ -327,6 +327,7 @@ public final class ScratchTrainer implements AutoCloseable {
 
   /** Tries the mean of the weights since {@link #beginPreview}. */
   public Preview preview(TrainingListener listener) {
+    previewed = 0;
     int streams = Math.max(1, Math.min(settings.sizes().batch(), validation.targets() / 200));
     return Preview.of(
         model,

@@ -61,7 +61,7 @@ public record AdamWMethod(float weightDecay, int warmUp, float teamMomentum)
       Variable variable,
       Operand<TFloat32> gradient,
       List<Variable> moments,
-      AdamW.StepCount step) {
+      Operand<TFloat32> step) {
     optimizer.add(
         variable,
         gradient,

@@ -27,7 +27,9 @@ import org.tensorflow.Session;
 
 /**
  * A worker's copy of a {@link OneStageSupernet}. AdamW's first moments begin at zero in each lease,
- * and the second ones come from the cursor. So a lease has the same result on any worker.
+ * and the second ones come from the cursor. So a lease has the same result on any worker. The zeros
+ * get no bias correction of their own, because each lease would then begin with long, noisy steps
+ * that do lasting harm.
  */
 public final class OneStageModel implements SharedNetwork {
   private final OneStageSupernet net;
@@ -41,7 +43,6 @@ public final class OneStageModel implements SharedNetwork {
   private final SharedGraphs withoutLayer;
   private final OpenModels finalists = new OpenModels(2);
 
-  private long stepsOfLease;
   private long stepsOfCursor;
 
   public OneStageModel(OneStageSupernet net, SessionSettings sessionSettings) {
@@ -114,7 +115,6 @@ public final class OneStageModel implements SharedNetwork {
     FloatBuffer values = FloatBuffer.wrap(carry.length == 0 ? new float[net.carrySize()] : carry);
     float[] state = new float[net.stateSize()];
     stepsOfCursor = (long) values.get(state).get();
-    stepsOfLease = 0;
     trained.write(session, List.of(shape.zeros(), FactoredMoments.read(shape, values)));
     return state;
   }
@@ -134,7 +134,7 @@ public final class OneStageModel implements SharedNetwork {
   public TrainingStep train(
       RecurrentCell cell, Minibatch minibatch, float[] carry, float factor, long counter) {
     try (Feeds run = fed(cell)) {
-      trained.feed(run, stepsOfLease++, stepsOfCursor++);
+      trained.feed(run, stepsOfCursor++);
       float rate = factor * net.rate() * (float) net.method().warming(counter);
       return graphsOf(cell).train(run, minibatch, carry, cell.parts(), rate, counter);
     }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.Supplier;
 import org.actornas.protocol.random.CounterRandom;
-import org.actornas.recurrent.cell.AdamW;
 import org.actornas.recurrent.cell.Optimizer;
 import org.actornas.recurrent.cell.WeightSpec;
 import org.actornas.tensorflow.Variable;
@@ -40,7 +39,7 @@ public record SgdMethod(float initialRange) implements TrainingMethod {
       Variable variable,
       Operand<TFloat32> gradient,
       List<Variable> moments,
-      AdamW.StepCount step) {
+      Operand<TFloat32> step) {
     optimizer.add(variable, gradient);
   }
 

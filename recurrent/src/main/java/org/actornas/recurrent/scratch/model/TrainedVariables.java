@@ -1,12 +1,12 @@
 package org.actornas.recurrent.scratch.model;
 
 import java.util.List;
-import org.actornas.recurrent.cell.AdamW;
 import org.actornas.recurrent.cell.CellVariables;
 import org.actornas.recurrent.cell.CellWeights;
 import org.actornas.recurrent.cell.Optimizer;
 import org.actornas.recurrent.cell.Wiring;
 import org.actornas.tensorflow.Feeds;
+import org.tensorflow.Operand;
 import org.tensorflow.Session;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
@@ -19,7 +19,7 @@ final class TrainedVariables implements CellVariables {
   private final TrainingMethod method;
   private final NamedVariables weights;
   private final List<NamedVariables> moments;
-  private final AdamW.StepCount step;
+  private final Operand<TFloat32> step;
 
   TrainedVariables(
       Ops tf, CellShape shape, Wiring wiring, NamedVariables weights, TrainingMethod method) {
@@ -28,10 +28,7 @@ final class TrainedVariables implements CellVariables {
     this.weights = weights;
     this.moments =
         method.moments().stream().map(name -> new NamedVariables(tf, shape, wiring, name)).toList();
-    this.step =
-        new AdamW.StepCount(
-            tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar())),
-            tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar())));
+    this.step = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
   }
 
   @Override
@@ -55,12 +52,7 @@ final class TrainedVariables implements CellVariables {
   }
 
   void feed(Feeds run, long stepsBefore) {
-    feed(run, stepsBefore, stepsBefore);
-  }
-
-  /** Feeds the number of steps that the first and the second moments have had. */
-  void feed(Feeds run, long ofFirst, long ofSecond) {
-    run.scalar(step.ofFirst(), ofFirst + 1f).scalar(step.ofSecond(), ofSecond + 1f);
+    run.scalar(step, stepsBefore + 1f);
   }
 
   List<WeightSet> read(Session session) {

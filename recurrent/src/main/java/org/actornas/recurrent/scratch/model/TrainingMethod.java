@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.Supplier;
 import org.actornas.protocol.random.CounterRandom;
-import org.actornas.recurrent.cell.AdamW;
 import org.actornas.recurrent.cell.Optimizer;
 import org.actornas.recurrent.cell.WeightSpec;
 import org.actornas.tensorflow.Variable;
@@ -32,7 +31,7 @@ public sealed interface TrainingMethod permits SgdMethod, AdamWMethod {
    * Registers a variable for updates.
    *
    * @param moments a variable for each of the {@link #moments}
-   * @param step the number of the step
+   * @param step the number of the step, from 1; a scalar
    */
   void add(
       Optimizer optimizer,
@@ -40,7 +39,7 @@ public sealed interface TrainingMethod permits SgdMethod, AdamWMethod {
       Variable variable,
       Operand<TFloat32> gradient,
       List<Variable> moments,
-      AdamW.StepCount step);
+      Operand<TFloat32> step);
 
   /** The factor on the learning rate at a step, which counts from 0. */
   double warming(long step);

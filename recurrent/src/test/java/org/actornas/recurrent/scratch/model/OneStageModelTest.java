@@ -115,6 +115,27 @@ class OneStageModelTest {
     }
   }
 
+  @Test
+  void a_new_lease_begins_with_a_shorter_step_than_an_unbroken_one_takes() {
+    assertThat(lengthOfStep(true)).isLessThan(lengthOfStep(false));
+  }
+
+  private static double lengthOfStep(boolean inNewLease) {
+    try (OneStageModel model = open(RECIPE.training().method(), 0.02f, Device.CPU)) {
+      float[] state = model.resume(new float[0]);
+      for (int step = 0; step < 15; step++) {
+        state = model.train(ALL.cell(), STREAMS.at(6 * step, 6), state, 1, step).carry();
+      }
+      float[] before = model.weightsOf(ALL).get(CellShape.INPUT).values();
+      float[] carry = inNewLease ? model.resume(model.suspend(state)) : state;
+      var unused = model.train(ALL.cell(), STREAMS.at(90, 6), carry, 1, 15);
+      float[] after = model.weightsOf(ALL).get(CellShape.INPUT).values();
+      return IntStream.range(0, after.length)
+          .mapToDouble(i -> Math.abs(after[i] - before[i]))
+          .sum();
+    }
+  }
+
   private static float[] lease(OneStageModel model, float[] carry) {
     float[] state = model.resume(carry);
     for (int step = 0; step < 3; step++) {
