@@ -4,9 +4,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.PartKind;
+import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.ScratchTrainer;
@@ -24,10 +27,14 @@ final class TimedFinals {
   private static final double HALVING_SHARE = 0.15;
   private static final int FINALISTS = 7;
 
+  /** The share of a round whose weights its preview averages. */
+  private static final double PREVIEWED = 0.25;
+
   private final ScratchSettings settings;
   private final Corpus corpus;
   private final double seconds;
   private final double longest;
+  private final Map<RecurrentCell, ScratchTrainer> trainers = new HashMap<>();
   private long began;
 
   private TimedFinals(ScratchSettings settings, Corpus corpus, double seconds) {
@@ -52,23 +59,10 @@ final class TimedFinals {
   }
 
   private TrainedCell among(List<RecurrentCell> models) {
-    List<ScratchTrainer> all =
-        models.stream()
-            .map(
-                model ->
-                    new ScratchTrainer(
-                        settings.within(ScratchSettings.Limits.NONE),
-                        settings.shape(model, NodeForm.HIGHWAY, corpus),
-                        step -> 1 - used(step),
-                        corpus,
-                        SessionSettings.singleThreaded(),
-                        System::nanoTime))
-            .toList();
     try {
       var unused = corpus.index();
-      began = System.nanoTime();
-      // Untrained models can be ranked, because copying and the lookup work from the start.
-      List<ScratchTrainer> field = all.size() > FINALISTS ? best(FINALISTS, all, 0) : all;
+      List<ScratchTrainer> field =
+          (models.size() == 1 ? models : finalists(models)).stream().map(this::trainer).toList();
       int halvings = FinalsPlan.halvings(field.size());
       began = System.nanoTime();
       while (field.size() > 1) {
@@ -79,19 +73,56 @@ final class TimedFinals {
       winner.conclude(TrainingListener.NONE);
       return winner.finish();
     } finally {
-      all.forEach(ScratchTrainer::close);
+      trainers.values().forEach(ScratchTrainer::close);
     }
+  }
+
+  /**
+   * Ranks untrained samples, whose copying and lookup work from the start. As in the recipe parts,
+   * the leader's parts also enter on a bare LSTM, with and without the gate.
+   */
+  private List<RecurrentCell> finalists(List<RecurrentCell> samples) {
+    began = System.nanoTime();
+    List<RecurrentCell> ranked =
+        best(FINALISTS, samples.stream().distinct().map(this::trainer).toList(), 0).stream()
+            .map(one -> one.shape().cell())
+            .toList();
+    Parts bare = ranked.get(0).parts().with(PartKind.LAYER, 0);
+    return Stream.concat(
+            Stream.of(1, 0).map(gate -> RecurrentCell.lstm(bare.with(PartKind.GATE, gate))),
+            ranked.stream())
+        .distinct()
+        .limit(FINALISTS)
+        .toList();
+  }
+
+  private ScratchTrainer trainer(RecurrentCell model) {
+    return trainers.computeIfAbsent(
+        model,
+        any ->
+            new ScratchTrainer(
+                settings.within(ScratchSettings.Limits.NONE),
+                settings.shape(model, NodeForm.HIGHWAY, corpus),
+                step -> 1 - used(step),
+                corpus,
+                SessionSettings.singleThreaded(),
+                System::nanoTime));
   }
 
   /** Trains each model for a share of the time, and returns the best ones. */
   private List<ScratchTrainer> best(int count, List<ScratchTrainer> field, double share) {
     Map<ScratchTrainer, Double> perplexities = new HashMap<>();
     for (ScratchTrainer one : field) {
-      double until = Math.min(1, used(0) + share);
+      trainFor(one, (1 - PREVIEWED) * share);
       one.beginPreview();
-      one.train(TrainingListener.NONE, null, () -> used(0) >= until);
+      trainFor(one, PREVIEWED * share);
       perplexities.put(one, one.preview(TrainingListener.NONE).perplexity());
     }
     return field.stream().sorted(Comparator.comparing(perplexities::get)).limit(count).toList();
+  }
+
+  private void trainFor(ScratchTrainer trainer, double share) {
+    double until = Math.min(1, used(0) + share);
+    trainer.train(TrainingListener.NONE, null, () -> used(0) >= until);
   }
 }

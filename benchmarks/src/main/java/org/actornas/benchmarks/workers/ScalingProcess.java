@@ -17,14 +17,16 @@ import org.actornas.search.lifecycle.FittedDefaults;
  * to fall with the logarithm of its time, which says how long it needs for the loss that several
  * workers reach.
  *
- * <p>One worker has the better of two sizes of the minibatch, each with its best learning rate. A
- * smaller minibatch is worse, and a longer training favours the larger one.
+ * <p>One worker has the better of two sizes of the minibatch. Their learning rates are the best
+ * ones of another seed. A smaller minibatch is worse, and a longer training favours the larger one.
  */
 public final class ScalingProcess {
   private static final int MEGABITS = 10_000;
   private static final List<Integer> WORKERS = List.of(4, 16);
   private static final double LONGER = 2.5;
-  private static final double RATE_OF_DOUBLE = 1.5;
+  private static final double WARM_UP = 0.02;
+  private static final int LARGER = 4;
+  private static final double RATE_OF_LARGER = 0.01;
 
   private ScalingProcess() {}
 
@@ -33,15 +35,15 @@ public final class ScalingProcess {
     ResolvedConfig fitted =
         fitted(seed, new ConfigSources().demo().assignment("finals.yardstick=none"));
     SearchConfig demo = onNode(fitted);
-    // The longest search comes first, because it loses least to the JVM's warm-up.
-    SimulatedSearch longer = SimulatedSearch.of(withDoubleMinibatch(fitted, LONGER), 1, MEGABITS);
-    SimulatedSearch larger = SimulatedSearch.of(withDoubleMinibatch(fitted, 1), 1, MEGABITS);
+    var unused = SimulatedSearch.of(withLargerMinibatch(fitted, WARM_UP), 1, MEGABITS);
+    SimulatedSearch longer = SimulatedSearch.of(withLargerMinibatch(fitted, LONGER), 1, MEGABITS);
+    SimulatedSearch larger = SimulatedSearch.of(withLargerMinibatch(fitted, 1), 1, MEGABITS);
     SimulatedSearch alone = SimulatedSearch.of(demo, 1, MEGABITS);
     List<Result> results =
         new ArrayList<>(
             List.of(
                 row("1 worker", seed, alone),
-                row("1 worker with twice the minibatch", seed, larger),
+                row("1 worker with four times the minibatch", seed, larger),
                 row("the same with longer finals", seed, longer)));
     for (int workers : WORKERS) {
       SimulatedSearch search = SimulatedSearch.of(demo, workers, MEGABITS);
@@ -57,18 +59,17 @@ public final class ScalingProcess {
   }
 
   /** The model keeps its sizes, which would otherwise follow from the budget. */
-  private static SearchConfig withDoubleMinibatch(ResolvedConfig fitted, double ofFinals)
+  private static SearchConfig withLargerMinibatch(ResolvedConfig fitted, double ofFinals)
       throws InvalidConfigException {
     SearchConfig demo = fitted.settings();
     return onNode(
         new ConfigSources()
             .text(fitted.searchText(), "the demo")
             .assignment("finals.budget=" + ofFinals * demo.finals().budget())
-            .assignment("from-scratch.batch-size=" + 2 * demo.scratch().sizes().batch())
+            .assignment("from-scratch.batch-size=" + LARGER * demo.scratch().sizes().batch())
+            .assignment("from-scratch.adamw.learning-rate=" + RATE_OF_LARGER)
             .assignment(
-                "from-scratch.adamw.learning-rate="
-                    + RATE_OF_DOUBLE * demo.scratch().descent().learningRate())
-            .assignment("search.shared-minibatches=" + demo.search().shared().minibatches() / 2)
+                "search.shared-minibatches=" + demo.search().shared().minibatches() / LARGER)
             .resolve());
   }
 
