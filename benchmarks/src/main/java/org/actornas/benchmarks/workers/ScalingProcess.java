@@ -42,18 +42,16 @@ public final class ScalingProcess {
     List<Result> results =
         new ArrayList<>(
             List.of(
-                row("1 worker", seed, alone),
-                row("1 worker with four times the minibatch", seed, larger),
-                row("the same with longer finals", seed, longer)));
+                row("1 worker", seed, alone, 1),
+                row("1 worker with four times the minibatch", seed, larger, 1),
+                row("the same with longer finals", seed, longer, 1)));
     for (int workers : WORKERS) {
       SimulatedSearch search = SimulatedSearch.of(demo, workers, MEGABITS);
       double sameLoss =
           Math.min(
               secondsTo(search.testLoss(), alone, longer),
               secondsTo(search.testLoss(), larger, longer));
-      results.add(
-          row(workers + " workers", seed, search)
-              .with("speed-up to the same loss", sameLoss / search.seconds()));
+      results.add(row(workers + " workers", seed, search, sameLoss / search.seconds()));
     }
     return results;
   }
@@ -88,10 +86,11 @@ public final class ScalingProcess {
     return config.settings().onNode(config.settings(), "benchmark", 1);
   }
 
-  private static Result row(String subject, String seed, SimulatedSearch search) {
+  private static Result row(String subject, String seed, SimulatedSearch search, double speedUp) {
     return Result.of("The demo on a simulated cluster", subject + ", seed " + seed)
         .with("seconds", search.seconds())
         .with("seconds of the finals", search.secondsOfFinals())
-        .with("test perplexity", Math.exp(search.testLoss()));
+        .with("test perplexity", Math.exp(search.testLoss()))
+        .with("speed-up to the same loss", speedUp);
   }
 }
