@@ -49,6 +49,11 @@ final class LanguageModelPresentation extends CellPresentation {
     this.hasFinals = hasFinals;
   }
 
+  /** A search without finals, as in a study, retrains its cells from scratch in any recipe. */
+  private boolean trainsOn() {
+    return recipe.keepsWeights() && hasFinals;
+  }
+
   private LstmComparison comparison(FinalsResult finals) {
     return new LstmComparison(recipe.contest().models(finals));
   }
@@ -116,11 +121,9 @@ final class LanguageModelPresentation extends CellPresentation {
     words.put("in_controller", " on one minibatch");
     words.put("in_finals", " in the finals");
     String scored =
-        recipe.keepsWeights() && hasFinals
-            ? " on a part of the validation split"
-            : " on the whole validation split";
+        trainsOn() ? " on a part of the validation split" : " on the whole validation split";
     words.put("in_derivation", scored);
-    if (recipe.keepsWeights() && hasFinals) {
+    if (trainsOn()) {
       words.put("trained", "trained on");
     }
     words.put(
@@ -141,7 +144,7 @@ final class LanguageModelPresentation extends CellPresentation {
             + " derivation"
             + scored
             + ", and those of the stages retraining and finals after"
-            + (recipe.keepsWeights() ? " their own training" : " training from scratch")
+            + (trainsOn() ? " their own training" : " training from scratch")
             + ". Perplexities are comparable only within a stage and an epoch,"
             + " so the finalists and the final candidates rank first, and then the cells of each epoch, the latest"
             + " first."
@@ -176,12 +179,12 @@ final class LanguageModelPresentation extends CellPresentation {
 
   @Override
   public String training() {
-    return recipe.keepsWeights() ? "training on from the shared weights" : super.training();
+    return trainsOn() ? "training on from the shared weights" : super.training();
   }
 
   @Override
   public Optional<String> measuredOn(Trial trial) {
-    return Optional.of(CellResult.measuredOn(trial, recipe.keepsWeights() && hasFinals));
+    return Optional.of(CellResult.measuredOn(trial, trainsOn()));
   }
 
   @Override
@@ -199,9 +202,7 @@ final class LanguageModelPresentation extends CellPresentation {
         .or(() -> missingWinner(run))
         .ifPresent(notes::add);
     run.corpus()
-        .flatMap(
-            text ->
-                new CellResult(recipe, run.best(), text, recipe.keepsWeights() && hasFinals).note())
+        .flatMap(text -> new CellResult(recipe, run.best(), text, trainsOn()).note())
         .ifPresent(notes::add);
     notes.addAll(super.notes(run, general));
     if (!notes.isEmpty() && run.plan().strategy() != StrategyName.RANDOM) {

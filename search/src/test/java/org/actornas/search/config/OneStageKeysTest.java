@@ -84,6 +84,15 @@ class OneStageKeysTest {
         .hasMessageContaining(advice);
   }
 
+  @ParameterizedTest
+  @CsvSource({"17, training on from the shared weights", "0, training from scratch"})
+  void only_a_search_with_finals_says_that_it_trains_on(int budget, String words)
+      throws InvalidConfigException {
+    SearchConfig search = demo("run.recipe=one-stage finals.budget=" + budget).settings();
+
+    assertThat(search.problem().presentation().training()).isEqualTo(words);
+  }
+
   @Test
   void a_resumed_search_cannot_change_its_model() throws InvalidConfigException {
     Identity begun = demo("run.seed=1").settings().searchOf("");
