@@ -95,7 +95,7 @@ public final class BestCellFolder {
           .limit(SAMPLE_COUNT)
           .map(SentenceSampler.Sentence::text)
           .toList();
-    } catch (IOException | RuntimeException | OutOfMemoryError e) {
+    } catch (IOException | RuntimeException e) {
       // Examples are not worth losing a trained model. nas generate reports the cause.
       return List.of();
     }
