@@ -17,8 +17,8 @@ import org.actornas.search.lifecycle.FittedDefaults;
  * to fall with the logarithm of its time, which says how long it needs for the loss that several
  * workers reach.
  *
- * <p>One worker has the better of two sizes of the minibatch. Their learning rates are the best
- * ones of another seed. A smaller minibatch is worse, and a longer training favours the larger one.
+ * <p>One worker has the better of two sizes of the minibatch. The larger one has a higher learning
+ * rate, which is not tuned. The longer finals have only the larger one.
  */
 public final class ScalingProcess {
   private static final int MEGABITS = 10_000;
