@@ -132,9 +132,12 @@ public final class FinalsPace {
   private FinalsPlan.Stretch nextLease(FinalsPlan plan, long further, double left) {
     long done = plan.goal(plan.rounds().size() - 1);
     long rest = Math.max(FinalsPlan.SHORTEST_ROUND, further);
-    boolean isLast =
-        budget() == 0 || left <= LAST_ROUND * budget() || rest <= 2 * FinalsPlan.SHORTEST_ROUND;
+    boolean isLate = budget() == 0 || left <= LAST_ROUND * budget();
+    boolean isLast = isLate || rest <= 2 * FinalsPlan.SHORTEST_ROUND;
     // The first leases are short, because the speed of a process that has just started says little.
+    if (isLast && !isLate && plan.rounds().size() < PACES - 1) {
+      return new FinalsPlan.Stretch(done + rest / 4, done + rest);
+    }
     long length =
         isLast
             ? rest

@@ -228,6 +228,13 @@ class JointFinalsTest {
 
   /** Searches for 10,000 seconds with leases of 100 minibatches, and keeps the shared weights. */
   private static TimedTeam continuing(long longest) {
+    return continuing(longest, 1);
+  }
+
+  /**
+   * @param guess the factor by which the epochs overestimate the time of a minibatch
+   */
+  private static TimedTeam continuing(long longest, double guess) {
     Architecture standard = Cells.cells(0, 1).get(0);
     Lineup lineup =
         new Lineup() {
@@ -247,11 +254,17 @@ class JointFinalsTest {
         OptionalInt.empty(),
         new Budget(0, Duration.ofSeconds(10_000), OptionalDouble.empty(), false),
         Schedule.ALTERNATING,
-        new Variants(List.of(new Variant(0, standard.size(), List.of())), 1, 0, lineup),
+        new Variants(List.of(new Variant(0, standard.size(), List.of())), guess, 0, lineup),
         1,
         1,
         1,
         1);
+  }
+
+  @Test
+  void a_slow_start_of_the_process_does_not_end_the_training_early() {
+    assertThat(continuing(Long.MAX_VALUE, 1000).run(100).now)
+        .isBetween(9_800 * SECOND, 10_000 * SECOND);
   }
 
   @Test
