@@ -84,9 +84,7 @@ public record Identity(
       throw new ChangedException("since it was started, " + changes);
     }
     if (!corpus.equals(now.corpus)) {
-      throw new UnfitFilesException(
-          "the text of nas.corpus.path is not the one that it was started with. Put the old text"
-              + " back, or set the key to its folder");
+      throw new OtherTextException();
     }
   }
 
@@ -105,6 +103,15 @@ public record Identity(
                     .formatted(
                         key, before.getOrDefault(key, "nothing"), now.getOrDefault(key, "nothing")))
         .collect(Collectors.joining(", "));
+  }
+
+  /** Thrown if the corpus differs from the saved one. */
+  public static final class OtherTextException extends UnfitFilesException {
+    private OtherTextException() {
+      super(
+          "the text of nas.corpus.path is not the one that it was started with. Put the old text"
+              + " back, or set the key to its folder");
+    }
   }
 
   /** Thrown if settings differ from the saved ones. */

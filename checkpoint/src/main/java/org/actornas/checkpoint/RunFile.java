@@ -10,6 +10,10 @@ public enum RunFile {
   /** The settings that repeat a search which divided a budget of time. */
   PLAN("plan.conf"),
   CORPUS("corpus.json"),
+  /** A checksum for each file of the text. */
+  TEXT_FILES("text-files.json"),
+  /** The tokens and the weights of the model from which a training on another text began. */
+  BASE("base"),
   FACTS("run.json"),
   HISTORY("history.jsonl"),
   EPOCHS("epochs.csv"),

@@ -11,9 +11,11 @@ import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.CorpusException;
 import org.actornas.recurrent.corpus.CorpusFolder;
 import org.actornas.recurrent.corpus.GlossCorpus;
+import org.actornas.recurrent.corpus.Lexicon;
 import org.actornas.recurrent.corpus.RawText;
 import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.corpus.Split;
+import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
@@ -51,11 +53,30 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
    * @throws SearchFailedException if a file is invalid; the message names it
    */
   public Corpus load() throws SearchFailedException {
+    return load(Optional.empty());
+  }
+
+  /**
+   * Reads the corpus into the tokens of a trained model, if one is given. It must have the same
+   * kind of tokens.
+   */
+  public Corpus load(Optional<Lexicon> known) throws SearchFailedException {
     try {
-      Corpus whole =
-          reading.isRaw()
-              ? raw().tokenize(reading)
-              : isGlosses() ? GlossCorpus.load(reading) : CorpusFolder.load(Path.of(path), reading);
+      Optional<Vocabulary> words = known.map(Lexicon::vocabulary);
+      Corpus whole;
+      if (reading.isRaw()) {
+        RawText text = raw();
+        whole =
+            known
+                .flatMap(Lexicon::subwords)
+                .map(given -> text.tokenize(reading, given))
+                .orElseGet(() -> text.tokenize(reading));
+      } else {
+        whole =
+            isGlosses()
+                ? GlossCorpus.load(reading, words)
+                : CorpusFolder.load(Path.of(path), reading, words);
+      }
       return maxScored == 0 ? whole : whole.scoringAtMost(maxScored);
     } catch (CorpusException e) {
       throw unusable(e);
@@ -65,7 +86,7 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
   /** Reads the text as it is written, and learns no subwords yet. */
   RawText raw() throws SearchFailedException {
     try {
-      return isGlosses() ? GlossCorpus.raw() : RawText.read(Path.of(path), reading.textField());
+      return isGlosses() ? GlossCorpus.raw() : RawText.read(Path.of(path), reading);
     } catch (CorpusException e) {
       throw unusable(e);
     }
@@ -75,7 +96,7 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
   public List<Path> files() throws SearchFailedException {
     try {
       return reading.isRaw()
-          ? RawText.files(Path.of(path), reading.textField())
+          ? RawText.files(Path.of(path), reading)
           : CorpusFolder.files(Path.of(path));
     } catch (CorpusException e) {
       throw unusable(e);
@@ -179,6 +200,10 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
         unknown.test());
     corpus.note().ifPresent(note -> LogEvent.TEXT_READ.log(log, corpus.name(), note));
     corpus.doubt().ifPresent(doubt -> LogEvent.TEXT_DOUBTFUL.log(log, corpus.name(), doubt));
+    corpus
+        .repetition()
+        .warning()
+        .ifPresent(doubt -> LogEvent.TEXT_DOUBTFUL.log(log, corpus.name(), doubt));
     unknown.warning().ifPresent(warning -> LogEvent.WORDS_UNKNOWN.log(log, corpus.name(), warning));
   }
 }

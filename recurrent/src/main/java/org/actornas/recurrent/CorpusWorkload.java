@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.runs.CorpusFacts;
+import org.actornas.runs.TextFiles;
 import org.actornas.worker.engine.Workload;
 
 /** The work of a search whose cells learn from a corpus. */
@@ -26,7 +27,8 @@ public abstract class CorpusWorkload implements Workload {
         text.vocabulary().size(),
         text.unigramPerplexity(Split.VALID),
         text.unknownWords(),
-        text.note().filter(any -> text.lexicon().reading().isRaw()).orElse(""));
+        text.note().filter(any -> text.lexicon().reading().isRaw()).orElse(""),
+        Optional.of(text.repetition().share()));
   }
 
   public Corpus text() {
@@ -46,6 +48,11 @@ public abstract class CorpusWorkload implements Workload {
   @Override
   public Optional<String> note() {
     return text.note();
+  }
+
+  @Override
+  public TextFiles files() {
+    return text.files();
   }
 
   @Override

@@ -18,10 +18,14 @@ import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Remedy;
+import org.actornas.protocol.status.Repetition;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.report.LanguageModelReport;
 import org.actornas.recurrent.report.TrainedBest;
+import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.TrainingLength;
 import org.actornas.recurrent.subword.TokenizerFile;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.FinalsResult;
@@ -204,6 +208,12 @@ final class LanguageModelPresentation extends CellPresentation {
     run.corpus()
         .flatMap(text -> new CellResult(recipe, run.best(), text, trainsOn()).note())
         .ifPresent(notes::add);
+    run.corpus()
+        .flatMap(CorpusFacts::repetition)
+        .flatMap(Repetition::warning)
+        .map(Note::bad)
+        .ifPresent(notes::add);
+    hardlyTrained(run).ifPresent(notes::add);
     notes.addAll(super.notes(run, general));
     if (!notes.isEmpty() && run.plan().strategy() != StrategyName.RANDOM) {
       notes.add(
@@ -212,6 +222,28 @@ final class LanguageModelPresentation extends CellPresentation {
               "Only a comparison with random search shows whether the controller finds better cells. Run nas study."));
     }
     return notes;
+  }
+
+  private Optional<Note> hardlyTrained(RunSnapshot run) {
+    ScratchSettings.Sizes sizes = recipe.training().sizes();
+    return run.finals()
+        .map(FinalsResult::minibatches)
+        .flatMap(
+            done ->
+                run.corpus()
+                    .flatMap(
+                        text ->
+                            new TrainingLength(
+                                    done,
+                                    (double) done
+                                        / Streams.minibatchCount(
+                                            text.trainTokens(), sizes.batch(), sizes.steps()))
+                                .doubt()))
+        .map(
+            doubt ->
+                Note.bad(
+                    doubt
+                        + " So a comparison with another model means little. Raise --time or finals.minibatches, and for a short text from-scratch.epochs."));
   }
 
   private Optional<Note> missingWinner(RunSnapshot run) {
@@ -258,6 +290,12 @@ final class LanguageModelPresentation extends CellPresentation {
                   Stream.of(
                           comparison.choice(),
                           Optional.of(comparison.sentence()),
+                          summary
+                              .result()
+                              .corpus()
+                              .flatMap(CorpusFacts::repetition)
+                              .filter(repeated -> repeated.warning().isEmpty())
+                              .map(Repetition::sentence),
                           comparison.contents())
                       .flatMap(Optional::stream)
                       .toList());

@@ -117,7 +117,8 @@ public final class TextFit {
     int cores = onGpu ? CORES_OF_GPU : 1;
     if (given.recipe().keepsWeights()) {
       return Optional.of(
-          fitOneStage(text, new OneStageFit(keys, text, fitsVocabulary, workers, cores)));
+          fitOneStage(text, new OneStageFit(keys, text, fitsVocabulary, workers, cores))
+              + cutVocabulary(text));
     }
     TextRules rules =
         time.isZero()
@@ -130,7 +131,23 @@ public final class TextFit {
         line(text, rules, words, parameters())
             + (!time.isZero() && rules.passes(parameters()) > USEFUL_PASSES
                 ? ". A text this short needs less --time"
-                : ""));
+                : "")
+            + cutVocabulary(text));
+  }
+
+  /** A further line if a prepared corpus, which has its own unknown words, loses words. */
+  private String cutVocabulary(TextSurvey text) {
+    int kept = keys.problem().corpus().maxVocabulary();
+    return fitsVocabulary
+            && text.facts().unknownWords().train() > 0
+            && kept > 0
+            && kept < text.facts().vocabulary()
+        ? String.format(
+            Locale.ROOT,
+            "\nwarning: only %,d of the %,d words are kept, so the perplexity is too good beside published ones. --set corpus.vocabulary.max-size=0 keeps all",
+            kept,
+            text.facts().vocabulary())
+        : "";
   }
 
   private String fitOneStage(TextSurvey text, OneStageFit fit) {

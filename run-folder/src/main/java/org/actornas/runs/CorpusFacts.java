@@ -15,6 +15,7 @@ import java.util.Optional;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.status.Repetition;
 import org.actornas.protocol.status.UnknownWords;
 
 /**
@@ -28,6 +29,7 @@ import org.actornas.protocol.status.UnknownWords;
  * @param unigramPerplexity the perplexity of a unigram model on the validation split
  * @param unknownWords the fraction of each split's words that the vocabulary lacks
  * @param rawText what was read and left out, if the tokens are subwords; otherwise empty
+ * @param repeatedTestShare see {@link Repetition}; empty in the files of earlier releases
  */
 public record CorpusFacts(
     String name,
@@ -38,7 +40,8 @@ public record CorpusFacts(
     int vocabulary,
     double unigramPerplexity,
     UnknownWords unknownWords,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) String rawText) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String rawText,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Double> repeatedTestShare) {
   /** The facts about a corpus of words or characters. */
   public CorpusFacts(
       String name,
@@ -58,7 +61,12 @@ public record CorpusFacts(
         vocabulary,
         unigramPerplexity,
         unknownWords,
-        "");
+        "",
+        Optional.empty());
+  }
+
+  public Optional<Repetition> repetition() {
+    return repeatedTestShare.map(Repetition::new);
   }
 
   /** What a token is called. */
@@ -76,6 +84,10 @@ public record CorpusFacts(
     } else {
       shown.put("reading", rawText);
     }
+    repetition()
+        .ifPresent(
+            repeated ->
+                shown.put("test split that repeats the training split", repeated.percent()));
     return shown;
   }
 
@@ -111,10 +123,11 @@ public record CorpusFacts(
     }
   }
 
-  /** Adds the key that the JSON of a corpus of words leaves out. */
+  /** Adds the keys that the JSON of a corpus of words, or of an earlier release, leaves out. */
   static void addOmittedKeys(JsonNode json) {
     if (json instanceof ObjectNode corpus) {
       corpus.putIfAbsent("raw_text", corpus.textNode(""));
+      corpus.putIfAbsent("repeated_test_share", corpus.nullNode());
     }
   }
 }

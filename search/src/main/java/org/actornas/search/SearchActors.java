@@ -129,6 +129,7 @@ public record SearchActors(
         }
         if (parts.corpusFacts().isPresent()) {
           parts.corpusFacts().get().write(storage.fence());
+          parts.workload().files().write(run, storage.fence());
         }
         List<Trial> history =
             parts.supernet().isEmpty() || !parts.problem().resultRules().hasKnownScale()

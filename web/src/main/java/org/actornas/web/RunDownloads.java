@@ -148,6 +148,7 @@ final class RunDownloads {
                 RunFile.CONFIG,
                 RunFile.PLAN,
                 RunFile.CORPUS,
+                RunFile.TEXT_FILES,
                 RunFile.FACTS,
                 RunFile.HISTORY,
                 RunFile.EPOCHS,

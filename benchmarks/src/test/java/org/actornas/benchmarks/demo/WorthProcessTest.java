@@ -29,7 +29,7 @@ class WorthProcessTest {
             .mapToObj(id -> (Long.toHexString(id) + "\n").repeat(4))
             .collect(Collectors.joining());
     Corpus corpus =
-        RawText.read(Files.writeString(folder.resolve("text.txt"), lines), "")
+        RawText.read(Files.writeString(folder.resolve("text.txt"), lines), Reading.words(0))
             .tokenize(new Reading(256, Reading.Tokens.SUBWORDS, ""));
     ScratchSettings settings =
         new ConfigSources()

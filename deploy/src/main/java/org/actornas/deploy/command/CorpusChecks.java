@@ -65,21 +65,28 @@ final class CorpusChecks {
   }
 
   /**
-   * Checks that a finished run used this corpus. Does nothing if the run is not finished or has no
-   * corpus.
+   * Checks that a finished search used this corpus. Does nothing if the run is not finished or has
+   * no corpus.
    *
    * @throws SearchFailedException if the run used another corpus, or its run.json cannot be read
    */
-  static void requireSame(Path run, Corpus corpus) throws SearchFailedException {
-    if (!RunFacts.exist(run)) {
-      return;
-    }
-    Optional<String> hash = RunDirectory.facts(run).corpus().map(CorpusFacts::hash);
-    if (hash.isPresent() && !hash.get().equals(corpus.hash())) {
+  static void requireSame(Path run, Corpus corpus, String advice) throws SearchFailedException {
+    if (hashOfSearch(run).filter(hash -> !hash.equals(corpus.hash())).isPresent()) {
       throw new SearchFailedException(
           Reason.CORPUS,
-          "%s is not the corpus of %s: its hash is %s, but the run's is %s"
-              .formatted(corpus.name(), run, corpus.hash(), hash.get()));
+          "%s is not the corpus of %s, or is read by other rules.%s %s"
+              .formatted(corpus.name(), run, changedFiles(run, corpus), advice));
     }
+  }
+
+  static Optional<String> hashOfSearch(Path run) throws SearchFailedException {
+    return RunFacts.exist(run)
+        ? RunDirectory.facts(run).corpus().map(CorpusFacts::hash)
+        : Optional.empty();
+  }
+
+  /** A sentence that names the files which are not those of a run, after a space; may be empty. */
+  static String changedFiles(Path run, Corpus corpus) {
+    return corpus.files().changesSince(run).map(" "::concat).orElse("");
   }
 }

@@ -64,6 +64,7 @@ final class CorpusCommand implements Callable<Integer> {
         "%,d %s%n",
         corpus.vocabulary().size(),
         corpus.lexicon().reading().isRaw() ? "subwords" : "words with <eos> and <unk>");
+    console.println(corpus.repetition().sentence());
     console.flush();
     return ExitCode.OK.code();
   }

@@ -3,26 +3,37 @@ package org.actornas.deploy.command;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+import org.actornas.protocol.log.Labelled;
+import org.actornas.recurrent.corpus.Conversation;
 import org.actornas.recurrent.corpus.Lexicon;
 import org.actornas.recurrent.inference.ExportedModel;
 import org.actornas.recurrent.inference.Sampling;
-import org.actornas.recurrent.inference.SentenceSampler;
-import org.actornas.recurrent.inference.SentenceSampler.Sentence;
 import org.actornas.recurrent.inference.TextSampler;
+import org.actornas.recurrent.inference.TextSampler.Request;
+import org.actornas.recurrent.inference.TextSampler.Sample;
+import org.actornas.recurrent.inference.TextSampler.Unit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-@Command(description = "Write sentences or a passage with a trained model.")
+@Command(description = "Write sentences, a passage or documents with a trained model.")
 final class GenerateCommand implements Callable<Integer> {
+  private static final int SENTENCE_LENGTH = 200;
+  private static final int DOCUMENT_LENGTH = 2000;
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Mixin private GivenModel given = new GivenModel();
@@ -30,7 +41,7 @@ final class GenerateCommand implements Callable<Integer> {
   @Option(
       names = "--prompt",
       paramLabel = "TEXT",
-      description = "Beginning of the passage or of each sentence.")
+      description = "Beginning of each text. It may end inside a word.")
   private String prompt = "";
 
   @Option(
@@ -48,19 +59,36 @@ final class GenerateCommand implements Callable<Integer> {
   private int sentences;
 
   @Option(
+      names = "--documents",
+      paramLabel = "N",
+      description = "Write N whole documents, in place of sentences.")
+  private @Nullable Integer documents;
+
+  @Option(
+      names = "--message",
+      paramLabel = "TEXT",
+      description = "Write the answer to a user's message, with a model of conversations.")
+  private @Nullable String message;
+
+  @Option(
+      names = "--stop",
+      paramLabel = "TEXT",
+      description = "End each text before this one; may be repeated.")
+  private List<String> stops = new ArrayList<>();
+
+  @Option(
       names = "--max-length",
       paramLabel = "N",
-      defaultValue = "200",
-      description = "Most tokens of a sentence after the prompt (${DEFAULT-VALUE}).")
-  private int maxLength;
+      description =
+          "Most tokens after the prompt (200 for a sentence, 2000 for a document or an answer).")
+  private @Nullable Integer maxLength;
 
   @Option(
       names = "--temperature",
       paramLabel = "T",
-      defaultValue = "1",
       description =
-          "Lower values favour probable tokens, and 0 takes the most probable one (${DEFAULT-VALUE}).")
-  private double temperature;
+          "Lower values favour probable tokens, and 0 takes the most probable one (default: that of best/sampling.json, or 1).")
+  private @Nullable Double temperature;
 
   @Option(
       names = "--top-p",
@@ -86,27 +114,31 @@ final class GenerateCommand implements Callable<Integer> {
   @Option(names = "--allow-unknown", description = "Let the model write <unk>.")
   private boolean allowsUnknown;
 
-  @Option(names = "--json", description = "Print each sentence or the passage as a line of JSON.")
+  @Option(names = "--json", description = "Print each text as a line of JSON.")
   private boolean json;
 
   @Override
   public Integer call() throws CommandException {
     require(sentences >= 1, "--sentences is %d. It must be at least 1.".formatted(sentences));
-    require(maxLength >= 1, "--max-length is %d. It must be at least 1.".formatted(maxLength));
     require(
-        temperature >= 0 && Double.isFinite(temperature),
+        maxLength == null || maxLength >= 1,
+        "--max-length is %d. It must be at least 1.".formatted(maxLength));
+    require(
+        temperature == null || (temperature >= 0 && Double.isFinite(temperature)),
         "--temperature is %s. It must be a number of at least 0.".formatted(temperature));
     require(
         topP > 0 && topP <= 1, "--top-p is %s. It must be above 0, and at most 1.".formatted(topP));
     require(remembered >= 0, "--remember is %d. It must be at least 0.".formatted(remembered));
-    if (passage != null) {
-      require(passage >= 1, "--tokens is %d. It must be at least 1.".formatted(passage));
-      for (String other : List.of("--sentences", "--max-length")) {
-        require(
-            !spec.commandLine().getParseResult().hasMatchedOption(other),
-            "--tokens and %s exclude each other. Give only one.".formatted(other));
-      }
-    }
+    require(
+        passage == null || passage >= 1,
+        "--tokens is %d. It must be at least 1.".formatted(passage));
+    require(
+        documents == null || documents >= 1,
+        "--documents is %d. It must be at least 1.".formatted(documents));
+    require(!stops.contains(""), "--stop is empty. It must be the text before which to stop.");
+    requireAlone("--tokens", "--sentences", "--max-length", "--documents", "--message");
+    requireAlone("--documents", "--sentences", "--message");
+    requireAlone("--message", "--prompt");
     try (ExportedModel model = given.open()) {
       generate(model, seed == null ? ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE) : seed);
     } catch (ArithmeticException e) {
@@ -121,10 +153,106 @@ final class GenerateCommand implements Callable<Integer> {
     }
   }
 
+  private void requireAlone(String option, String... others) {
+    ParseResult found = spec.commandLine().getParseResult();
+    for (String other : others) {
+      require(
+          !found.hasMatchedOption(option) || !found.hasMatchedOption(other),
+          "%s and %s exclude each other. Give only one.".formatted(option, other));
+    }
+  }
+
+  private Request request(Lexicon lexicon) {
+    if (passage != null) {
+      return new Request(Unit.PASSAGE, prompt, passage, stops);
+    }
+    int most = Objects.requireNonNullElse(maxLength, DOCUMENT_LENGTH);
+    if (message != null) {
+      require(
+          lexicon.conventions().conversations(),
+          "--message needs a model of conversations, but the text of this one has no answer of an assistant. Use --prompt, or train with --text on JSON Lines whose records have the field messages.");
+      return new Request(
+          Unit.DOCUMENT,
+          Conversation.prompt(message),
+          most,
+          Stream.concat(stops.stream(), Conversation.AFTER_ANSWER.stream()).toList());
+    }
+    if (documents != null) {
+      require(
+          lexicon.hasDocuments(),
+          "--documents needs a model that has seen where documents end. Use --tokens with --stop, or train with --text on JSON Lines or a folder, and with --recipe one-stage or --set corpus.documents=true.");
+      return new Request(Unit.DOCUMENT, prompt, most, stops);
+    }
+    return new Request(
+        Unit.SENTENCE, prompt, Objects.requireNonNullElse(maxLength, SENTENCE_LENGTH), stops);
+  }
+
+  private int count() {
+    boolean isOne =
+        passage != null
+            || (message != null
+                && !spec.commandLine().getParseResult().hasMatchedOption("--sentences"));
+    return documents != null ? documents : isOne ? 1 : sentences;
+  }
+
   private void generate(ExportedModel model, long chosenSeed) {
-    Lexicon lexicon = model.lexicon();
-    List<String> tokens = lexicon.promptTokens(prompt);
-    List<String> unknown = tokens.stream().filter(lexicon::isUnknown).distinct().toList();
+    Request request = request(model.lexicon());
+    List<String> unknown = unknownWords(model.lexicon());
+    Sampling sampling =
+        new Sampling(
+            Objects.requireNonNullElse(temperature, model.temperature()),
+            topP,
+            allowsUnknown,
+            remembered);
+    TextSampler sampler =
+        new TextSampler(model, request, sampling, new SplittableRandom(chosenSeed));
+    String beginning = message == null ? sampler.prompt() : "";
+    PrintWriter console = spec.commandLine().getOut();
+    for (int i = 0; i < count() && !console.checkError(); i++) {
+      if (!json) {
+        console.print(i > 0 && request.unit() == Unit.DOCUMENT ? System.lineSeparator() : "");
+        print(sampler, beginning, request);
+        continue;
+      }
+      Sample sample = sampler.next();
+      ObjectNode line =
+          JsonNodeFactory.instance
+              .objectNode()
+              .put("type", message == null ? Labelled.labelOf(request.unit()) : "answer")
+              .put(
+                  "text",
+                  message == null ? beginning + sample.added() : sample.added().stripTrailing())
+              .put("tokens", sample.tokens());
+      if (request.unit() != Unit.PASSAGE || !stops.isEmpty()) {
+        line.put("complete", sample.complete());
+      }
+      unknown.forEach(line.put("seed", chosenSeed).putArray("unknown_in_prompt")::add);
+      console.println(line);
+    }
+  }
+
+  /** Prints a text as it is drawn. */
+  private void print(TextSampler sampler, String beginning, Request request) {
+    PrintWriter console = spec.commandLine().getOut();
+    console.print(beginning);
+    Sample sample = sampler.next(piece -> !console.append(piece).checkError()); // also flushes
+    if (request.unit() == Unit.SENTENCE || !(beginning + sample.added()).endsWith("\n")) {
+      console.println();
+    }
+    if (!console.checkError() && request.unit() == Unit.DOCUMENT && !sample.complete()) {
+      spec.commandLine()
+          .getErr()
+          .printf(
+              Locale.ROOT,
+              "nas: the text is cut off after %,d tokens. --max-length allows more.%n",
+              sample.tokens());
+    }
+  }
+
+  /** Returns the words of the prompt that the model does not know, and warns of them. */
+  private List<String> unknownWords(Lexicon lexicon) {
+    List<String> unknown =
+        lexicon.promptTokens(prompt).stream().filter(lexicon::isUnknown).distinct().toList();
     if (!unknown.isEmpty()) {
       spec.commandLine()
           .getErr()
@@ -134,55 +262,6 @@ final class GenerateCommand implements Callable<Integer> {
               lexicon.skipsUnknown() ? "skips them" : "reads them as <unk>",
               String.join(" ", unknown));
     }
-    Sampling sampling = new Sampling(temperature, topP, allowsUnknown, remembered);
-    SplittableRandom random = new SplittableRandom(chosenSeed);
-    PrintWriter console = spec.commandLine().getOut();
-    if (passage != null) {
-      String text = write(new TextSampler(model, tokens, sampling, random), passage, console);
-      if (json) {
-        console.println(withOrigin(jsonLine("passage", text, passage), chosenSeed, unknown));
-      }
-      return;
-    }
-    SentenceSampler sampler = new SentenceSampler(model, tokens, maxLength, sampling, random);
-    for (int i = 0; i < sentences && !console.checkError(); i++) {
-      Sentence sentence = sampler.next();
-      console.println(
-          json
-              ? withOrigin(
-                  jsonLine("sentence", sentence.text(), sentence.tokens())
-                      .put("complete", sentence.complete()),
-                  chosenSeed,
-                  unknown)
-              : sentence.text());
-    }
-  }
-
-  /** Prints a passage as it is drawn, unless JSON is wanted. Returns it. */
-  private String write(TextSampler sampler, long tokens, PrintWriter console) {
-    StringBuilder text = new StringBuilder();
-    // checkError also flushes
-    for (long i = 0; i <= tokens && !console.checkError(); i++) {
-      String more = i == 0 ? sampler.prompt() : sampler.next();
-      text.append(more);
-      console.print(json ? "" : more);
-    }
-    if (!json && !text.toString().endsWith("\n")) {
-      console.println();
-    }
-    return text.toString();
-  }
-
-  private static ObjectNode jsonLine(String type, String text, long tokens) {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("type", type)
-        .put("text", text)
-        .put("tokens", tokens);
-  }
-
-  private static String withOrigin(ObjectNode line, long seed, List<String> unknown) {
-    unknown.forEach(line.put("seed", seed).putArray("unknown_in_prompt")::add);
-    return line.toString();
+    return unknown;
   }
 }

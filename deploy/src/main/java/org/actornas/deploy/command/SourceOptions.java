@@ -63,6 +63,10 @@ class SourceOptions {
       description = "Most weights of the language model, such as 500k or 3M; 0 for fixed sizes.")
   private @Nullable String parameters;
 
+  final boolean namesText() {
+    return text != null || data != null;
+  }
+
   final boolean hasPreset() {
     return preset != null;
   }

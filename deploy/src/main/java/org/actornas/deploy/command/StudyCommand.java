@@ -185,7 +185,8 @@ final class StudyCommand implements Callable<Integer> {
     Path directory = study.resolve(run.id());
     if (RunDirectory.isComplete(directory)) {
       if (corpus.isPresent()) {
-        CorpusChecks.requireSame(directory, corpus.get());
+        CorpusChecks.requireSame(
+            directory, corpus.get(), "Put the old text back, or choose another --run-id.");
       }
       out.println("already complete");
       return 0;

@@ -12,6 +12,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import org.actornas.checkpoint.FileChanges;
+import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.deploy.terminal.SuggestedCommand;
@@ -27,6 +29,7 @@ import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.scratch.TrainedCell;
 import org.actornas.recurrent.scratch.TrainingListener;
+import org.actornas.recurrent.scratch.export.BaseModel;
 import org.actornas.recurrent.scratch.export.TrainingResult;
 import org.actornas.recurrent.speed.TokenTimesFile;
 import org.actornas.recurrent.training.CellTraining;
@@ -62,6 +65,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Train one architecture from scratch, score it on the test split and export it.",
       "With RUN, a cell continues the training of the finals. More --epochs extend a finished training.",
+      "With RUN and another --text or --data, the model goes on from its weights, in a new folder.",
       "To continue a training that was stopped, repeat the command with RUN or the same --run-id."
     })
 final class TrainCommand implements Callable<Integer> {
@@ -127,7 +131,11 @@ final class TrainCommand implements Callable<Integer> {
 
   /** An architecture to train and its output folder. */
   private record Assignment(
-      Path directory, ArchitectureJson cell, SearchConfig config, Corpus corpus) {}
+      Path directory,
+      ArchitectureJson cell,
+      SearchConfig config,
+      Corpus corpus,
+      Optional<BaseModel> base) {}
 
   @Override
   public Integer call() throws Exception {
@@ -161,10 +169,17 @@ final class TrainCommand implements Callable<Integer> {
       return trainSupernet(
           run, run == null ? StartFolder.record(sources).resolve() : wanted, given);
     }
-    if (isBest() && run != null && showsEarlierResult(run, wanted)) {
+    Assignment assignment;
+    if (isBest()
+        && run != null
+        && config.namesText()
+        && FineTuning.isWanted(run, wanted.settings())) {
+      assignment = fineTuning(run, here(wanted, false));
+    } else if (isBest() && run != null && showsEarlierResult(run, wanted)) {
       return ExitCode.OK.code();
+    } else {
+      assignment = assignment(run, here(wanted, run == null));
     }
-    Assignment assignment = assignment(run, CorpusChecks.here(wanted.withTrainingPrecision()));
     return inFolder(
         assignment.directory(),
         assignment.config(),
@@ -270,48 +285,79 @@ final class TrainCommand implements Callable<Integer> {
     }
   }
 
+  /** Adapts a configuration to this machine, and describes it. */
+  private ResolvedConfig here(ResolvedConfig wanted, boolean isNew) throws CommandException {
+    ResolvedConfig resolved = CorpusChecks.here(wanted.withTrainingPrecision());
+    resolved.notes().forEach(err::println);
+    if (!json) {
+      RecipeLines.ofTraining(resolved.settings(), isNew).forEach(this::log);
+    }
+    SettingNotes.withoutMatrixUnits(resolved.settings(), MatrixUnits::existOn)
+        .ifPresent(note -> err.println(note.text()));
+    return resolved;
+  }
+
   /**
    * Decides what to train and in which folder. Checks all preconditions before creating the folder.
    */
   private Assignment assignment(@Nullable Path run, ResolvedConfig resolved)
       throws CommandException, SearchFailedException {
-    boolean best = isBest();
-    resolved.notes().forEach(err::println);
     SearchConfig settings = resolved.settings();
-    if (!json) {
-      RecipeLines.ofTraining(settings, run == null).forEach(this::log);
+    if (!isBest() || run == null) {
+      ArchitectureJson cell =
+          GivenArchitecture.read(String.valueOf(architecture)).or(settings.model());
+      return inOwnFolder(resolved, cell, settings.corpus().load(), Optional.empty());
     }
-    SettingNotes.withoutMatrixUnits(settings, MatrixUnits::existOn)
-        .ifPresent(note -> err.println(note.text()));
-    GivenArchitecture given =
-        best && run != null
-            ? GivenArchitecture.best(run)
-            : GivenArchitecture.read(String.valueOf(architecture));
-    ArchitectureJson cell = given.or(settings.model());
-    if (best && run != null && !Run.isTraining(run)) {
+    ArchitectureJson cell = GivenArchitecture.best(run).or(settings.model());
+    if (!Run.isTraining(run)) {
       noteOtherSize(run, resolved);
     }
-    Corpus corpus = settings.corpus().load();
+    Optional<BaseModel> base = FineTuning.baseOf(run, settings);
+    Corpus corpus = settings.corpus().load(base.map(BaseModel::lexicon));
+    CorpusChecks.requireSame(run, corpus, FineTuning.advice(run, settings));
+    requireFit(settings, cell, corpus);
+    return new Assignment(run, cell, settings, corpus, base);
+  }
+
+  private Assignment fineTuning(Path run, ResolvedConfig resolved)
+      throws CommandException, SearchFailedException {
+    ArchitectureJson cell = GivenArchitecture.best(run).or(resolved.settings().model());
+    FineTuning next = FineTuning.of(run, resolved, cell);
+    log(
+        "the model of %s goes on from its weights with %s, and %1$s stays as it is"
+            .formatted(run, next.corpus().name()));
+    return inOwnFolder(next.config(), cell, next.corpus(), Optional.of(next.base()));
+  }
+
+  private static void requireFit(SearchConfig settings, ArchitectureJson cell, Corpus corpus)
+      throws SearchFailedException {
     ConfiguredCorpus.requireForTraining(
         settings.scratch(),
         new Cells(cell.architecture().nodes(), cell.nodeForm(), cell.architecture().output()),
         corpus);
-    if (best && run != null) {
-      CorpusChecks.requireSame(run, corpus);
-    }
     FoundDevices.require(settings);
-    if (best && run != null) {
-      return new Assignment(run, cell, settings, corpus);
-    }
+  }
+
+  /** Finds the folder in which the same command has begun this training, or creates one. */
+  private Assignment inOwnFolder(
+      ResolvedConfig resolved, ArchitectureJson cell, Corpus corpus, Optional<BaseModel> base)
+      throws CommandException, SearchFailedException {
+    SearchConfig settings = resolved.settings();
+    requireFit(settings, cell, corpus);
     SearchConfig.Run named = settings.run();
     Path earlier = named.directory().resolve(named.id());
-    if (!named.id().isEmpty() && isTrainingOf(cell, earlier)) {
-      return new Assignment(earlier, cell, settings, corpus);
+    if (!named.id().isEmpty()
+        && isTrainingOf(cell, earlier)
+        && FineTuning.baseOf(earlier, settings)
+            .map(BaseModel::weights)
+            .equals(base.map(BaseModel::weights))) {
+      return new Assignment(earlier, cell, settings, corpus, base);
     }
     RunDirectory created = RunDirectory.create(resolved, "train");
-    write(cell, created);
+    Assignment assignment = new Assignment(created.path(), cell, settings, corpus, base);
+    write(assignment);
     log("run " + created.id() + " in " + created.path());
-    return new Assignment(created.path(), cell, settings, corpus);
+    return assignment;
   }
 
   /**
@@ -351,17 +397,19 @@ final class TrainCommand implements Callable<Integer> {
     }
   }
 
-  /**
-   * Writes the cell to the file that {@code nas train --run} reads, so that the training can be
-   * resumed.
-   */
-  private static void write(ArchitectureJson cell, RunDirectory directory) throws CommandException {
+  /** Writes what {@code nas train --run} needs to resume the training. The cell comes last. */
+  private static void write(Assignment assignment) throws CommandException {
+    Path run = assignment.directory();
     try {
-      Files.createDirectories(RunFile.BEST.in(directory.path()));
-      Files.writeString(RunFile.BEST_ARCHITECTURE.in(directory.path()), cell.text());
+      if (assignment.base().isPresent()) {
+        assignment.base().get().write(run);
+      }
+      assignment.corpus().files().write(run, FileChanges.unfenced());
+      Files.createDirectories(RunFile.BEST.in(run));
+      Files.writeString(RunFile.BEST_ARCHITECTURE.in(run), assignment.cell().text());
     } catch (IOException e) {
       throw new CommandException(
-          ExitCode.CONFIGURATION, directory.path() + " can't be written: " + FailureText.of(e), e);
+          ExitCode.CONFIGURATION, run + " can't be written: " + FailureText.of(e), e);
     }
   }
 
@@ -375,7 +423,8 @@ final class TrainCommand implements Callable<Integer> {
             TrainingRun.settings(assignment.directory(), config),
             config.session(config.workers().device(0)),
             assignment.corpus(),
-            config.trainingOf(assignment.corpus().hash()));
+            config.trainingOf(assignment.corpus().hash()),
+            assignment.base().map(BaseModel::weights));
     TrainingScreen rows =
         new TrainingScreen(
             out,
@@ -383,6 +432,7 @@ final class TrainCommand implements Callable<Integer> {
             probe.live(),
             config.scratch().limits().maxEpochs(),
             System::nanoTime);
+    config.scratch().limits().timeBudget().ifPresent(rows::endWithin);
     try {
       Double time = time(plan);
       Optional<TrainedCell> trained;
@@ -399,13 +449,23 @@ final class TrainCommand implements Callable<Integer> {
                 TrainingResult.of(trained.get()),
                 Optional.of(config.scratch().limits()),
                 plan.directory(),
-                TrainingRun.hasKeptWeights(plan.directory())),
+                TrainingRun.origin(plan.directory())),
             time);
       } else if (!json) {
         out.println(
             "stopped; %s continues, with the same options"
                 .formatted(SuggestedCommand.of("train", plan.directory().toString())));
       }
+    } catch (Identity.OtherTextException e) {
+      throw new CommandException(
+          ExitCode.UNREADABLE_RUN,
+          "the training in %s cannot be resumed: %s.%s %s"
+              .formatted(
+                  assignment.directory(),
+                  e.getMessage(),
+                  CorpusChecks.changedFiles(assignment.directory(), assignment.corpus()),
+                  FineTuning.advice(assignment.directory(), config)),
+          e);
     } catch (UnfitFilesException e) {
       throw new CommandException(
           ExitCode.UNREADABLE_RUN,

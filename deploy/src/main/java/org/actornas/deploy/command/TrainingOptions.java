@@ -15,19 +15,27 @@ final class TrainingOptions extends SourceOptions {
       description = "Number of training steps for a supernet (default: as many as its winner had).")
   private @Nullable String minibatches;
 
+  @Option(
+      names = "--time",
+      paramLabel = "TIME",
+      description =
+          "Most time for the training of a language model, such as 90s or 5m. The learning rate of AdamW falls to 0 by then.")
+  private @Nullable String time;
+
   @Option(names = "--seed", paramLabel = "N", description = "Seed of all random numbers.")
   private @Nullable String seed;
 
   @Option(
       names = "--run-id",
       paramLabel = "NAME",
-      description = "Name of the new folder with --architecture or a supernet.")
+      description = "Name of the new folder with --architecture, another text or a supernet.")
   private @Nullable String id;
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "Folder of all runs, for a new folder with --architecture or a supernet.")
+      description =
+          "Folder of all runs, for a new folder with --architecture, another text or a supernet.")
   private @Nullable String directory;
 
   @Override
@@ -35,6 +43,10 @@ final class TrainingOptions extends SourceOptions {
     super.over(sources);
     set(sources, "--epochs", "from-scratch.epochs", epochs);
     set(sources, "--minibatches", "finals.minibatches", minibatches);
+    if (time != null) {
+      set(sources, "--time", "from-scratch.time-budget", time);
+      sources.option("--time " + time, "from-scratch.decay-with-time", true);
+    }
     set(sources, "--seed", "run.seed", seed);
     set(sources, "--run-id", "run.id", id);
     set(sources, "--out", "run.directory", directory);
@@ -43,6 +55,10 @@ final class TrainingOptions extends SourceOptions {
 
   /** Rejects a length in the unit that the training does not count. */
   void requireUnit(boolean isSupernet) throws CommandException {
+    if (isSupernet && time != null) {
+      throw new CommandException(
+          ExitCode.USAGE, "--time is for a recurrent cell. A supernet takes --minibatches");
+    }
     if ((isSupernet ? epochs : minibatches) != null) {
       throw new CommandException(
           ExitCode.USAGE,

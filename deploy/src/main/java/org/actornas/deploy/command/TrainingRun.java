@@ -14,11 +14,13 @@ import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TextTable;
 import org.actornas.deploy.terminal.TrainingSummary;
+import org.actornas.deploy.terminal.TrainingSummary.Origin;
 import org.actornas.recurrent.TrainedResult;
 import org.actornas.recurrent.scratch.Choice;
 import org.actornas.recurrent.scratch.EndReason;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.TrainingCheckpoints;
+import org.actornas.recurrent.scratch.export.BaseModel;
 import org.actornas.recurrent.scratch.export.TrainingResult;
 import org.actornas.runs.KeptModel;
 import org.actornas.runs.LockFile;
@@ -52,11 +54,17 @@ final class TrainingRun {
             result.get(),
             Optional.empty(),
             run,
-            hasKeptWeights(run)));
+            origin(run)));
   }
 
-  /** Whether the model of a run has begun at the shared weights of its search. */
-  static boolean hasKeptWeights(Path run) {
+  /** The weights at which the model of a run has begun. */
+  static Origin origin(Path run) {
+    return BaseModel.isIn(run)
+        ? Origin.OTHER_MODEL
+        : hasKeptWeights(run) ? Origin.SHARED_WEIGHTS : Origin.RANDOM;
+  }
+
+  private static boolean hasKeptWeights(Path run) {
     try {
       return Files.exists(RunFile.FINALS_RESULT.in(run))
           && LifeCycle.stored(run).settings().recipe().keepsWeights();
@@ -105,7 +113,9 @@ final class TrainingRun {
     return TextTable.lines(
         List.of(
             List.of("state", running ? "running" : "unfinished"),
-            List.of("training from scratch", GivenArchitecture.best(run).architecture().toString()),
+            List.of(
+                BaseModel.isIn(run) ? "training on another text" : "training from scratch",
+                GivenArchitecture.best(run).architecture().toString()),
             List.of("its epochs", SuggestedCommand.of("logs", run.toString())),
             List.of(
                 running ? "to continue after a stop" : "to continue",

@@ -25,10 +25,22 @@ public final class Countdown {
 
   /** The remaining time, such as {@code 4m 05s}; a hyphen while there is no estimate. */
   public String left(double done) {
+    return left(done, Double.POSITIVE_INFINITY);
+  }
+
+  /**
+   * The remaining time of work that ends at the latest some seconds after the start of the
+   * measurement.
+   */
+  String left(double done, double mostSeconds) {
     double elapsed = nanoTime.getAsLong() - began;
     return done <= doneBefore
         ? "-"
         : Numbers.duration(
-            Duration.ofNanos((long) (elapsed * (total - done) / (done - doneBefore))));
+            Duration.ofNanos(
+                (long)
+                    Math.min(
+                        elapsed * (total - done) / (done - doneBefore),
+                        Math.max(0, 1e9 * mostSeconds - elapsed))));
   }
 }

@@ -29,6 +29,7 @@ public final class TrainingScreen implements TrainingListener {
   private final int epochs;
   private final LongSupplier nanoTime;
   private @Nullable Countdown countdown;
+  private double mostSeconds = Double.POSITIVE_INFINITY;
   private long drawn;
   private boolean hasHeading;
 
@@ -45,6 +46,11 @@ public final class TrainingScreen implements TrainingListener {
     this.live = live;
     this.epochs = epochs;
     this.nanoTime = nanoTime;
+  }
+
+  /** Keeps the estimate within a budget of time. */
+  public void endWithin(Duration budget) {
+    mostSeconds = budget.toMillis() / 1e3;
   }
 
   /** Prints a log line above the progress display. Call this only if the output is a terminal. */
@@ -69,14 +75,14 @@ public final class TrainingScreen implements TrainingListener {
                   .add(
                       String.format(Locale.ROOT, " %3.0f %%", Math.floor(100 * share)),
                       UnaryOperator.identity())
-                  .add("  eta " + countdown.left(done), style::bold)
+                  .add("  eta " + countdown.left(done, mostSeconds), style::bold)
                   .toString()));
     }
   }
 
   @Override
   public void epoch(Epoch epoch) {
-    String row = row(epoch, countdown == null ? "-" : countdown.left(epoch.epoch()));
+    String row = row(epoch, countdown == null ? "-" : countdown.left(epoch.epoch(), mostSeconds));
     terminal.print(hasHeading ? List.of(row) : List.of(heading(), row));
     hasHeading = true;
   }

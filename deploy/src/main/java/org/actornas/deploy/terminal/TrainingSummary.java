@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.status.Remedy;
+import org.actornas.protocol.status.Repetition;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.recurrent.corpus.Quality;
 import org.actornas.recurrent.form.PartKind;
@@ -18,6 +19,7 @@ import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.BitsPerByte;
 import org.actornas.recurrent.scratch.EndReason;
 import org.actornas.recurrent.scratch.ScratchSettings.Limits;
+import org.actornas.recurrent.scratch.TrainingLength;
 import org.actornas.recurrent.scratch.export.TrainingResult;
 
 /**
@@ -26,20 +28,23 @@ import org.actornas.recurrent.scratch.export.TrainingResult;
  * @param limits the limits of the training; empty for a stored result, because the options of
  *     {@code nas train} may have overridden those of the run
  * @param run the folder of the run
- * @param hasKeptWeights whether the training began at the shared weights of a search
  */
 public record TrainingSummary(
-    RecurrentCell cell,
-    TrainingResult result,
-    Optional<Limits> limits,
-    Path run,
-    boolean hasKeptWeights) {
+    RecurrentCell cell, TrainingResult result, Optional<Limits> limits, Path run, Origin origin) {
+  /** The weights at which a training began. */
+  public enum Origin {
+    RANDOM,
+    SHARED_WEIGHTS,
+    OTHER_MODEL
+  }
+
   public static final String CONTAINS_TEXT =
       "The model contains its training text, so share it only with those who may read the text.";
 
   public List<String> lines(TerminalProbe probe) {
-    String origin = hasKeptWeights ? "trained model          " : "trained from scratch   ";
-    List<String> lines = new ArrayList<>(probe.wrapped(List.of(origin + cell)));
+    String heading =
+        origin == Origin.RANDOM ? "trained from scratch   " : "trained model          ";
+    List<String> lines = new ArrayList<>(probe.wrapped(List.of(heading + cell)));
     lines.add(
         number("validation", PERPLEXITY.text(result.validPerplexity()))
             + result
@@ -56,6 +61,13 @@ public record TrainingSummary(
                             .formatted(
                                 BitsPerByte.text(bits.test()), BitsPerByte.text(bits.gzip())))
                 .orElse(""));
+    result
+        .repetition()
+        .ifPresent(
+            repeated ->
+                lines.add(
+                    number("repeated", repeated.percent())
+                        + "   of the test split is in the training split"));
     lines.add(number("epochs", Integer.toString(result.epochs())) + ended());
     lines.add("  files                " + RunFile.BEST.in(run));
     lines.addAll(probe.wrapped(doubts()));
@@ -96,10 +108,26 @@ public record TrainingSummary(
   private List<String> doubts() {
     return Stream.of(
             Optional.of(CONTAINS_TEXT).filter(any -> cell.parts().size(PartKind.LOOKUP) > 0),
-            quality(),
+            quality().or(this::shortness),
+            result.repetition().flatMap(Repetition::warning),
             Optional.ofNullable(result.unknownWords()).flatMap(UnknownWords::warning))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /** A model that began at trained weights has had more than its own training. */
+  private Optional<String> shortness() {
+    return result
+        .length()
+        .filter(any -> origin != Origin.OTHER_MODEL)
+        .flatMap(TrainingLength::doubt)
+        .map(doubt -> doubt + " " + longer());
+  }
+
+  private String longer() {
+    return result.ended().equals(EndReason.TIME_BUDGET.label())
+        ? "Raise nas.from-scratch.time-budget."
+        : Remedy.SHORT_TRAINING.sentence();
   }
 
   private Optional<String> quality() {
@@ -109,9 +137,7 @@ public record TrainingSummary(
               .formatted(
                   result.bits().isPresent() ? "Subword" : "Word",
                   PERPLEXITY.text(result.unigramValidPerplexity()),
-                  result.ended().equals(EndReason.TIME_BUDGET.label())
-                      ? "Raise nas.from-scratch.time-budget."
-                      : Remedy.SHORT_TRAINING.sentence()));
+                  longer()));
     }
     if (result.quality().equals(Quality.GUESSING.label())) {
       return Optional.of(

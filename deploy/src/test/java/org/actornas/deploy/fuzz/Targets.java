@@ -29,6 +29,7 @@ import java.util.zip.GZIPOutputStream;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Identity;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.RunStorage;
@@ -55,6 +56,7 @@ import org.actornas.protocol.work.StreamCursor;
 import org.actornas.recurrent.cell.CellBlocks;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.corpus.Conventions;
 import org.actornas.recurrent.corpus.CorpusException;
 import org.actornas.recurrent.corpus.CorpusFolder;
 import org.actornas.recurrent.corpus.Lexicon;
@@ -65,6 +67,9 @@ import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.RecurrentSupernet;
+import org.actornas.recurrent.scratch.export.BaseModel;
+import org.actornas.recurrent.scratch.model.FloatArray;
+import org.actornas.recurrent.scratch.model.WeightSet;
 import org.actornas.recurrent.subword.Subwords;
 import org.actornas.recurrent.subword.TokenizerFile;
 import org.actornas.runs.plan.Asynchrony;
@@ -208,23 +213,34 @@ final class Targets {
           Path book = Files.write(folder.resolve("book.txt"), bytes);
           Reading reading =
               new Reading(
-                  tokens.equals("SUBWORDS") ? 260 : 5, Reading.Tokens.valueOf(tokens), "text");
+                  tokens.equals("SUBWORDS") ? 260 : 5,
+                  Reading.Tokens.valueOf(tokens),
+                  "text",
+                  true,
+                  Reading.Listing.GIT);
           var unused =
               reading.isRaw()
-                  ? RawText.read(book, "text").tokenize(reading)
+                  ? RawText.read(book, reading).tokenize(reading)
                   : CorpusFolder.load(book, reading);
         });
   }
 
-  /** The vocabulary of a trained model, and its rules for reading. */
-  static Target lexicon(Path folder) throws IOException {
+  /** The vocabulary of a trained model, its weights and its rules for reading. */
+  static Target lexicon(Path run) throws IOException {
     Lexicon lexicon =
         Lexicon.of(
             Subwords.learn("ab ab abc abc".getBytes(StandardCharsets.UTF_8), 300),
-            new Reading(0, Reading.Tokens.SUBWORDS, ""));
-    lexicon.write(folder);
+            new Reading(0, Reading.Tokens.SUBWORDS, ""),
+            new Conventions(List.of("\n"), "\n", false));
+    BaseModel model =
+        new BaseModel(
+            lexicon,
+            new WeightSet(Map.of("embedding", new FloatArray(new int[] {2, 3}, new float[6]))));
+    model.write(run);
+    Path folder = RunFile.BASE.in(run);
     List<Target.Sample> samples = new ArrayList<>();
-    for (String name : List.of(Lexicon.VOCABULARY_FILE, Lexicon.READING_FILE, TokenizerFile.NAME)) {
+    for (String name :
+        List.of(Lexicon.VOCABULARY_FILE, Lexicon.READING_FILE, TokenizerFile.NAME, "weights.npz")) {
       samples.add(new Target.Sample(name, Files.readAllBytes(folder.resolve(name))));
     }
     return new Target(
@@ -232,9 +248,9 @@ final class Targets {
         samples,
         Set.of(DamagedFileException.class),
         (name, bytes) -> {
-          lexicon.write(folder);
+          model.write(run);
           Files.write(folder.resolve(name), bytes);
-          var unused = Lexicon.read(folder, lexicon.reading());
+          var unused = BaseModel.read(folder, lexicon.reading());
         });
   }
 

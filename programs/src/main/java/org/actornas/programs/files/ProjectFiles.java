@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
+import org.actornas.checkpoint.GitView;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.programs.command.CommandPaths;
 import org.actornas.programs.trial.TrialFileNames;
@@ -45,9 +46,6 @@ public final class ProjectFiles {
       Pattern.compile(".+\\.log|(nohup|slurm-.+)\\.out|report\\.html");
   private static final Set<String> ENVIRONMENTS = Set.of("node_modules", "site-packages");
   private static final Set<String> RUNS = Set.of("wandb", "mlruns", "lightning_logs");
-
-  /** A folder with only these files must arrive empty, so that it leads to the node's own. */
-  private static final Set<String> OF_GIT = Set.of(".gitkeep", ".keep", ".gitignore");
 
   private final Path project;
   private final Predicate<Path> isSecret;
@@ -100,10 +98,11 @@ public final class ProjectFiles {
    */
   private void visit(Path folder, GitView git, String untracked) throws IOException {
     List<Path> entries = new ArrayList<>(Disk.list(folder));
+    // A folder with only Git's own files must arrive empty, so that it leads to the node's own.
     entries.removeIf(
         path ->
             git.tracks(path)
-                ? OF_GIT.contains(name(path))
+                ? GitView.OWN_FILES.contains(name(path))
                 : isHidden(path) || untracked.equals(HIDDEN));
     Map<String, Long> counts =
         entries.stream()

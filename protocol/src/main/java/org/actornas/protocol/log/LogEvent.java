@@ -148,7 +148,7 @@ public enum LogEvent implements Labelled {
       Level.WARN,
       List.of("corpus", "reason"),
       "The text is probably not read as intended. For example, it has no spaces between its words,"
-          + " or it is a table."),
+          + " or it is a table. Or much of its test split repeats its training split."),
   SEARCH_IMPORTED(
       Level.WARN,
       List.of("epoch", "rebuilt", "originals"),

@@ -19,12 +19,20 @@ import org.tensorflow.types.TInt32;
  * @param recent the last tokens before the minibatch and its inputs, [B, R-1+T]
  * @param tokens the matches of each input, [B, T, M]
  * @param kinds their patterns and distances, [B, T, M]
+ * @param withoutWindow 1 for each stream that has no window, [B, 1, 1]; empty if all have one
  */
-record CopySources(Operand<TInt32> recent, Operand<TInt32> tokens, Operand<TInt32> kinds)
+record CopySources(
+    Operand<TInt32> recent,
+    Operand<TInt32> tokens,
+    Operand<TInt32> kinds,
+    Optional<Operand<TFloat32>> withoutWindow)
     implements PartInput {
   static CopySources create(Ops tf) {
     return new CopySources(
-        tf.placeholder(TInt32.class), tf.placeholder(TInt32.class), tf.placeholder(TInt32.class));
+        tf.placeholder(TInt32.class),
+        tf.placeholder(TInt32.class),
+        tf.placeholder(TInt32.class),
+        Optional.of(tf.placeholder(TFloat32.class)));
   }
 
   @Override
@@ -32,7 +40,12 @@ record CopySources(Operand<TInt32> recent, Operand<TInt32> tokens, Operand<TInt3
     Matches found = new Matches(minibatch, shard, window, vocabulary);
     int streams = shard.streams();
     Shape ofMatches = Shape.of(streams, minibatch.steps(), Copying.MATCHES);
+    float[] hidden = new float[streams];
+    for (int row = 0; row < streams; row++) {
+      hidden[row] = minibatch.withoutWindow().get(shard.from() + row) ? 1 : 0;
+    }
     feeds
+        .array(withoutWindow.orElseThrow(), Shape.of(streams, 1, 1), hidden)
         .array(recent, Shape.of(streams, found.recent.length / streams), found.recent)
         .array(tokens, ofMatches, found.tokens)
         .array(kinds, ofMatches, found.kinds);
@@ -89,7 +102,8 @@ record CopySources(Operand<TInt32> recent, Operand<TInt32> tokens, Operand<TInt3
     return new CopySources(
         whole(tf, from(tf, text, before + 1 - Copying.RECENT)),
         whole(tf, tf.math.mul(tokens, exists)),
-        whole(tf, tf.math.mul(kinds, exists)));
+        whole(tf, tf.math.mul(kinds, exists)),
+        Optional.empty());
   }
 
   /** Compares single tokens, and then joins the bits of neighbours into patterns of 2, 4 and 8. */

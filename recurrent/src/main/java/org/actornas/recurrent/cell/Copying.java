@@ -45,6 +45,9 @@ public final class Copying implements Mixture {
   /** The number of last tokens that can be copied without a match, R. */
   public static final int RECENT = 200;
 
+  /** The number of last tokens that a stream without a window can still copy. */
+  public static final int LAST = 3;
+
   /** The prior of s and a: long and near matches count most. */
   static final List<Float> PRIOR =
       List.of(4f, -1f, 2f, 2f, 1f, 0.5f, 0.25f, 0.25f, 0.25f, 0.25f, 0f, -1.5f, 0f);
@@ -123,13 +126,23 @@ public final class Copying implements Mixture {
     return table;
   }
 
-  /** Returns the term of the distance in the scores of the recent tokens, [T, R-1+T]. */
+  /**
+   * Returns the term of the distance in the scores of the recent tokens: [T, R-1+T], or that for
+   * each stream.
+   */
   private Operand<TFloat32> nearness(int window) {
     Operand<TFloat32> distances = distances(tf, text.steps(), RECENT);
-    return tf.select(
-        within(tf, distances, Math.min(window, RECENT)),
-        tf.math.mul(tf.math.log(distances), tf.constant(-0.5f)),
-        tf.constant(NEVER));
+    Operand<TFloat32> near =
+        tf.select(
+            within(tf, distances, Math.min(window, RECENT)),
+            tf.math.mul(tf.math.log(distances), tf.constant(-0.5f)),
+            tf.constant(NEVER));
+    if (sources.withoutWindow().isEmpty()) {
+      return near;
+    }
+    Operand<TFloat32> beyond = number(tf.math.greater(distances, tf.constant(1f * LAST)));
+    return tf.math.add(
+        near, tf.math.mul(sources.withoutWindow().get(), tf.math.mul(beyond, tf.constant(NEVER))));
   }
 
   /**

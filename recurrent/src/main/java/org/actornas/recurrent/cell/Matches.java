@@ -62,9 +62,11 @@ final class Matches {
     this.earlier = new int[text.length];
     int[] latest = new int[vocabulary + 1];
     for (int row = 0; window > 0 && row < shard.streams(); row++) {
+
       read(minibatch, shard.from() + row, latest);
       System.arraycopy(text, text.length - length, recent, row * length, length);
-      for (int step = 0; step < steps; step++) {
+      boolean hasWindow = !minibatch.withoutWindow().get(shard.from() + row);
+      for (int step = 0; hasWindow && step < steps; step++) {
         match(before + step, (row * steps + step) * MATCHES);
       }
     }

@@ -11,9 +11,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import org.actornas.checkpoint.Sha256;
+import org.actornas.protocol.status.Repetition;
 import org.actornas.protocol.status.UnknownWords;
+import org.actornas.runs.TextFiles;
 import org.jspecify.annotations.Nullable;
 
 /** A text as token ids: a vocabulary and three splits. Immutable. */
@@ -41,11 +44,13 @@ public final class Corpus {
   private final String hash;
   private final Optional<String> doubt;
   private final Optional<String> note;
+  private final TextFiles files;
 
   /** The token frequencies of each split, indexed by token id. */
   private final Map<Split, int[]> counts = new EnumMap<>(Split.class);
 
   private @Nullable TextIndex index;
+  private @Nullable Repetition repetition;
 
   /**
    * The tokens of a split and where they come from.
@@ -66,7 +71,8 @@ public final class Corpus {
         new Lexicon(vocabulary, Reading.words(0)),
         List.of(train, valid, test),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        TextFiles.NONE);
   }
 
   /**
@@ -79,7 +85,9 @@ public final class Corpus {
       Lexicon lexicon,
       List<Part> parts,
       Optional<String> doubt,
-      Optional<String> note) {
+      Optional<String> note,
+      TextFiles files) {
+    this.files = files;
     this.doubt = doubt;
     this.note = note;
     this.name = name;
@@ -130,7 +138,8 @@ public final class Corpus {
         lexicon,
         List.of(train, shortened(valid, tokens), shortened(test, tokens)),
         doubt,
-        note);
+        note,
+        files);
   }
 
   private Part shortened(Part part, int most) {
@@ -176,8 +185,11 @@ public final class Corpus {
   public Optional<Double> gzipBitsPerByte(Split split) {
     return lexicon
         .subwords()
-        .map(subwords -> subwords.decode(tokens(split)))
-        .map(text -> (double) Byte.SIZE * gzipLength(text) / text.length);
+        .map(
+            subwords ->
+                (double) Byte.SIZE
+                    * gzipLength(subwords.decode(tokens(split)))
+                    / IntStream.of(tokens(split)).mapToLong(subwords::length).sum());
   }
 
   private static long gzipLength(byte[] text) {
@@ -193,6 +205,20 @@ public final class Corpus {
     } finally {
       deflater.end();
     }
+  }
+
+  /** The files that were read. */
+  public TextFiles files() {
+    return files;
+  }
+
+  /** How much of the test split repeats the training split. The first call measures it. */
+  public synchronized Repetition repetition() {
+    if (repetition == null) {
+      repetition =
+          new Repetition(new Overlap(lexicon).share(tokens(Split.TRAIN), tokens(Split.TEST)));
+    }
+    return repetition;
   }
 
   public Vocabulary vocabulary() {
@@ -348,8 +374,10 @@ public final class Corpus {
     buffer.clear();
   }
 
-  /** The most serious doubt about the text. */
+  /** All doubts about the text, the most serious one first. */
   public Optional<String> warning() {
-    return doubt().or(() -> unknownWords().warning());
+    return Stream.of(doubt().or(() -> unknownWords().warning()), repetition().warning())
+        .flatMap(Optional::stream)
+        .reduce((first, second) -> first + " " + second);
   }
 }

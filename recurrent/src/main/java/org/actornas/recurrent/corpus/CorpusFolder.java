@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.actornas.recurrent.subword.Subwords;
+import org.actornas.runs.TextFiles;
 
 /**
  * Reads a corpus from a folder with {@linkplain SplitFiles one file per split}, or from one file,
@@ -26,11 +27,21 @@ public final class CorpusFolder {
    *     unreadable, empty or not a text
    */
   public static Corpus load(Path path, Reading reading) {
+    return load(path, reading, Optional.empty());
+  }
+
+  /** Reads the corpus into the vocabulary of a trained model, if one is given. */
+  public static Corpus load(Path path, Reading reading, Optional<Vocabulary> known) {
     List<String> doubts = new ArrayList<>();
     List<String> notes = new ArrayList<>();
     List<NumberedText> splits = splits(path, reading, doubts, notes);
     return new CorpusText(nameOf(path), splits.get(0), splits.get(1), splits.get(2))
-        .tokenize(reading, doubts.stream().findFirst(), notes.stream().findFirst());
+        .tokenize(
+            reading,
+            known,
+            doubts.stream().findFirst(),
+            notes.stream().findFirst(),
+            new TextFiles(path, files(path)));
   }
 
   static String nameOf(Path path) {
@@ -79,7 +90,7 @@ public final class CorpusFolder {
       Path file = folder.resolve(split.label() + ".txt");
       Optional<Subwords> subwords = corpus.lexicon().subwords();
       if (subwords.isPresent()) {
-        Files.write(file, subwords.get().decode(corpus.tokens(split)));
+        Files.write(file, Documents.written(subwords.get().decode(corpus.tokens(split))));
         continue;
       }
       try (BufferedWriter text = Files.newBufferedWriter(file)) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.actornas.runs.TextFiles;
 
 /**
  * The texts of the three splits before tokenization.
@@ -23,17 +24,24 @@ record CorpusText(String name, NumberedText train, NumberedText valid, NumberedT
    * Builds the vocabulary from the training split and tokenizes all splits.
    *
    * @param reading the rules by which the texts were read
+   * @param known the vocabulary of a trained model, which is used instead
    * @param doubt see {@link Corpus#doubt}
    * @param note see {@link Corpus#note}
    */
-  Corpus tokenize(Reading reading, Optional<String> doubt, Optional<String> note) {
-    Vocabulary vocabulary = vocabulary(reading.maxVocabulary());
+  Corpus tokenize(
+      Reading reading,
+      Optional<Vocabulary> known,
+      Optional<String> doubt,
+      Optional<String> note,
+      TextFiles files) {
+    Vocabulary vocabulary = known.orElseGet(() -> vocabulary(reading.maxVocabulary()));
     return new Corpus(
         name,
         new Lexicon(vocabulary, reading),
         Stream.of(train, valid, test).map(text -> tokens(text, vocabulary)).toList(),
         doubt,
-        note);
+        note,
+        files);
   }
 
   /**
@@ -85,6 +93,13 @@ record CorpusText(String name, NumberedText train, NumberedText valid, NumberedT
     int unknown = vocabulary.id(Vocabulary.UNKNOWN).orElse(-1);
     int[] ids =
         text.words().stream().mapToInt(word -> vocabulary.id(word).orElse(unknown)).toArray();
+    for (int number = 0; number < ids.length; number++) {
+      if (ids[number] < 0) {
+        throw new CorpusException(
+            "%s has the word '%s', but the model's vocabulary has neither that word nor <unk>. Train a new model on this text."
+                .formatted(text.name(), text.words().get(number)));
+      }
+    }
     IntBuffer tokens = IntBuffer.allocate(text.numbers().size());
     text.numbers().forEach(number -> tokens.put(ids[number]));
     return new Corpus.Part(text.name(), tokens.array());

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.actornas.runs.TextFiles;
 
 /**
  * The corpus that ships with actor-nas: the glosses and examples of WordNet 3.1 (Princeton
@@ -49,6 +50,11 @@ public final class GlossCorpus {
 
   /** Reads the corpus as words or as characters. */
   public static Corpus load(Reading reading) {
+    return load(reading, Optional.empty());
+  }
+
+  /** Reads the corpus into the vocabulary of a trained model, if one is given. */
+  public static Corpus load(Reading reading, Optional<Vocabulary> known) {
     CorpusText words = text();
     CorpusText text =
         reading.tokens() == Reading.Tokens.CHARACTERS
@@ -58,12 +64,12 @@ public final class GlossCorpus {
                 characters(words.valid()),
                 characters(words.test()))
             : words;
-    return text.tokenize(reading, Optional.empty(), Optional.empty());
+    return text.tokenize(reading, known, Optional.empty(), Optional.empty(), TextFiles.NONE);
   }
 
   /** Reads the glosses as WordNet has them: one on each line, in their order, with punctuation. */
   public static RawText raw() {
-    return RawText.of(NAME, List.of(resource(RAW_FILE)), "", Optional.empty());
+    return RawText.of(NAME, List.of(resource(RAW_FILE)), "", Optional.empty(), TextFiles.NONE);
   }
 
   private static NumberedText characters(NumberedText words) {

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
@@ -15,7 +17,8 @@ import java.util.regex.Pattern;
 
 /**
  * Reads the texts of JSON records. The records follow each other, as in JSON Lines, or they are in
- * one array. A record is a string, or an object with a field for the text.
+ * one array. A record is a string, or an object with a field for the text or for a {@link
+ * Conversation}.
  */
 final class JsonRecords {
   private static final Pattern NAME = Pattern.compile("(?i)\\.(jsonl|ndjson|json)(\\.gz)?$");
@@ -34,6 +37,7 @@ final class JsonRecords {
   private static final Pattern LONE_SURROGATE = Pattern.compile("\\p{Cs}");
 
   private static final int SHOWN_FIELDS = 10;
+  private static final JsonMapper JSON = new JsonMapper();
 
   private final String name;
   private final String field;
@@ -130,19 +134,32 @@ final class JsonRecords {
     }
     int line = json.currentTokenLocation().getLineNr();
     String text = null;
+    JsonNode messages = null;
     List<String> others = new ArrayList<>();
     for (String key = json.nextFieldName(); key != null; key = json.nextFieldName()) {
       boolean isString = json.nextToken() == JsonToken.VALUE_STRING;
       if (key.equals(field) && isString) {
         text = json.getText();
+      } else if ((key.equals(field) || key.equals(Conversation.FIELD))
+          && json.hasToken(JsonToken.START_ARRAY)) {
+        JsonNode list = JSON.readTree(json);
+        if (key.equals(field) && !list.path(0).isObject()) {
+          throw noString(line, "a list");
+        }
+        messages = messages == null || key.equals(field) ? list : messages;
       } else if (key.equals(field)) {
-        throw new CorpusException(
-            "%s line %d: the JSON field '%s' is %s. It must be a string."
-                .formatted(name, line, field, value(json)));
+        throw noString(line, value(json));
       } else if (isString && others.size() < SHOWN_FIELDS) {
         others.add(key);
       }
       json.skipChildren();
+    }
+    if (text == null && messages != null) {
+      try {
+        return Conversation.text(messages);
+      } catch (IllegalArgumentException e) {
+        throw new CorpusException("%s line %d: %s".formatted(name, line, e.getMessage()), e);
+      }
     }
     if (text == null && others.isEmpty()) {
       throw new CorpusException(
@@ -155,6 +172,12 @@ final class JsonRecords {
               .formatted(name, line, field, others, option));
     }
     return text;
+  }
+
+  private CorpusException noString(int line, String found) {
+    return new CorpusException(
+        "%s line %d: the JSON field '%s' is %s. It must be a string."
+            .formatted(name, line, field, found));
   }
 
   private CorpusException noRecord(JsonParser json) throws IOException {

@@ -3,6 +3,7 @@ package org.actornas.recurrent.corpus;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -26,22 +27,25 @@ import org.actornas.recurrent.subword.TokenizerFile;
  *
  * @param subwords empty unless the text is raw. The vocabulary then has their names
  */
-public record Lexicon(Vocabulary vocabulary, Reading reading, Optional<Subwords> subwords) {
+public record Lexicon(
+    Vocabulary vocabulary, Reading reading, Optional<Subwords> subwords, Conventions conventions) {
   /** The file with one token per line, ordered by id. */
   public static final String VOCABULARY_FILE = "vocabulary.txt";
 
   /** The file with the rules for reading. Models of earlier releases lack it. */
   public static final String READING_FILE = "reading.json";
 
+  private static final String LINE_ENDS = "line_ends";
   private static final JsonMapper JSON = new JsonMapper();
 
   /** A lexicon of words or characters. */
   public Lexicon(Vocabulary vocabulary, Reading reading) {
-    this(vocabulary, reading, Optional.empty());
+    this(vocabulary, reading, Optional.empty(), Conventions.OF_WORDS);
   }
 
-  public static Lexicon of(Subwords subwords, Reading reading) {
-    return new Lexicon(new Vocabulary(subwords.names()), reading, Optional.of(subwords));
+  public static Lexicon of(Subwords subwords, Reading reading, Conventions conventions) {
+    return new Lexicon(
+        new Vocabulary(subwords.names()), reading, Optional.of(subwords), conventions);
   }
 
   /** Writes both files, and the {@link TokenizerFile} of subwords, to an existing folder. */
@@ -51,10 +55,16 @@ public record Lexicon(Vocabulary vocabulary, Reading reading, Optional<Subwords>
     }
     Files.writeString(
         folder.resolve(VOCABULARY_FILE), String.join("\n", vocabulary.words()) + "\n");
-    JsonNode rules =
+    ObjectNode rules =
         JSON.createObjectNode()
             .put("tokens", reading.tokens().label())
             .put("text_field", reading.textField());
+    if (subwords.isPresent()) {
+      conventions.lineEnds().forEach(rules.putArray(LINE_ENDS)::add);
+      rules
+          .put("start", conventions.start().replace(Documents.END, Subwords.END_NAME))
+          .put("conversations", conventions.conversations());
+    }
     Files.writeString(folder.resolve(READING_FILE), rules.toPrettyString() + "\n");
   }
 
@@ -66,7 +76,8 @@ public record Lexicon(Vocabulary vocabulary, Reading reading, Optional<Subwords>
   public static Lexicon read(Path folder, Reading fallback) throws IOException {
     Path rules = folder.resolve(READING_FILE);
     Vocabulary vocabulary = readVocabulary(folder.resolve(VOCABULARY_FILE));
-    Reading reading = Files.exists(rules) ? readRules(rules) : fallback;
+    JsonNode json = Files.exists(rules) ? readJson(rules) : JSON.missingNode();
+    Reading reading = Files.exists(rules) ? reading(rules, json) : fallback;
     if (!reading.isRaw()) {
       return new Lexicon(vocabulary, reading);
     }
@@ -75,7 +86,27 @@ public record Lexicon(Vocabulary vocabulary, Reading reading, Optional<Subwords>
     if (!subwords.names().equals(vocabulary.words())) {
       throw new DamagedFileException(file, "its tokens are not those of " + VOCABULARY_FILE);
     }
-    return new Lexicon(vocabulary, reading, Optional.of(subwords));
+    return of(
+        subwords,
+        reading,
+        json.has(LINE_ENDS) ? conventions(rules, json) : Conventions.of(subwords));
+  }
+
+  private static Conventions conventions(Path file, JsonNode rules) throws IOException {
+    List<String> ends = rules.path(LINE_ENDS).valueStream().map(JsonNode::asText).toList();
+    String start = rules.path("start").asText();
+    if (ends.isEmpty()
+        || !Conventions.ENDS.containsAll(ends)
+        || !(ends.contains(start) || start.equals(Subwords.END_NAME))) {
+      throw new DamagedFileException(
+          file,
+          "'line_ends' must list line ends, and 'start' must be one of them or "
+              + Subwords.END_NAME);
+    }
+    return new Conventions(
+        ends,
+        start.replace(Subwords.END_NAME, Documents.END),
+        rules.path("conversations").asBoolean());
   }
 
   private static Vocabulary readVocabulary(Path file) throws IOException {
@@ -86,13 +117,15 @@ public record Lexicon(Vocabulary vocabulary, Reading reading, Optional<Subwords>
     }
   }
 
-  private static Reading readRules(Path file) throws IOException {
-    JsonNode rules;
+  private static JsonNode readJson(Path file) throws IOException {
     try {
-      rules = JSON.readTree(content(file));
+      return JSON.readTree(content(file));
     } catch (JsonProcessingException e) {
       throw new DamagedFileException(file, "it is not valid JSON", e);
     }
+  }
+
+  private static Reading reading(Path file, JsonNode rules) throws IOException {
     for (Tokens tokens : Tokens.values()) {
       if (tokens.label().equals(rules.path("tokens").asText())) {
         return new Reading(0, tokens, rules.path("text_field").asText());
@@ -114,7 +147,10 @@ public record Lexicon(Vocabulary vocabulary, Reading reading, Optional<Subwords>
   /** Returns a lexicon that takes the text of JSON records from another field. */
   public Lexicon withTextField(String field) {
     return new Lexicon(
-        vocabulary, new Reading(reading.maxVocabulary(), reading.tokens(), field), subwords);
+        vocabulary,
+        new Reading(reading.maxVocabulary(), reading.tokens(), field),
+        subwords,
+        conventions);
   }
 
   /** What the tokens are called: words, characters or subwords. */
@@ -122,11 +158,25 @@ public record Lexicon(Vocabulary vocabulary, Reading reading, Optional<Subwords>
     return hasCharacters() || reading.isRaw() ? reading.tokens().label() : "words";
   }
 
-  /** Whether a token is {@code <eos>}, or a subword with a line end. */
+  /** Whether the model has a token for the end of a document. */
+  public boolean hasDocuments() {
+    return subwords.filter(Subwords::endsDocuments).isPresent();
+  }
+
+  public boolean endsDocument(int id) {
+    return subwords.filter(all -> all.isEnd(id)).isPresent();
+  }
+
+  /** Whether a token is {@code <eos>}, the end of a document, or a subword with a line end. */
   public boolean endsLine(int id) {
+    return endsLine(id, 0);
+  }
+
+  /** Judges a token without its first bytes. */
+  public boolean endsLine(int id, int skipped) {
     return subwords
-        .map(all -> new String(all.decode(id), StandardCharsets.ISO_8859_1))
-        .map(bytes -> bytes.contains("\n") || bytes.contains("\r"))
+        .map(all -> new String(all.decode(id), StandardCharsets.ISO_8859_1).substring(skipped))
+        .map(bytes -> bytes.contains("\n") || bytes.contains("\r") || endsDocument(id))
         .orElseGet(() -> vocabulary.word(id).equals(Vocabulary.END_OF_SENTENCE));
   }
 
@@ -149,8 +199,11 @@ public record Lexicon(Vocabulary vocabulary, Reading reading, Optional<Subwords>
    */
   public List<String> tokens(Path file, String option, Consumer<String> doubts) {
     if (subwords.isPresent()) {
-      byte[] text = RawFile.named(file, reading.textField(), option);
+      Reading rules =
+          new Reading(0, reading.tokens(), reading.textField(), hasDocuments(), reading.listing());
+      byte[] text = RawFile.named(file, rules, option);
       Misreadings.ofRawFile(file, text).ifPresent(doubts);
+      conventions.doubt(text).map(doubt -> file + " " + doubt).ifPresent(doubts);
       return names(subwords.get().encode(text));
     }
     return list(Text.read(file, reading, option, doubts));
@@ -163,7 +216,8 @@ public record Lexicon(Vocabulary vocabulary, Reading reading, Optional<Subwords>
   /** Divides the tokens of a file into lines, each with the tokens of its line end. */
   public List<List<String>> lines(List<String> tokens) {
     if (subwords.isPresent()) { // a subword may reach into the indentation of the next line
-      return Stream.of(text(tokens).split("(?<=\n)")).map(this::promptTokens).toList();
+      String text = text(tokens).replace(Documents.END, "");
+      return Stream.of(text.split("(?<=\n)")).map(this::promptTokens).toList();
     }
     List<List<String>> lines = new ArrayList<>();
     int from = 0;
@@ -179,7 +233,7 @@ public record Lexicon(Vocabulary vocabulary, Reading reading, Optional<Subwords>
   /** Returns the tokens of the beginning of a sentence, without a final {@code <eos>}. */
   public List<String> promptTokens(String prompt) {
     if (subwords.isPresent()) {
-      return names(subwords.get().encode(prompt.getBytes(StandardCharsets.UTF_8)));
+      return names(subwords.get().encode(bytes(prompt)));
     }
     NumberedText.Builder text = new NumberedText.Builder("the prompt");
     new Tokenizer(reading.tokens(), text).accept(prompt.strip() + "\n");
@@ -189,6 +243,12 @@ public record Lexicon(Vocabulary vocabulary, Reading reading, Optional<Subwords>
       tokens.add(Vocabulary.SPACE);
     }
     return tokens;
+  }
+
+  /** Returns the bytes that the subwords of a prompt spell. */
+  public byte[] bytes(String prompt) {
+    byte[] text = prompt.getBytes(StandardCharsets.UTF_8);
+    return hasDocuments() ? Documents.read(text) : text;
   }
 
   private static List<String> list(NumberedText text) {
@@ -228,14 +288,18 @@ public record Lexicon(Vocabulary vocabulary, Reading reading, Optional<Subwords>
     return tokens.stream().flatMapToInt(token -> id(token).stream()).toArray();
   }
 
-  /** Returns the {@link #ids} after a line end, from which a model predicts the first token. */
+  /**
+   * Returns the {@link #ids} after the {@linkplain Conventions#start start}, from which a model
+   * predicts the first token.
+   */
   public int[] idsAfterLineEnd(List<String> tokens) {
     int[] ids = ids(tokens);
     int[] all = new int[ids.length + 1];
     // a training text without line ends has no <eos>, so its most frequent token stands in
     all[0] =
         subwords
-            .map(Subwords::lineEnd)
+            .map(pieces -> pieces.encode(bytes(conventions.start())))
+            .map(start -> start[start.length - 1])
             .orElseGet(() -> vocabulary.id(Vocabulary.END_OF_SENTENCE).orElse(0));
     System.arraycopy(ids, 0, all, 1, ids.length);
     return all;

@@ -1,6 +1,7 @@
 package org.actornas.recurrent.corpus;
 
 import java.nio.IntBuffer;
+import java.util.BitSet;
 
 /**
  * A minibatch of B text streams with T time steps each. The layout is time-major: element {@code t
@@ -11,9 +12,12 @@ import java.nio.IntBuffer;
  * @param inputs the ids of the input tokens, [T*B]
  * @param targets the token that follows each input, [T*B]
  * @param history the text before the minibatch, from which a model may copy
+ * @param withoutWindow the streams that may copy only their last few tokens, as a model does when
+ *     it writes
  */
 @SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies
-public record Minibatch(int steps, int batch, int[] inputs, int[] targets, History history) {
+public record Minibatch(
+    int steps, int batch, int[] inputs, int[] targets, History history, BitSet withoutWindow) {
   /** The text that a model may read besides the inputs. */
   @FunctionalInterface
   public interface History {
@@ -33,6 +37,10 @@ public record Minibatch(int steps, int batch, int[] inputs, int[] targets, Histo
     }
   }
 
+  public Minibatch(int steps, int batch, int[] inputs, int[] targets, History history) {
+    this(steps, batch, inputs, targets, history, new BitSet());
+  }
+
   /** A minibatch at the beginning of a text. */
   public Minibatch(int steps, int batch, int[] inputs, int[] targets) {
     this(steps, batch, inputs, targets, stream -> IntBuffer.allocate(0));
@@ -44,5 +52,19 @@ public record Minibatch(int steps, int batch, int[] inputs, int[] targets, Histo
           "a minibatch of %d x %d has %d inputs and %d targets"
               .formatted(steps, batch, inputs.length, targets.length));
     }
+  }
+
+  /**
+   * Returns a copy in which a share of the streams has no window to copy from.
+   *
+   * @param turn moves the choice of those streams; a number that grows by 1 with each minibatch
+   */
+  public Minibatch droppingWindows(float share, long turn) {
+    BitSet hidden = new BitSet();
+    for (int stream = 0; stream < batch; stream++) {
+      double count = (double) turn + stream;
+      hidden.set(stream, Math.floor((count + 1) * share) > Math.floor(count * share));
+    }
+    return new Minibatch(steps, batch, inputs, targets, history, hidden);
   }
 }

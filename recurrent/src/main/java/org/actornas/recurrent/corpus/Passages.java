@@ -39,7 +39,7 @@ final class Passages {
         new ByteArrayOutputStream(files.stream().mapToInt(file -> file.length + 1).sum());
     byte last = '\n';
     for (byte[] file : files) {
-      if (last != '\n') {
+      if (last != '\n' && last != Subwords.END) {
         all.write('\n');
       }
       fileStarts.add(all.size());
@@ -79,15 +79,37 @@ final class Passages {
     return List.of(train.toByteArray(), others.get(0).toByteArray(), others.get(1).toByteArray());
   }
 
-  /** The best place to cut near an index: between files, paragraphs, lines, words or characters. */
+  /**
+   * The best place to cut near an index: between documents, files, paragraphs, lines, words or
+   * characters.
+   */
   private int boundary(int near, int length) {
-    return fileStarts.subSet(near - length / 2, near + length / 2).stream()
-        .min(Comparator.comparingInt(start -> Math.abs(start - near)))
+    return nearest(near, length / 2 - 1, this::beginsDocument)
+        .or(() -> endOfShortDocument(near, Math.min(3 * length, USUAL_LENGTH)))
+        .or(
+            () ->
+                fileStarts.subSet(near - length / 2, near + length / 2).stream()
+                    .min(Comparator.comparingInt(start -> Math.abs(start - near))))
         .or(() -> nearest(near, length / 4, this::beginsParagraph))
         .or(() -> nearest(near, length / 4, at -> text[at - 1] == '\n'))
         .or(() -> nearest(near, length / 4, at -> text[at] == ' '))
         .or(() -> nearest(near, 3, at -> Subwords.isFirstByte(text[at])))
         .orElseThrow();
+  }
+
+  private boolean beginsDocument(int at) {
+    return text[at - 1] == Subwords.END;
+  }
+
+  /** The end of the document around an index, if it has at most this many bytes. */
+  private Optional<Integer> endOfShortDocument(int inside, int most) {
+    return IntStream.rangeClosed(inside, Math.min(text.length, inside + most))
+        .filter(this::beginsDocument)
+        .boxed()
+        .findFirst()
+        .filter(
+            end ->
+                end <= most || IntStream.range(end - most, inside).anyMatch(this::beginsDocument));
   }
 
   private boolean beginsParagraph(int at) {

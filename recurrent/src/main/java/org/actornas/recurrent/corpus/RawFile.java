@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.actornas.recurrent.subword.Subwords;
 
 /** Reads the text of one file as it is, without splitting it into words. */
 final class RawFile {
@@ -38,11 +39,11 @@ final class RawFile {
    * @param option the option that names the field of JSON records, for advice
    * @throws CorpusException if the file cannot be read or decoded, or is empty
    */
-  static byte[] named(Path file, String field, String option) {
+  static byte[] named(Path file, Reading reading, String option) {
     boolean hasRecords = isJsonLines(file) || JSON.matcher(file.toString()).matches();
     byte[] text;
     try {
-      text = read(file, hasRecords ? field : "", option);
+      text = read(file, hasRecords, reading, option);
     } catch (TextFile.UndecodableException e) {
       throw new CorpusException(e.getMessage() + ".", e);
     } catch (IOException e) {
@@ -57,11 +58,13 @@ final class RawFile {
   /**
    * Reads a file as UTF-8, without a leading byte order mark.
    *
-   * @param field the field of JSON records that has the text; empty for plain text. A record that
-   *     does not end with a line feed gets one
+   * @param hasRecords whether the name says that the file has JSON records. A record that does not
+   *     end with a line feed gets one
    * @throws CorpusException if a record has no text
    */
-  static byte[] read(Path file, String field, String option) throws IOException {
+  static byte[] read(Path file, boolean hasRecords, Reading reading, String option)
+      throws IOException {
+    String field = hasRecords ? reading.textField() : "";
     ByteArrayOutputStream bytes =
         new ByteArrayOutputStream() {
           @Override
@@ -81,13 +84,18 @@ final class RawFile {
               new JsonRecords(file.toString(), field, option)
                   .read(
                       characters,
-                      record ->
-                          text.append(record.replace('\0', ' '))
-                              .append(record.endsWith("\n") ? "" : "\n"));
+                      record -> text.append(ended(record.replace('\0', ' '), reading.documents())));
             }
           });
     }
-    return bytes.toByteArray();
+    return reading.documents() ? Documents.read(bytes.toByteArray()) : bytes.toByteArray();
+  }
+
+  private static String ended(String record, boolean isDocument) {
+    if (isDocument && (record.isEmpty() || record.endsWith(Subwords.END_NAME))) {
+      return record;
+    }
+    return record + (record.endsWith("\n") ? "" : "\n") + (isDocument ? Documents.END : "");
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.recurrent.subword.Subwords;
+import org.actornas.runs.TextFiles;
 
 /** The three splits of a text as it was written, before subwords are learned from it. */
 public final class RawText {
@@ -18,12 +19,19 @@ public final class RawText {
   private final List<byte[]> splits;
   private final String description;
   private final Optional<String> doubt;
+  private final TextFiles files;
 
   /**
    * @param splits UTF-8, in the order of {@link Split}
    * @param description says what was read
    */
-  private RawText(String name, List<byte[]> splits, String description, Optional<String> doubt) {
+  private RawText(
+      String name,
+      List<byte[]> splits,
+      String description,
+      Optional<String> doubt,
+      TextFiles files) {
+    this.files = files;
     this.name = name;
     this.splits = splits;
     this.description = description;
@@ -34,29 +42,37 @@ public final class RawText {
    * Reads a file, or all texts in a folder. If the folder has {@linkplain SplitFiles one file per
    * split}, only these are read.
    *
-   * @param field the field of JSON records that has the text
    * @throws CorpusException if there is no text that can be read, or too little
    */
-  public static RawText read(Path path, String field) {
+  public static RawText read(Path path, Reading reading) {
     requireExists(path);
     String name = CorpusFolder.nameOf(path);
     if (!Files.isDirectory(path)) {
-      byte[] text = RawFile.named(SplitFiles.of(path).get(0), field, Text.FIELD_OPTION);
-      return of(name, List.of(text), "", Misreadings.ofRawFile(path, text));
+      byte[] text = RawFile.named(SplitFiles.of(path).get(0), reading, Text.FIELD_OPTION);
+      return of(
+          name,
+          List.of(text),
+          "",
+          Misreadings.ofRawFile(path, text),
+          new TextFiles(path, List.of(path)));
     }
     if (SplitFiles.areIn(path)) {
-      return ofSplitFiles(path, field);
+      return ofSplitFiles(path, reading);
     }
-    TextFolder folder = TextFolder.read(path, field);
+    TextFolder folder = TextFolder.read(path, reading);
     return of(
-        name, folder.texts(), folder.omissions(), SplitFiles.joinedSplits(path).or(folder::doubt));
+        name,
+        folder.texts(),
+        folder.omissions(),
+        SplitFiles.joinedSplits(path).or(folder::doubt),
+        new TextFiles(path, folder.files().stream().map(path::resolve).toList()));
   }
 
   /** Lists the files that {@link #read} takes its text from, in their order. */
-  public static List<Path> files(Path path, String field) {
+  public static List<Path> files(Path path, Reading reading) {
     requireExists(path);
     return Files.isDirectory(path) && !SplitFiles.areIn(path)
-        ? TextFolder.read(path, field).files().stream().map(path::resolve).toList()
+        ? TextFolder.read(path, reading).files().stream().map(path::resolve).toList()
         : SplitFiles.of(path);
   }
 
@@ -73,7 +89,8 @@ public final class RawText {
     }
   }
 
-  static RawText of(String name, List<byte[]> files, String omissions, Optional<String> doubt) {
+  static RawText of(
+      String name, List<byte[]> files, String omissions, Optional<String> doubt, TextFiles paths) {
     long bytes = files.stream().mapToLong(file -> file.length).sum();
     if (bytes < LEAST_BYTES) {
       throw new CorpusException(
@@ -89,13 +106,13 @@ public final class RawText {
     String from =
         files.size() == 1 ? "" : String.format(Locale.ROOT, " of %,d files", files.size());
     return new RawText(
-        name, splits, "Read %s%s.%s".formatted(sizes(splits), from, omissions), doubt);
+        name, splits, "Read %s%s.%s".formatted(sizes(splits), from, omissions), doubt, paths);
   }
 
-  private static RawText ofSplitFiles(Path folder, String field) {
+  private static RawText ofSplitFiles(Path folder, Reading reading) {
     List<Path> files = SplitFiles.of(folder);
     List<byte[]> splits =
-        files.stream().map(file -> RawFile.named(file, field, Text.FIELD_OPTION)).toList();
+        files.stream().map(file -> RawFile.named(file, reading, Text.FIELD_OPTION)).toList();
     List<String> names = files.stream().map(file -> String.valueOf(file.getFileName())).toList();
     boolean repeats = splits.stream().map(ByteBuffer::wrap).distinct().count() < splits.size();
     return new RawText(
@@ -107,7 +124,8 @@ public final class RawText {
                     .formatted(String.join(", ", names)))
             .filter(any -> repeats)
             .or(() -> SplitFiles.unreadParts(folder, files))
-            .or(() -> Misreadings.ofRawFile(files.get(0), splits.get(0))));
+            .or(() -> Misreadings.ofRawFile(files.get(0), splits.get(0))),
+        new TextFiles(folder, files));
   }
 
   private static String sizes(List<byte[]> splits) {
@@ -130,7 +148,13 @@ public final class RawText {
 
   /** Learns subwords from the training split, and turns all splits into them. */
   public Corpus tokenize(Reading reading) {
-    Subwords subwords = Subwords.learn(text(Split.TRAIN), reading.maxVocabulary());
+    return tokenize(reading, Subwords.learn(text(Split.TRAIN), reading.maxVocabulary()));
+  }
+
+  /** Turns all splits into given subwords. */
+  public Corpus tokenize(Reading reading, Subwords given) {
+    int documents = splits.stream().mapToInt(Documents::count).sum();
+    Subwords subwords = given.endingDocuments(documents > 0);
     List<Corpus.Part> parts =
         Stream.of(Split.values())
             .map(
@@ -139,6 +163,9 @@ public final class RawText {
                         "the %s split of %s".formatted(split.label(), name),
                         subwords.encode(text(split))))
             .toList();
-    return new Corpus(name, Lexicon.of(subwords, reading), parts, doubt, Optional.of(description));
+    Lexicon lexicon = Lexicon.of(subwords, reading, Conventions.of(text(Split.TRAIN)));
+    String ends =
+        documents > 1 ? String.format(Locale.ROOT, " The text has %,d documents.", documents) : "";
+    return new Corpus(name, lexicon, parts, doubt, Optional.of(description + ends), files);
   }
 }

@@ -10,8 +10,27 @@ import org.actornas.protocol.log.Labelled;
  *     {@code <eos>}; 0 for no limit
  * @param textField the field that has the text in a file of JSON records; empty to read such a file
  *     as plain text
+ * @param documents whether each record and each file of a folder ends with a token of its own. It
+ *     applies only to raw text
  */
-public record Reading(int maxVocabulary, Tokens tokens, String textField) {
+public record Reading(
+    int maxVocabulary, Tokens tokens, String textField, boolean documents, Listing listing) {
+  /** Which files of a folder are raw text. */
+  public enum Listing implements Labelled {
+    /** The files that Git tracks, and those that are neither hidden nor ignored. */
+    GIT,
+    /**
+     * The files that are neither hidden nor ignored by a rule of the repository, whether tracked or
+     * not.
+     */
+    GITIGNORE,
+    /** All files outside {@code .git}. */
+    ALL
+  }
+
+  public Reading(int maxVocabulary, Tokens tokens, String textField) {
+    this(maxVocabulary, tokens, textField, false, Listing.GIT);
+  }
 
   /** What a token is. */
   public enum Tokens implements Labelled {
@@ -28,6 +47,13 @@ public record Reading(int maxVocabulary, Tokens tokens, String textField) {
     ASCII_WORDS,
     /** Byte pairs, which are learned from the raw text and keep all of it. */
     SUBWORDS
+  }
+
+  /** The rules for a copy that has only the files which these rules have chosen. */
+  public Reading ofCopy() {
+    return listing == Listing.GIT
+        ? new Reading(maxVocabulary, tokens, textField, documents, Listing.ALL)
+        : this;
   }
 
   public boolean isRaw() {

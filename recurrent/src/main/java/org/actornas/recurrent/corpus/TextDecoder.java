@@ -21,6 +21,14 @@ public final class TextDecoder {
   private boolean isLineBegun;
 
   public TextDecoder(Lexicon lexicon) {
+    this(lexicon, false);
+  }
+
+  /**
+   * @param isLineBegun whether the first word needs a space before it
+   */
+  public TextDecoder(Lexicon lexicon, boolean isLineBegun) {
+    this.isLineBegun = isLineBegun;
     this.lexicon = lexicon;
   }
 
@@ -30,6 +38,18 @@ public final class TextDecoder {
         .subwords()
         .map(subwords -> characters(subwords.decode(ids)))
         .orElseGet(() -> Arrays.stream(ids).mapToObj(this::word).collect(Collectors.joining()));
+  }
+
+  /** Returns the text of a token, without its first bytes. The end of a document is a line end. */
+  public String rest(int id, int skipped) {
+    if (lexicon.endsDocument(id)) {
+      return lexicon.conventions().lineEnds().get(0);
+    }
+    return lexicon
+        .subwords()
+        .map(subwords -> subwords.decode(id))
+        .map(bytes -> characters(Arrays.copyOfRange(bytes, skipped, bytes.length)))
+        .orElseGet(() -> word(id));
   }
 
   private String characters(byte[] bytes) {

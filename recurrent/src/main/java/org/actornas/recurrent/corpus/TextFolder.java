@@ -19,8 +19,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.GitIgnores;
+import org.actornas.checkpoint.GitView;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.Sha256;
+import org.actornas.recurrent.corpus.Reading.Listing;
 
 /** The texts of all files in a folder and below it, in the order of their names. */
 final class TextFolder {
@@ -46,7 +48,8 @@ final class TextFolder {
   }
 
   private final Path root;
-  private final String field;
+  private final Reading reading;
+  private final boolean ignores;
   private final List<byte[]> texts = new ArrayList<>();
   private final List<Path> files = new ArrayList<>();
   private final Set<String> hashes = new HashSet<>();
@@ -59,26 +62,34 @@ final class TextFolder {
 
   private long misreadBytes;
 
-  private TextFolder(Path root, String field, Optional<GitIgnores> ignores) throws IOException {
+  /**
+   * @param ignores whether Git's rules count
+   */
+  private TextFolder(Path root, Reading reading, boolean ignores) throws IOException {
     this.root = root;
-    this.field = field;
-    visit(root, ignores);
+    this.reading = reading;
+    this.ignores = ignores;
+    visit(
+        root,
+        reading.listing() == Listing.GIT
+            ? GitView.of(root)
+            : new GitView(GitIgnores.of(root), Set.of()),
+        Optional.empty());
   }
 
   /**
    * Reads a folder. If Git ignores all of its text, as it often does with data, that does not
    * count.
    *
-   * @param field the field of JSON Lines that has the text
    * @throws CorpusException if the folder cannot be read, or has no text
    */
-  static TextFolder read(Path path, String field) {
+  static TextFolder read(Path path, Reading reading) {
     TextFolder folder;
     try {
       Path root = path.toRealPath();
-      folder = new TextFolder(root, field, Optional.of(GitIgnores.of(root)));
+      folder = new TextFolder(root, reading, reading.listing() != Listing.ALL);
       if (folder.texts.isEmpty() && folder.leftOut.containsKey(Omission.IGNORED)) {
-        folder = new TextFolder(root, field, Optional.empty());
+        folder = new TextFolder(root, reading, false);
       }
     } catch (IOException e) {
       throw new CorpusException("cannot read " + path + ": " + e, e);
@@ -127,17 +138,25 @@ final class TextFolder {
     return parts.isEmpty() ? "" : " Left out: " + String.join("; ", parts) + ".";
   }
 
-  private void visit(Path folder, Optional<GitIgnores> ignores) throws IOException {
+  /**
+   * @param untracked why only tracked files are read here; empty if others are too
+   */
+  private void visit(Path folder, GitView git, Optional<Omission> untracked) throws IOException {
     Map<String, Path> entries = new TreeMap<>();
     Disk.list(folder).forEach(entry -> entries.put(sortKey(entry), entry));
     for (Path entry : entries.values()) {
-      Optional<Omission> omission = omission(entry, ignores);
-      if (omission.isEmpty() && Files.isDirectory(entry)) {
-        visit(entry, ignores.isPresent() ? Optional.of(ignores.get().in(entry)) : ignores);
-      } else {
+      Optional<Omission> unwanted = untracked.or(() -> unwanted(entry, git));
+      boolean isTracked =
+          git.tracks(entry) && !GitView.OWN_FILES.contains(String.valueOf(entry.getFileName()));
+      Optional<Omission> omission = unwanted.isEmpty() || isTracked ? unfit(entry) : unwanted;
+      if (omission.isPresent() || !Files.isDirectory(entry)) {
         omission
             .or(() -> take(entry))
             .ifPresent(why -> leftOut.computeIfAbsent(why, first -> new ArrayList<>()).add(entry));
+      } else if (reading.listing() == Listing.GIT) {
+        visit(entry, git.in(entry), unwanted.filter(any -> Files.notExists(entry.resolve(".git"))));
+      } else {
+        visit(entry, new GitView(git.rules().in(entry), Set.of()), unwanted);
       }
     }
   }
@@ -154,13 +173,18 @@ final class TextFolder {
         + entry.toUri();
   }
 
-  private Optional<Omission> omission(Path entry, Optional<GitIgnores> ignores) throws IOException {
-    if (String.valueOf(entry.getFileName()).startsWith(".")) {
+  /** Why a file or folder is left out unless Git tracks it. */
+  private Optional<Omission> unwanted(Path entry, GitView git) {
+    String name = String.valueOf(entry.getFileName());
+    if (reading.listing() == Listing.ALL ? name.equals(".git") : name.startsWith(".")) {
       return Optional.of(Omission.HIDDEN);
-    } else if (ignores.filter(rules -> rules.ignore(entry)).isPresent()) {
-      return Optional.of(Omission.IGNORED);
-    } else if (!Files.isReadable(entry)
-        || !(Files.isDirectory(entry) || Files.isRegularFile(entry))) {
+    }
+    return Optional.of(Omission.IGNORED).filter(any -> ignores && git.rules().ignore(entry));
+  }
+
+  /** Why a file or folder is left out even if Git tracks it. */
+  private static Optional<Omission> unfit(Path entry) throws IOException {
+    if (!Files.isReadable(entry) || !(Files.isDirectory(entry) || Files.isRegularFile(entry))) {
       return Optional.of(Omission.UNUSABLE);
     } else if (!Files.isDirectory(entry)) {
       return Optional.empty();
@@ -189,7 +213,7 @@ final class TextFolder {
       if (TextFile.isBinary(file)) {
         return Optional.of(Omission.BINARY);
       }
-      text = RawFile.read(file, RawFile.isJsonLines(file) ? field : "", Text.FIELD_OPTION);
+      text = RawFile.read(file, RawFile.isJsonLines(file), reading, Text.FIELD_OPTION);
     } catch (RawFile.TooLongException e) {
       throw e;
     } catch (IOException | CorpusException e) {
@@ -209,7 +233,7 @@ final class TextFolder {
     }
     bytes += text.length;
     RawFile.requireRoom(root, bytes);
-    texts.add(text);
+    texts.add(reading.documents() ? Documents.ended(text) : text);
     files.add(root.relativize(file));
     Optional<String> misread = Misreadings.ofRawFile(file, text);
     misreading = misreading.or(() -> misread);

@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.recurrent.corpus.Lexicon;
+import org.actornas.runs.json.JsonText;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.Gpus;
 import org.actornas.tensorflow.SessionSettings;
@@ -52,7 +52,14 @@ public final class ExportedModel implements AutoCloseable {
   /** In a model that copies, the operation with the last K tokens of the next state, [B, K]. */
   public static final String REMEMBERED = "remembered_tokens";
 
+  /** The file with the {@link #temperature}, which only models of subwords have. */
+  public static final String SAMPLING_FILE = "sampling.json";
+
+  /** The content of {@link #SAMPLING_FILE}. */
+  public record Defaults(double temperature) {}
+
   private final Lexicon lexicon;
+  private final double temperature;
   private final SignatureDef signature;
   private final int stateSize;
   private final Graph graph;
@@ -70,7 +77,8 @@ public final class ExportedModel implements AutoCloseable {
   @SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies
   record Outputs(float[] logProbabilities, float[] state) {}
 
-  private ExportedModel(Lexicon lexicon, SignatureDef signature) {
+  private ExportedModel(Lexicon lexicon, double temperature, SignatureDef signature) {
+    this.temperature = temperature;
     this.lexicon = lexicon;
     this.signature = signature;
     this.stateSize = (int) signature.getInputsOrThrow(STATE).getTensorShape().getDim(1).getSize();
@@ -84,11 +92,13 @@ public final class ExportedModel implements AutoCloseable {
    * @throws DamagedFileException if the model does not run, or has another vocabulary size
    */
   public static ExportedModel open(Path folder, Lexicon lexicon) throws IOException {
+    double temperature = temperatureIn(folder.resolve(SAMPLING_FILE));
     Path file = folder.resolve(GRAPH_FILE);
     try (InputStream in = Files.newInputStream(file)) {
       MetaGraphDef saved = SavedModel.parseFrom(in).getMetaGraphs(0);
       ExportedModel model =
-          new ExportedModel(lexicon, saved.getSignatureDefOrThrow(Signature.DEFAULT_KEY));
+          new ExportedModel(
+              lexicon, temperature, saved.getSignatureDefOrThrow(Signature.DEFAULT_KEY));
       try {
         model.graph.importGraphDef(saved.getGraphDef());
         Operation remembered = model.graph.operation(REMEMBERED);
@@ -105,6 +115,20 @@ public final class ExportedModel implements AutoCloseable {
         | IndexOutOfBoundsException e) {
       throw new DamagedFileException(file, "it is incomplete, or is not a model that nas wrote", e);
     }
+  }
+
+  private static double temperatureIn(Path file) throws IOException {
+    double temperature =
+        JsonText.readFile(file, Defaults.class).map(Defaults::temperature).orElse(1.0);
+    if (!(temperature >= 0 && Double.isFinite(temperature))) {
+      throw new DamagedFileException(file, "'temperature' must be a number of at least 0");
+    }
+    return temperature;
+  }
+
+  /** The temperature at which the model writes, unless the user gives one. */
+  public double temperature() {
+    return temperature;
   }
 
   private void requireVocabulary(Path file) throws DamagedFileException {
@@ -126,10 +150,10 @@ public final class ExportedModel implements AutoCloseable {
     return new float[batch * stateSize];
   }
 
-  /** Reads a line end and a prompt, and predicts the next token. */
-  Outputs after(List<String> prompt) {
+  /** Reads the beginning of a text, and predicts the next token. */
+  Outputs after(int[] ids) {
     Outputs outputs = new Outputs(new float[0], zeroState(1));
-    for (int id : lexicon.idsAfterLineEnd(prompt)) {
+    for (int id : ids) {
       outputs = predict(new int[] {id}, outputs.state());
     }
     return outputs;
@@ -143,7 +167,13 @@ public final class ExportedModel implements AutoCloseable {
    * @param kept the number of drawn tokens that the model keeps for the next call
    */
   Outputs afterOwn(int id, Outputs before, long drawn, int kept) {
-    Outputs outputs = predict(new int[] {id}, before.state());
+    float[] state = before.state().clone();
+    // Even among so few tokens, a repeated one would be a match, and repeat itself for ever.
+    long own = kept > Sampling.USUAL_REMEMBERED ? 0 : Math.min(kept, Math.min(drawn - 1, window));
+    for (int back = 1; back <= own; back++) {
+      state[stateSize - back] = state[stateSize - back] == id + 1 ? 0 : state[stateSize - back];
+    }
+    Outputs outputs = predict(new int[] {id}, state);
     if (kept < Math.min(drawn, window)) {
       outputs.state()[stateSize - 1 - kept] = 0;
     }

@@ -1,9 +1,8 @@
 package org.actornas.recurrent.inference;
 
 import java.util.Arrays;
-import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
-import org.actornas.recurrent.corpus.Vocabulary;
+import org.actornas.recurrent.cell.Copying;
 
 /**
  * The rules for drawing a token.
@@ -15,32 +14,20 @@ import org.actornas.recurrent.corpus.Vocabulary;
  * @param remembered how many of its own tokens a model can copy, besides the newest and its prompt
  */
 public record Sampling(double temperature, double topP, boolean allowsUnknown, int remembered) {
-  /** With more, a model soon repeats a phrase without end. */
-  public static final int USUAL_REMEMBERED = 2;
+  /** A model is trained to write with so few. With more, it soon repeats a phrase without end. */
+  public static final int USUAL_REMEMBERED = Copying.LAST - 1;
 
   public Sampling(double temperature, double topP, boolean allowsUnknown) {
     this(temperature, topP, allowsUnknown, USUAL_REMEMBERED);
   }
 
   /**
-   * Draws a token.
+   * Draws an index.
    *
-   * @param logProbabilities [V]
-   * @param forbidden further tokens that may not be drawn
-   * @throws ArithmeticException if no allowed token has a probability
+   * @throws ArithmeticException if none has a probability
    */
-  int draw(
-      float[] logProbabilities,
-      Vocabulary vocabulary,
-      IntPredicate forbidden,
-      RandomGenerator random) {
+  int draw(float[] logProbabilities, RandomGenerator random) {
     float[] allowed = logProbabilities.clone();
-    int unknown = allowsUnknown ? -1 : vocabulary.id(Vocabulary.UNKNOWN).orElse(-1);
-    for (int id = 0; id < allowed.length; id++) {
-      if (id == unknown || forbidden.test(id)) {
-        allowed[id] = Float.NEGATIVE_INFINITY;
-      }
-    }
     if (topP < 1 && temperature > 0) {
       keepNucleus(allowed);
     }

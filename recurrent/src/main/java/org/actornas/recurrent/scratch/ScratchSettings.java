@@ -89,10 +89,23 @@ public record ScratchSettings(
    *     perplexity; 0 for no limit. The count is reset when averaging starts
    * @param timeBudget the maximum time. When time runs out, the trainer cuts the epoch short and
    *     validates the weights
+   * @param decaysWithTime whether a falling learning rate reaches 0 by the end of that time
    */
-  public record Limits(int maxEpochs, int patience, Optional<Duration> timeBudget) {
+  public record Limits(
+      int maxEpochs, int patience, Optional<Duration> timeBudget, boolean decaysWithTime) {
     /** The limits of a training whose caller ends it. */
     public static final Limits NONE = new Limits(Integer.MAX_VALUE, 0, Optional.empty());
+
+    public Limits(int maxEpochs, int patience, Optional<Duration> timeBudget) {
+      this(maxEpochs, patience, timeBudget, false);
+    }
+
+    /** The share of the time that is left. */
+    double timeLeft(double seconds) {
+      return timeBudget
+          .map(budget -> Math.max(0, 1 - seconds * 1e9 / budget.toNanos()))
+          .orElse(1.0);
+    }
 
     boolean isOutOfTime(double seconds) {
       return timeBudget.filter(budget -> seconds >= budget.toNanos() / 1e9).isPresent();
@@ -153,7 +166,8 @@ public record ScratchSettings(
                 .orElse(regularization.dropouts()),
             regularization.penalties(),
             regularization.maxHiddenNorm(),
-            regularization.maxGradientNorm()),
+            regularization.maxGradientNorm(),
+            regularization.windowDropout()),
         Choice.LEARNING_RATE.in(chosen).map(Double::floatValue).map(descent::at).orElse(descent),
         limits,
         testStreams,

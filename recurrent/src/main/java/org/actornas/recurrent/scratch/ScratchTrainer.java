@@ -263,7 +263,7 @@ public final class ScratchTrainer implements AutoCloseable {
       if (progress.pass().tokens() > 0 && settings.limits().isOutOfTime(spent.getAsDouble())) {
         break;
       }
-      tokens += trainStep(listener);
+      tokens += trainStep(listener, spent);
       listener.step(progress.epoch(), (double) progress.pass().position() / training.length());
       if (progress.steps().taken() % REPORT_STEPS == 0) {
         listener.steps(progress.steps().taken(), progress.trainPerplexity());
@@ -275,15 +275,16 @@ public final class ScratchTrainer implements AutoCloseable {
   }
 
   /** Trains on one minibatch and returns the number of its tokens. */
-  private int trainStep(TrainingListener listener) {
+  private int trainStep(TrainingListener listener, DoubleSupplier spent) {
     int position = progress.pass().position();
     int steps = settings.sizes().steps();
-    Minibatch minibatch =
+    Minibatch whole =
         joint == null ? training.at(position, steps) : joint.minibatch(training, position, steps);
     long taken = progress.steps().taken();
     long updates = joint == null ? taken : joint.updates(taken);
+    Minibatch minibatch = whole.droppingWindows(settings.regularization().windowDropout(), updates);
     double warming = settings.method().warming(updates);
-    float rate = progress.learningRate() * (float) (warming * cooling.applyAsDouble(taken));
+    float rate = progress.learningRate() * (float) (warming * cooling(taken, spent));
     TrainingStep step =
         joint == null
             ? model.train(minibatch, carry, rate, updates)
@@ -303,6 +304,18 @@ public final class ScratchTrainer implements AutoCloseable {
       model.average(++previewed);
     }
     return minibatch.targets().length;
+  }
+
+  private double cooling(long step, DoubleSupplier seconds) {
+    double bySteps = cooling.applyAsDouble(step);
+    return settings.limits().decaysWithTime()
+        ? Math.min(
+            bySteps,
+            settings
+                .method()
+                .cooling(any -> settings.limits().timeLeft(seconds.getAsDouble()))
+                .applyAsDouble(step))
+        : bySteps;
   }
 
   /** Validates the weights, and keeps them if they are the best so far. */
@@ -378,9 +391,10 @@ public final class ScratchTrainer implements AutoCloseable {
                 before.trainPerplexity(), score.perplexity(), bestScore.perplexity()),
             before.learningRate()
                 * (float)
-                    cooling.applyAsDouble(
+                    cooling(
                         (long) before.epochsDone()
-                            * training.minibatchCount(settings.sizes().steps())),
+                            * training.minibatchCount(settings.sizes().steps()),
+                        before::secondsSpent),
             tokensPerSecond,
             before.averaging(),
             progress.secondsSpent()));
@@ -435,10 +449,14 @@ public final class ScratchTrainer implements AutoCloseable {
             settings.testStreams(),
             corpus.unigramPerplexity(Split.VALID),
             corpus.unknownWords(),
-            BitsPerByte.of(corpus, settings.testStreams(), bestScore, test)),
+            BitsPerByte.of(corpus, settings.testStreams(), bestScore, test),
+            corpus.repetition()),
         settings.seed(),
         progress.pass().position() > 0 ? progress.epoch() : progress.epochsDone(),
-        ended);
+        ended,
+        new TrainingLength(
+            progress.steps().taken(),
+            (double) progress.steps().taken() / training.minibatchCount(settings.sizes().steps())));
   }
 
   /** Whether the best weights fail to recover from a state that the validation split leads to. */

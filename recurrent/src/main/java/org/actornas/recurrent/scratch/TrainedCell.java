@@ -1,6 +1,7 @@
 package org.actornas.recurrent.scratch;
 
 import java.util.Optional;
+import org.actornas.protocol.status.Repetition;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.recurrent.corpus.Quality;
 import org.actornas.recurrent.scratch.model.CellShape;
@@ -23,7 +24,8 @@ public record TrainedCell(
     Scores scores,
     long seed,
     int epochs,
-    EndReason ended) {
+    EndReason ended,
+    TrainingLength length) {
 
   /**
    * The scores of the weights, with corpus statistics for context.
@@ -41,7 +43,8 @@ public record TrainedCell(
       int streams,
       double unigramPerplexity,
       UnknownWords unknownWords,
-      Optional<BitsPerByte> bits) {}
+      Optional<BitsPerByte> bits,
+      Repetition repetition) {}
 
   /** Rates the model by its validation perplexity. */
   public Quality quality() {

@@ -134,6 +134,13 @@ public final class TrainingCheckpoints {
     }
   }
 
+  /** Reads the hash of the corpus on which the newest intact checkpoint in a folder was trained. */
+  public static Optional<String> corpusIn(Path folder) throws IOException {
+    return new CheckpointFolder(folder, FORMAT)
+        .restore(parts -> parts.json(STATE, JSON, State.class).identity().corpus())
+        .map(Restored::value);
+  }
+
   private Checkpoint read(SavedParts parts) throws IOException {
     State state = parts.json(STATE, JSON, State.class);
     state.identity().requireSame(identity);

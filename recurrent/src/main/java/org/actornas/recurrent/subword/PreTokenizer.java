@@ -29,7 +29,9 @@ final class PreTokenizer {
     LETTER,
     DIGIT,
     MARK,
-    SPACE
+    SPACE,
+    /** The end of a document. No other text has a NUL. */
+    END
   }
 
   private PreTokenizer() {}
@@ -38,6 +40,9 @@ final class PreTokenizer {
   static int end(byte[] text, int start) {
     int at = beginsPiece(text, start) ? start + 1 : start;
     Kind kind = kind(text, at);
+    if (kind == Kind.END) {
+      return at + 1;
+    }
     int most = kind == Kind.SPACE ? MOST_SPACES : kind == Kind.DIGIT ? MOST_DIGITS : MOST_LETTERS;
     for (int count = 0; count < most && at < text.length && kind(text, at) == kind; count++) {
       if (kind == Kind.SPACE && beginsPiece(text, at)) {
@@ -59,7 +64,10 @@ final class PreTokenizer {
 
   /** Whether a byte is the space before a word, a number or punctuation. */
   private static boolean beginsPiece(byte[] text, int at) {
-    return text[at] == ' ' && at + 1 < text.length && kind(text, at + 1) != Kind.SPACE;
+    return text[at] == ' '
+        && at + 1 < text.length
+        && kind(text, at + 1) != Kind.SPACE
+        && kind(text, at + 1) != Kind.END;
   }
 
   private static Kind kind(byte[] text, int at) {
@@ -70,6 +78,8 @@ final class PreTokenizer {
       return Kind.SPACE;
     } else if (first >= '0' && first <= '9') {
       return Kind.DIGIT;
+    } else if (first == Subwords.END) {
+      return Kind.END;
     } else if (first <= 0xC2) { // up to U+00BF
       return Kind.MARK;
     } else if (first < 0xE0 || first >= 0xF0) {

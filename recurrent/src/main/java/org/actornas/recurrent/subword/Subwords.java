@@ -19,6 +19,12 @@ public final class Subwords {
   /** The most tokens, unless the user asks for more. */
   public static final int MOST = 32_000;
 
+  /** The token and the byte that end a document. */
+  public static final int END = 0;
+
+  /** Stands for {@link #END} in files and prompts, as it does for GPT-2. */
+  public static final String END_NAME = "<|endoftext|>";
+
   /** Bounds the memory for the tokens of pieces that have occurred before. */
   private static final int MOST_REMEMBERED = 1 << 18;
 
@@ -31,12 +37,24 @@ public final class Subwords {
   private static final char[] SYMBOLS = symbols();
 
   private final List<Merge> merges;
+  private final boolean endsDocuments;
   private final Map<Merge, Integer> tokenOfPair = new HashMap<>();
 
   /** The bytes of each token, one character each. */
   private final List<String> spellings = new ArrayList<>();
 
-  Subwords(List<Merge> merges) {
+  /**
+   * A way to spell a text that may go on.
+   *
+   * @param tokens spell the beginning of the text
+   * @param next the tokens that begin with the rest of it
+   * @param known the number of bytes of that rest
+   */
+  @SuppressWarnings("ArrayRecordComponent") // read-only by convention
+  public record Cover(int[] tokens, int[] next, int known) {}
+
+  Subwords(List<Merge> merges, boolean endsDocuments) {
+    this.endsDocuments = endsDocuments;
     this.merges = List.copyOf(merges);
     IntStream.range(0, BYTES).mapToObj(Character::toString).forEach(spellings::add);
     for (Merge merge : merges) {
@@ -53,7 +71,16 @@ public final class Subwords {
    * @param size the most tokens, at least {@link #BYTES}; 0 for {@link #MOST}
    */
   public static Subwords learn(byte[] text, int size) {
-    return new Subwords(MergeLearner.learn(text, size == 0 ? MOST : size));
+    return new Subwords(MergeLearner.learn(text, size == 0 ? MOST : size), false);
+  }
+
+  /** Returns these subwords for a text that has, or has not, the token {@link #END}. */
+  public Subwords endingDocuments(boolean ends) {
+    return new Subwords(merges, ends);
+  }
+
+  public boolean endsDocuments() {
+    return endsDocuments;
   }
 
   private static char[] symbols() {
@@ -72,7 +99,13 @@ public final class Subwords {
 
   /** The name of each token, by id. Names have no white space; a space is written as U+0120. */
   public List<String> names() {
-    return spellings.stream().map(Subwords::name).toList();
+    return IntStream.range(0, spellings.size())
+        .mapToObj(token -> isEnd(token) ? END_NAME : name(spellings.get(token)))
+        .toList();
+  }
+
+  public boolean isEnd(int token) {
+    return endsDocuments && token == END;
   }
 
   private static String name(String spelling) {
@@ -96,9 +129,9 @@ public final class Subwords {
     return (value & 0xC0) != 0x80;
   }
 
-  /** The number of bytes of a token. */
+  /** The number of bytes of a token. The end of a document has none. */
   public int length(int token) {
-    return spellings.get(token).length();
+    return isEnd(token) ? 0 : spellings.get(token).length();
   }
 
   /** Returns the bytes of some tokens. A token may begin or end inside a character. */
@@ -135,6 +168,40 @@ public final class Subwords {
       at = end;
     }
     return all.build().toArray();
+  }
+
+  /**
+   * Returns all ways in which the tokens of a longer text may begin with this one. They differ only
+   * in its last piece.
+   *
+   * @param text valid UTF-8, not empty
+   */
+  public List<Cover> covers(byte[] text) {
+    int start = 0;
+    for (int at = 0; at < text.length; at = PreTokenizer.end(text, at)) {
+      start = at;
+    }
+    int length = text.length - start;
+    String last = new String(text, start, length, StandardCharsets.ISO_8859_1);
+    int[] all = encode(text);
+    int[] before = Arrays.copyOf(all, all.length - merged(last).length);
+    List<Cover> covers = new ArrayList<>();
+    for (int cut = 0; cut < length; cut++) {
+      String rest = last.substring(cut);
+      int[] next =
+          IntStream.range(0, spellings.size())
+              .filter(token -> spellings.get(token).startsWith(rest))
+              .toArray();
+      int[] tokens =
+          cut == 0
+              ? before
+              : IntStream.concat(IntStream.of(before), IntStream.of(merged(last.substring(0, cut))))
+                  .toArray();
+      if (next.length > 0) {
+        covers.add(new Cover(tokens, next, rest.length()));
+      }
+    }
+    return covers;
   }
 
   /** Applies the merges to the bytes of a piece, in the order in which they were learned. */

@@ -24,7 +24,16 @@ public final class TokenizerFile {
   public static void write(Path file, Subwords subwords) throws IOException {
     ObjectNode root = JSON.createObjectNode().put("version", "1.0");
     root.putNull("truncation").putNull("padding").putNull("normalizer").putNull("post_processor");
-    root.putArray("added_tokens");
+    ArrayNode special = root.putArray("added_tokens");
+    if (subwords.endsDocuments()) {
+      ObjectNode end =
+          special
+              .addObject()
+              .put("id", Subwords.END)
+              .put("content", Subwords.END_NAME)
+              .put("special", true);
+      List.of("single_word", "lstrip", "rstrip", "normalized").forEach(key -> end.put(key, false));
+    }
     ArrayNode steps =
         root.putObject("pre_tokenizer").put("type", "Sequence").putArray("pretokenizers");
     ObjectNode split = steps.addObject().put("type", "Split");
@@ -78,6 +87,6 @@ public final class TokenizerFile {
       }
       merges.add(merge);
     }
-    return new Subwords(merges);
+    return new Subwords(merges, ids.has(Subwords.END_NAME));
   }
 }

@@ -97,6 +97,9 @@ public final class CellTraining {
           trainer.shape().parameters(),
           settings.limits().maxEpochs(),
           settings.seed());
+      if (restored.isEmpty()) {
+        plan.initial().ifPresent(trainer::inherit);
+      }
       resume(trainer, restored);
       EndReason reason = trainer.train(new Recorder(curves), checkpoints, stopRequested);
       if (reason == EndReason.STOPPED) {

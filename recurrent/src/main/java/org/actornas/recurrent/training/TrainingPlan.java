@@ -1,12 +1,14 @@
 package org.actornas.recurrent.training;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import org.actornas.checkpoint.Identity;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.TrainingCheckpoints;
+import org.actornas.recurrent.scratch.model.WeightSet;
 import org.actornas.tensorflow.SessionSettings;
 
 /**
@@ -18,6 +20,7 @@ import org.actornas.tensorflow.SessionSettings;
  * @param session the device and the threads
  * @param corpus the text to train on
  * @param conditions identifies the corpus and the settings
+ * @param initial trained weights to begin at; empty for random ones
  */
 public record TrainingPlan(
     Path directory,
@@ -26,7 +29,8 @@ public record TrainingPlan(
     ScratchSettings settings,
     SessionSettings session,
     Corpus corpus,
-    Identity conditions) {
+    Identity conditions,
+    Optional<WeightSet> initial) {
 
   /**
    * Returns the identity of the training run. A checkpoint can be resumed only if the identity

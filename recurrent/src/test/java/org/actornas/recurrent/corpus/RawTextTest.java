@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.ByteArrayOutputStream;
@@ -52,7 +53,7 @@ class RawTextTest {
   }
 
   private static Corpus load(Path path) {
-    return RawText.read(path, "text").tokenize(READING);
+    return RawText.read(path, READING).tokenize(READING);
   }
 
   private static String text(Corpus corpus, Split split) {
@@ -120,7 +121,7 @@ class RawTextTest {
   @Test
   void validation_and_test_stop_growing_with_the_text() throws IOException {
     RawText text =
-        RawText.read(file("long.txt", chapter("a line of a long text", 400_000)), "text");
+        RawText.read(file("long.txt", chapter("a line of a long text", 400_000)), READING);
 
     assertThat(List.of(text.bytes(Split.VALID), text.bytes(Split.TEST)))
         .allSatisfy(bytes -> assertThat(bytes).isCloseTo(256 << 10, within(1000)));
@@ -322,5 +323,37 @@ class RawTextTest {
     } else {
       assertThat(note.orElseThrow()).contains(loss, "--text");
     }
+  }
+
+  private void git(String where, String... arguments) throws Exception {
+    List<String> command = Stream.concat(Stream.of("git"), Stream.of(arguments)).toList();
+    assertThat(
+            new ProcessBuilder(command).directory(folder.resolve(where).toFile()).start().waitFor())
+        .isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "GIT,.notes/tracked.md build/tracked.md clone/own.txt new.md tracked.txt",
+    "GITIGNORE,new.md",
+    "ALL,.env .gitignore .notes/cache.md .notes/tracked.md build/made.md build/tracked.md clone/own.txt new.md output.txt tracked.txt"
+  })
+  void a_repository_gives_the_files_of_its_listing(Reading.Listing listing, String expected)
+      throws Exception {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/git")), "needs git");
+    for (String name :
+        ".env .notes/cache.md .notes/tracked.md build/made.md build/tracked.md clone/own.txt new.md output.txt tracked.txt"
+            .split(" ")) {
+      file(name, name);
+    }
+    file(".gitignore", "*.txt\nbuild/\n");
+    git("", "init");
+    git("clone", "init");
+    git("", "add", "-f", ".gitignore", ".notes/tracked.md", "build/tracked.md", "tracked.txt");
+
+    assertThat(
+            RawText.files(folder, new Reading(0, Reading.Tokens.SUBWORDS, "text", false, listing)))
+        .map(path -> folder.relativize(path).toString())
+        .containsExactly(expected.split(" "));
   }
 }

@@ -34,13 +34,13 @@ class SamplingTest {
   void top_p_keeps_the_fewest_tokens_that_reach_it_at_the_temperature(
       double topP, double temperature, String kept) {
     Vocabulary words = new Vocabulary(List.of("a", "b", "<unk>", "d"));
-    float[] logits = {(float) Math.log(0.1), (float) Math.log(0.6), 0, (float) Math.log(0.3)};
+    float[] logits = {
+      (float) Math.log(0.1), (float) Math.log(0.6), Float.NEGATIVE_INFINITY, (float) Math.log(0.3)
+    };
     Sampling sampling = new Sampling(temperature, topP, false);
     SplittableRandom random = new SplittableRandom(1);
 
-    assertThat(
-            Stream.generate(() -> words.word(sampling.draw(logits, words, any -> false, random)))
-                .limit(1000))
+    assertThat(Stream.generate(() -> words.word(sampling.draw(logits, random))).limit(1000))
         .containsOnly(kept.split(""));
   }
 }

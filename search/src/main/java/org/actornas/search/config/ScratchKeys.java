@@ -91,7 +91,8 @@ final class ScratchKeys {
                   real("from-scratch.activation-regularization", Range.NOT_NEGATIVE),
                   real("from-scratch.temporal-activation-regularization", Range.NOT_NEGATIVE)),
               real("from-scratch.max-hidden-norm", Range.POSITIVE),
-              real("from-scratch.max-gradient-norm", Range.POSITIVE)),
+              real("from-scratch.max-gradient-norm", Range.POSITIVE),
+              real("from-scratch.window-dropout", Range.BELOW_ONE)),
           record(
                   Descents.class,
                   choice("from-scratch.optimizer", Rule.class),
@@ -115,7 +116,8 @@ final class ScratchKeys {
               whole("from-scratch.epochs", 1),
               whole("from-scratch.patience", 0),
               duration("from-scratch.time-budget", Duration.ZERO)
-                  .as(budget -> Optional.of(budget).filter(time -> !time.isZero()))),
+                  .as(budget -> Optional.of(budget).filter(time -> !time.isZero())),
+              flag("from-scratch.decay-with-time")),
           whole("from-scratch.score-streams", 1, MAX_SIZE),
           anyWhole("run.seed"));
 

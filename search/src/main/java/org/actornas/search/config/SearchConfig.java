@@ -128,7 +128,10 @@ public record SearchConfig(
   /** The keys that say when a training run ends. A resumed training run may change their values. */
   private static final List<String> TRAINING_LIMITS =
       List.of(
-          "nas.from-scratch.epochs", "nas.from-scratch.patience", "nas.from-scratch.time-budget");
+          "nas.from-scratch.epochs",
+          "nas.from-scratch.patience",
+          "nas.from-scratch.time-budget",
+          "nas.from-scratch.decay-with-time");
 
   /** Whether no resumed search may change a key. */
   static boolean isFixed(String key) {
@@ -450,9 +453,10 @@ public record SearchConfig(
         node.cluster());
   }
 
-  /** Returns a copy that reads the text at another place. */
+  /** Returns a copy that reads the files of the text that were sent to another place. */
   public SearchConfig withText(Path path) {
-    return with(new ConfiguredCorpus(path.toString(), corpus.reading(), corpus.maxScored()));
+    return with(
+        new ConfiguredCorpus(path.toString(), corpus.reading().ofCopy(), corpus.maxScored()));
   }
 
   private SearchConfig with(Object... components) {
@@ -511,7 +515,12 @@ public record SearchConfig(
    */
   public Map<String, String> readingSettings() {
     return settings(
-        List.of("nas.corpus.tokens", "nas.corpus.text-field", "nas.corpus.max-scored-tokens"));
+        List.of(
+            "nas.corpus.tokens",
+            "nas.corpus.text-field",
+            "nas.corpus.documents",
+            "nas.corpus.files",
+            "nas.corpus.max-scored-tokens"));
   }
 
   /** The settings of some keys or groups of keys, keyed by name. */

@@ -100,7 +100,9 @@ final class SearchKeys {
                   "0 for all words, or at least 3: <eos>, <unk> and a word",
                   words -> words == 0 || words >= Vocabulary.LEAST),
               TOKENS,
-              Key.text("corpus.text-field", "the name of a JSON field", any -> true)),
+              Key.text("corpus.text-field", "the name of a JSON field", any -> true),
+              flag("corpus.documents"),
+              choice("corpus.files", Reading.Listing.class)),
           whole(
               "corpus.max-scored-tokens",
               "0 for no limit, or at least 1000",
@@ -164,7 +166,8 @@ final class SearchKeys {
               constant(0f),
               constant(0f)),
           real("regularization.max-hidden-norm", Range.POSITIVE),
-          real("regularization.max-gradient-norm", Range.POSITIVE));
+          real("regularization.max-gradient-norm", Range.POSITIVE),
+          constant(0f));
 
   private static final Setting<MemorySchedule> MEMORY =
       record(

@@ -339,7 +339,7 @@ public final class LifeCycle {
       Widening.prepare(run.path(), stored.settings(), now, files);
       run.write(Version.current(), now.config().run().seed(), text, files);
     } catch (IOException e) {
-      throw notResumable(run.path(), e);
+      throw notResumable(run.path(), now, e);
     }
   }
 
@@ -361,7 +361,7 @@ public final class LifeCycle {
     try {
       return SearchActors.Resources.open(parts, run, host);
     } catch (UnfitFilesException e) {
-      throw notResumable(run, e);
+      throw notResumable(run, parts, e);
     } catch (IOException e) {
       throw unwritable(run, e);
     }
@@ -375,9 +375,15 @@ public final class LifeCycle {
         e);
   }
 
-  private static SearchFailedException notResumable(Path run, IOException e) {
+  private static SearchFailedException notResumable(Path run, SearchParts parts, IOException e) {
     return new SearchFailedException(
-        Reason.FILES, "the run in %s cannot be resumed: %s".formatted(run, e.getMessage()), e);
+        Reason.FILES,
+        "the run in %s cannot be resumed: %s%s"
+            .formatted(
+                run,
+                e.getMessage(),
+                parts.workload().files().changesSince(run).map(". "::concat).orElse("")),
+        e);
   }
 
   private static ResolvedConfig here(ResolvedConfig config) {

@@ -187,6 +187,10 @@ public final class SettingNotes {
   private void addRecipe() {
     UnusedKeys.of(config)
         .forEach(unused -> idle(true, String.join(" ", unused.groups()), unused.condition()));
+    idle(
+        config.text().filter(text -> !text.reading().isRaw()).isPresent(),
+        "corpus.documents corpus.files",
+        "with --data, but only with --text");
     Sizing sizing = config.scratch().sizing();
     if (config.text().isPresent()
         && sizing.bound().isPresent()

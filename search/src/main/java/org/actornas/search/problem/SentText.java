@@ -126,7 +126,13 @@ public final class SentText {
     return in(RunFile.TEXT.in(run), config.settings())
         .filter(
             copy -> Files.exists(copy) && !Files.exists(Path.of(config.settings().corpus().path())))
-        .map(copy -> config.with("nas.corpus.path", copy.toAbsolutePath().normalize().toString()))
+        .map(
+            copy ->
+                config
+                    .with("nas.corpus.path", copy.toAbsolutePath().normalize().toString())
+                    .with(
+                        "nas.corpus.files",
+                        config.settings().corpus().reading().ofCopy().listing().label()))
         .orElse(config);
   }
 

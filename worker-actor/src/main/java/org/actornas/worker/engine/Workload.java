@@ -8,6 +8,7 @@ import org.actornas.protocol.transfer.FolderCopier;
 import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.runs.CorpusFacts;
+import org.actornas.runs.TextFiles;
 import org.actornas.tensorflow.SessionSettings;
 
 /** A {@link Problem} with its data loaded. Each node of a search has one. Thread-safe. */
@@ -48,7 +49,12 @@ public interface Workload {
     return corpus().map(CorpusFacts::hash).orElse("");
   }
 
-  /** The most serious doubt about the data. */
+  /** The files that have the data. */
+  default TextFiles files() {
+    return TextFiles.NONE;
+  }
+
+  /** The doubts about the data. */
   default Optional<String> warning() {
     return Optional.empty();
   }

@@ -11,7 +11,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
@@ -22,9 +21,11 @@ import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.inference.ExportedModel;
 import org.actornas.recurrent.inference.Sampling;
-import org.actornas.recurrent.inference.SentenceSampler;
 import org.actornas.recurrent.inference.TextSampler;
+import org.actornas.recurrent.inference.TextSampler.Request;
+import org.actornas.recurrent.inference.TextSampler.Unit;
 import org.actornas.recurrent.scratch.TrainedCell;
+import org.actornas.runs.json.JsonText;
 
 /**
  * Exports a trained cell for {@code nas}, NumPy, TensorFlow and PyTorch. Other programs can compute
@@ -33,6 +34,8 @@ import org.actornas.recurrent.scratch.TrainedCell;
 public final class BestCellFolder {
   /** The file with generated sentences, one per line. It is empty if the model generates none. */
   public static final String SAMPLES = RunFile.SAMPLES.fileName();
+
+  static final String WEIGHTS = "weights.npz";
 
   private static final int SAMPLE_COUNT = 5;
   private static final int SAMPLE_DRAWS = 20;
@@ -62,8 +65,13 @@ public final class BestCellFolder {
           new ArchitectureJson(cell, trained.shape().sizes().nodeForm()).text());
     }
     corpus.lexicon().write(folder);
+    if (corpus.lexicon().reading().isRaw()) {
+      Files.writeString(
+          folder.resolve(ExportedModel.SAMPLING_FILE),
+          JsonText.write(new ExportedModel.Defaults(SAMPLE_TEMPERATURE)) + "\n");
+    }
     try (OutputStream out =
-        new BufferedOutputStream(Files.newOutputStream(folder.resolve("weights.npz")))) {
+        new BufferedOutputStream(Files.newOutputStream(folder.resolve(WEIGHTS)))) {
       Npz.write(trained.weights(), out);
     }
     Map<String, int[]> data = PartModel.dataOf(trained.shape().sizes().parts(), corpus);
@@ -83,29 +91,27 @@ public final class BestCellFolder {
   private static List<String> samples(Path folder, Lexicon lexicon, long seed) {
     Sampling sampling = new Sampling(SAMPLE_TEMPERATURE, 1, false);
     try (ExportedModel model = ExportedModel.open(folder, lexicon)) {
-      if (lexicon.reading().isRaw()) {
-        return passage(new TextSampler(model, List.of(), sampling, new SplittableRandom(seed)));
-      }
-      int length = lexicon.hasCharacters() ? SAMPLE_CHARACTERS : SAMPLE_WORDS;
-      SentenceSampler sampler =
-          new SentenceSampler(model, List.of(), length, sampling, new SplittableRandom(seed));
-      return Stream.generate(sampler::next)
-          .limit(SAMPLE_DRAWS)
-          .sorted(Comparator.comparing(sentence -> !sentence.complete()))
-          .limit(SAMPLE_COUNT)
-          .map(SentenceSampler.Sentence::text)
-          .toList();
+      boolean isRaw = lexicon.reading().isRaw();
+      int length =
+          isRaw ? SAMPLE_SUBWORDS : lexicon.hasCharacters() ? SAMPLE_CHARACTERS : SAMPLE_WORDS;
+      TextSampler sampler =
+          new TextSampler(
+              model,
+              new Request(isRaw ? Unit.PASSAGE : Unit.SENTENCE, "", length, List.of()),
+              sampling,
+              new SplittableRandom(seed));
+      Stream<String> lines =
+          isRaw
+              ? sampler.next().added().lines().filter(line -> !line.isBlank())
+              : Stream.generate(sampler::next)
+                  .limit(SAMPLE_DRAWS)
+                  .sorted(Comparator.comparing(sentence -> !sentence.complete()))
+                  .map(TextSampler.Sample::added);
+      return lines.limit(SAMPLE_COUNT).toList();
     } catch (IOException | RuntimeException e) {
       // Examples are not worth losing a trained model. nas generate reports the cause.
       return List.of();
     }
-  }
-
-  /** Returns the first lines of a passage that are not blank. */
-  private static List<String> passage(TextSampler sampler) {
-    String text =
-        Stream.generate(sampler::next).limit(SAMPLE_SUBWORDS).collect(Collectors.joining());
-    return text.lines().filter(line -> !line.isBlank()).limit(SAMPLE_COUNT).toList();
   }
 
   private static String result(TrainedCell trained) throws IOException {

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import java.util.Optional;
+import org.actornas.protocol.status.Repetition;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.recurrent.scratch.BitsPerByte;
 import org.actornas.recurrent.scratch.TrainedCell;
+import org.actornas.recurrent.scratch.TrainingLength;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +39,21 @@ public record TrainingResult(
     boolean memory,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double validBitsPerByte,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double testBitsPerByte,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double gzipBitsPerByte) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double gzipBitsPerByte,
+    @Nullable Double repeatedTestShare,
+    @Nullable Long minibatches,
+    @Nullable Double passes) {
+  /** Empty for the files of earlier releases, like {@link #length}. */
+  public Optional<Repetition> repetition() {
+    return Optional.ofNullable(repeatedTestShare).map(Repetition::new);
+  }
+
+  public Optional<TrainingLength> length() {
+    return minibatches == null || passes == null
+        ? Optional.empty()
+        : Optional.of(new TrainingLength(minibatches, passes));
+  }
+
   /** Empty unless the text is raw. */
   public Optional<BitsPerByte> bits() {
     return BitsPerByte.ofStored(validBitsPerByte, testBitsPerByte, gzipBitsPerByte);
@@ -62,6 +78,9 @@ public record TrainingResult(
         trained.shape().sizes().memory(),
         scores.bits().map(BitsPerByte::valid).orElse(null),
         scores.bits().map(BitsPerByte::test).orElse(null),
-        scores.bits().map(BitsPerByte::gzip).orElse(null));
+        scores.bits().map(BitsPerByte::gzip).orElse(null),
+        scores.repetition().share(),
+        trained.length().minibatches(),
+        trained.length().passes());
   }
 }

@@ -34,7 +34,7 @@ public record WeightSet(Map<String, FloatArray> arrays) {
    *
    * @throws IllegalArgumentException on a mismatch. The message names the wrong array
    */
-  void requireShape(CellShape shape) {
+  public void requireShape(CellShape shape) {
     Map<String, int[]> expected = shape.weights();
     expected.forEach(
         (name, dimensions) -> {

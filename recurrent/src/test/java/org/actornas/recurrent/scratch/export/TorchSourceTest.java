@@ -13,8 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.CorpusFolder;
@@ -47,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TorchSourceTest {
   private static final String PYTHON = System.getenv().getOrDefault("NAS_PYTORCH", "");
   private static final String EACH_ACTIVATION = "0 0 1 0 3 1 2 2 0";
+  private static final String END = "<|endoftext|>";
   private static final float NO_LIMIT = Float.POSITIVE_INFINITY;
 
   /** A text on which the rules for reading disagree. */
@@ -78,14 +77,18 @@ class TorchSourceTest {
       library = tokenizers.Tokenizer.from_file("tokenizer.json")
       ids = library.encode(other).ids
       assert encode(other).tolist() == ids
-      assert library.decode(ids) == other and decode(encode(other)) == other
+      assert library.decode(ids, skip_special_tokens=False) == other and decode(encode(other)) == other
       model, rows = load(), encode(test)
       targets = rows[: len(rows) // 3 * 3].view(3, -1)[:, 1:].flatten().tolist()
       names = vocabulary()
-      bits = math.log2(perplexity(model, rows, 3)) * len(targets) / sum(len(names[i]) for i in targets)
+      bits = math.log2(perplexity(model, rows, 3)) * len(targets) / sum(len(names[i]) for i in targets if names[i] != "<|endoftext|>")
       greedy = generate(model, "ab \\u4e02", 20, temperature=0)
       assert generate(model, "ab \\u4e02", 20, top_p=1e-6) == greedy != generate(model, "ab \\u4e02", 20)
-      pathlib.Path("found.json").write_text(json.dumps({"ids": ids, "bits": bits, "greedy": greedy}))
+      prompts = ["", "ab \\u4e02", "ab ", "a\\r\\n  ", " ", "<|endoftext|>"]
+      written = {prompt: generate(model, prompt, 20, temperature=0) for prompt in prompts}
+      stop = written[""][5:7]
+      assert generate(model, "", 20, temperature=0, stop=stop) == written[""].partition(stop)[0]
+      pathlib.Path("found.json").write_text(json.dumps({"ids": ids, "bits": bits, "greedy": written}))
       """;
 
   @TempDir private Path dir;
@@ -144,8 +147,12 @@ class TorchSourceTest {
   void hugging_face_and_pytorch_agree_with_the_subwords_of_any_text(String architecture)
       throws Exception {
     assumeTrue(!PYTHON.isEmpty(), "NAS_PYTORCH names no Python with PyTorch");
-    Path book = Files.writeString(dir.resolve("book.txt"), "a" + AnyText.of(1, 2500));
-    Corpus corpus = RawText.read(book, "").tokenize(new Reading(600, Tokens.SUBWORDS, ""));
+    Path book =
+        Files.writeString(
+            dir.resolve("book.txt"), "a" + AnyText.of(1, 1250) + END + AnyText.of(3, 1250));
+    Reading reading =
+        new Reading(600, Tokens.SUBWORDS, "", architecture.contains("lookup"), Reading.Listing.GIT);
+    Corpus corpus = RawText.read(book, reading).tokenize(reading);
     CorpusFolder.write(dir, corpus);
     TrainedCell trained =
         BestCellFolderTest.trained(
@@ -155,26 +162,38 @@ class TorchSourceTest {
             7,
             NO_LIMIT);
     BestCellFolder.write(dir, trained, corpus);
-    Path other = Files.writeString(dir.resolve("other.txt"), "\0" + AnyText.of(2, 20_000));
+    Path other =
+        Files.writeString(
+            dir.resolve("other.txt"),
+            (reading.documents() ? "" : "\0") + "a " + END + "." + AnyText.of(2, 20_000));
 
     python("-c", SUBWORDS);
 
     JsonNode found = new JsonMapper().readTree(dir.resolve("found.json").toFile());
     assertThat(found.get("ids").valueStream().mapToInt(JsonNode::asInt).toArray())
-        .isEqualTo(corpus.lexicon().subwords().orElseThrow().encode(Files.readAllBytes(other)));
+        .isEqualTo(
+            corpus
+                .lexicon()
+                .subwords()
+                .orElseThrow()
+                .encode(corpus.lexicon().bytes(Files.readString(other))));
     assertThat(found.get("bits").asDouble())
         .isCloseTo(trained.scores().bits().orElseThrow().test(), withinPercentage(1e-3));
     try (ExportedModel model = ExportedModel.open(dir, corpus.lexicon())) {
-      TextSampler greedy =
-          new TextSampler(
-              model,
-              corpus.lexicon().promptTokens("ab 丂"),
-              new Sampling(0, 1, false),
-              new SplittableRandom(1));
-      assertThat(
-              greedy.prompt()
-                  + Stream.generate(greedy::next).limit(20).collect(Collectors.joining()))
-          .isEqualTo(found.get("greedy").asText());
+      assertThat(found.get("greedy").properties())
+          .hasSize(6)
+          .allSatisfy(
+              python -> {
+                TextSampler greedy =
+                    new TextSampler(
+                        model,
+                        new TextSampler.Request(
+                            TextSampler.Unit.PASSAGE, python.getKey(), 20, List.of()),
+                        new Sampling(0, 1, false),
+                        new SplittableRandom(1));
+                assertThat(greedy.prompt() + greedy.next().added())
+                    .isEqualTo(python.getValue().asText());
+              });
     }
   }
 

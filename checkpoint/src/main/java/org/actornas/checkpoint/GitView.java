@@ -1,4 +1,4 @@
-package org.actornas.programs.files;
+package org.actornas.checkpoint;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.actornas.checkpoint.GitIgnores;
 
 /**
  * What Git would take of a folder: the tracked files, and those that no rule ignores. If the
@@ -20,8 +19,11 @@ import org.actornas.checkpoint.GitIgnores;
  *
  * @param tracked the tracked files, and the folders that lead to them
  */
-record GitView(GitIgnores rules, Set<Path> tracked) {
-  static GitView of(Path folder) throws IOException {
+public record GitView(GitIgnores rules, Set<Path> tracked) {
+  /** The files that only serve Git. */
+  public static final Set<String> OWN_FILES = Set.of(".gitkeep", ".keep", ".gitignore");
+
+  public static GitView of(Path folder) throws IOException {
     Set<Path> tracked = new HashSet<>();
     for (String name : git(folder, "ls-files", "-z").split("\0")) {
       try {
@@ -72,11 +74,11 @@ record GitView(GitIgnores rules, Set<Path> tracked) {
   }
 
   /** A nested repository has only its own rules. */
-  GitView in(Path inner) throws IOException {
+  public GitView in(Path inner) throws IOException {
     return Files.exists(inner.resolve(".git")) ? of(inner) : new GitView(rules.in(inner), tracked);
   }
 
-  boolean tracks(Path path) {
+  public boolean tracks(Path path) {
     return tracked.contains(path);
   }
 }

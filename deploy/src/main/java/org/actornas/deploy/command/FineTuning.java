@@ -1,0 +1,184 @@
+package org.actornas.deploy.command;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.deploy.terminal.SuggestedCommand;
+import org.actornas.recurrent.TextRules;
+import org.actornas.recurrent.cell.Dropouts;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.corpus.Reading;
+import org.actornas.recurrent.corpus.Split;
+import org.actornas.recurrent.form.ArchitectureJson;
+import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.TrainingCheckpoints;
+import org.actornas.recurrent.scratch.export.BaseModel;
+import org.actornas.recurrent.scratch.model.SgdMethod;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.search.config.ResolvedConfig;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.search.text.FailureText;
+
+/**
+ * A training that goes on from the model of a run with another text. It has a folder of its own.
+ *
+ * @param corpus the other text, in the tokens of the model
+ */
+record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus) {
+  private static final String SCRATCH = "nas.from-scratch.";
+
+  /** The factor on the learning rate. At its first rate, a model overfits a short text at once. */
+  private static final float SLOWER = 0.3f;
+
+  /** Reads the model from which a run began; empty if it began from scratch. */
+  static Optional<BaseModel> baseOf(Path run, SearchConfig settings) throws CommandException {
+    try {
+      return BaseModel.of(run, settings.corpus().reading());
+    } catch (IOException e) {
+      throw unreadable(run, e);
+    }
+  }
+
+  /** Whether a configuration names another text than that of a run, and not just its new place. */
+  static boolean isWanted(Path run, SearchConfig settings)
+      throws CommandException, SearchFailedException {
+    Optional<String> hash = CorpusChecks.hashOfSearch(run);
+    try {
+      hash =
+          hash.isPresent()
+              ? hash
+              : TrainingCheckpoints.corpusIn(RunFile.TRAINING_CHECKPOINTS.in(run));
+    } catch (IOException e) {
+      hash = Optional.empty(); // the model can go on without its checkpoints
+    }
+    return Files.exists(RunFile.TRAINING_RESULT.in(run))
+        && !hash.equals(
+            Optional.of(
+                settings.corpus().load(baseOf(run, settings).map(BaseModel::lexicon)).hash()));
+  }
+
+  /** Says how to train with a text that is not that of a run. */
+  static String advice(Path run, SearchConfig settings) {
+    String option = settings.corpus().reading().isRaw() ? "--text" : "--data";
+    return Files.exists(RunFile.TRAINING_RESULT.in(run))
+        ? "To go on from the model's weights with this text, in a new folder: "
+            + SuggestedCommand.of("train", run.toString(), option, settings.corpus().path())
+        : "The run has no trained model yet. To train its architecture on this text: "
+            + SuggestedCommand.of(
+                "train", "--architecture", run.toString(), option, settings.corpus().path());
+  }
+
+  /**
+   * Checks that the model of a run can go on with these settings, and completes them. Writes
+   * nothing.
+   */
+  static FineTuning of(Path run, ResolvedConfig wanted, ArchitectureJson cell)
+      throws CommandException, SearchFailedException {
+    BaseModel base;
+    try {
+      base = BaseModel.read(RunFile.BEST.in(run), GivenRun.settings(run).corpus().reading());
+    } catch (IOException e) {
+      throw unreadable(run, e);
+    }
+    requireTokens(run, base.lexicon().reading(), wanted);
+    ResolvedConfig config =
+        withChoices(
+                wanted,
+                TrainingRun.settings(run, wanted.settings())
+                    .slowed(BaseModel.isIn(run) ? 1 : SLOWER))
+            .with("nas.run.text", "")
+            .with("nas.run.warm-start", "");
+    config =
+        unlessGiven(
+            config,
+            "nas.run.directory",
+            run.toAbsolutePath().normalize().resolveSibling("").toString());
+    config = unlessGiven(config, "nas.corpus.files", Reading.Listing.GIT.label());
+    Corpus corpus = config.settings().corpus().load(Optional.of(base.lexicon()));
+    ScratchSettings training = config.settings().scratch();
+    try {
+      base.weights().requireShape(training.shape(cell.architecture(), cell.nodeForm(), corpus));
+    } catch (IllegalArgumentException e) {
+      throw new CommandException(
+          ExitCode.CONFIGURATION,
+          "the model of %s has other sizes than these settings give: %s. Give the sizes with which it was trained. For other sizes, give --architecture %s in place of the run"
+              .formatted(run, e.getMessage(), run),
+          e);
+    }
+    int shortest = Math.min(corpus.tokens(Split.VALID).length, corpus.tokens(Split.TEST).length);
+    config =
+        unlessGiven(
+            config,
+            SCRATCH + "score-streams",
+            TextRules.scoreStreams(shortest, training.testStreams()));
+    return new FineTuning(base, config, corpus);
+  }
+
+  private static void requireTokens(Path run, Reading model, ResolvedConfig wanted)
+      throws CommandException {
+    if (model.tokens() != wanted.settings().corpus().reading().tokens()) {
+      throw new CommandException(
+          ExitCode.CORPUS,
+          "the model of %s reads %s, so name the other text with %s, and do not set corpus.tokens"
+              .formatted(run, model.tokens().label(), model.isRaw() ? "--text" : "--data"));
+    }
+    String size = "nas.corpus.vocabulary.max-size";
+    if (isGiven(wanted, size)) {
+      throw new CommandException(
+          ExitCode.CONFIGURATION,
+          "the model of %s keeps its vocabulary, but %s asks for another one. For that, give --architecture %s in place of the run"
+              .formatted(run, wanted.source(size), run));
+    }
+  }
+
+  /** Writes the values that differ from those of the first run's configuration into the keys. */
+  private static ResolvedConfig withChoices(ResolvedConfig wanted, ScratchSettings chosen) {
+    ResolvedConfig config = wanted;
+    if (!chosen.sizing().equals(wanted.settings().scratch().sizing())) {
+      config = config.with(SCRATCH + "embedding-size", chosen.sizing().embedding());
+    }
+    Dropouts rates = chosen.regularization().dropouts();
+    for (Map.Entry<String, Float> key :
+        Map.of(
+                chosen.method() instanceof SgdMethod
+                    ? "learning-rate.initial"
+                    : "adamw.learning-rate",
+                chosen.descent().learningRate(),
+                "dropout.embedding",
+                rates.embedding(),
+                "dropout.input",
+                rates.input(),
+                "dropout.state",
+                rates.state(),
+                "dropout.output",
+                rates.output())
+            .entrySet()) {
+      config =
+          unlessGiven(
+              config,
+              SCRATCH + key.getKey(),
+              new BigDecimal(key.getValue()).round(new MathContext(4)).doubleValue());
+    }
+    return config;
+  }
+
+  private static ResolvedConfig unlessGiven(ResolvedConfig config, String key, Object value) {
+    return isGiven(config, key) ? config : config.with(key, value);
+  }
+
+  private static boolean isGiven(ResolvedConfig config, String key) {
+    return config.source(key).startsWith("--");
+  }
+
+  private static CommandException unreadable(Path run, IOException e) {
+    return new CommandException(
+        ExitCode.UNREADABLE_RUN,
+        "the model of %s can't be read: %s".formatted(run, FailureText.of(e)),
+        e);
+  }
+}
