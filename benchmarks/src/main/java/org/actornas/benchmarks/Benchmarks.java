@@ -53,7 +53,7 @@ public final class Benchmarks implements Callable<Integer> {
       paramLabel = "PART",
       description =
           "Parts to measure: step, profile, controller, actors, transfer, checkpoint, idle,"
-              + " scaling, snapshot, ranking, gains, race, search, lookup, demo; one_stage, which needs 7z and zpaq; links, which needs iproute2"
+              + " scaling, snapshot, ranking, gains, race, search, lookup, demo, writing; one_stage, which needs 7z and zpaq; links, which needs iproute2"
               + " and network namespaces; pytorch, copying and worth, which need PyTorch; subwords, which needs tokenizers; release, which needs"
               + " --against; optuna, conditions and held_out, which need Optuna; supernet_overhead, supernet_memory,"
               + " supernet_nodes, supernet_optuna and shrink, which need PyTorch. Default: those that need nothing.")
@@ -99,8 +99,9 @@ public final class Benchmarks implements Callable<Integer> {
       names = "--texts",
       arity = "1..*",
       paramLabel = "PATH",
-      description = "Files or folders for one_stage, lookup and worth. Default: the demo's text.")
-  private List<String> texts = Part.WORTH.variants();
+      description =
+          "Files or folders for one_stage, lookup, worth and writing. Default: the demo's text, and for writing a generated log.")
+  private List<String> texts = List.of();
 
   @Option(
       names = "--against",
@@ -247,7 +248,8 @@ public final class Benchmarks implements Callable<Integer> {
   private List<String> variants(Part part) {
     if (part == Part.STEP || part == Part.PYTORCH) {
       return sizes;
-    } else if (part == Part.WORTH || part == Part.ONE_STAGE || part == Part.LOOKUP) {
+    } else if (!texts.isEmpty()
+        && Set.of(Part.WORTH, Part.ONE_STAGE, Part.LOOKUP, Part.WRITING).contains(part)) {
       return texts;
     }
     return part.variants();

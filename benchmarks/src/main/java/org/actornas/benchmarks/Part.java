@@ -14,6 +14,7 @@ import org.actornas.benchmarks.demo.GainsProcess;
 import org.actornas.benchmarks.demo.OneStageProcess;
 import org.actornas.benchmarks.demo.SubwordsProcess;
 import org.actornas.benchmarks.demo.WorthProcess;
+import org.actornas.benchmarks.demo.WritingProcess;
 import org.actornas.benchmarks.harness.ForkedJvm;
 import org.actornas.benchmarks.harness.Result;
 import org.actornas.benchmarks.ranking.RaceProcess;
@@ -49,6 +50,7 @@ enum Part {
   RANKING,
   DEMO,
   ONE_STAGE,
+  WRITING,
   WORTH,
   GAINS,
   SUBWORDS,
@@ -88,6 +90,7 @@ enum Part {
       case SCALING -> List.of("4");
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
       case WORTH, ONE_STAGE, LOOKUP -> List.of(ConfiguredCorpus.GLOSSES);
+      case WRITING -> List.of(WritingProcess.LOG);
       case GAINS -> List.of("2");
       case RACE -> List.of("enas-memory 1", "enas-memory 2", "enas 3", "random 4");
       case SEARCH,
@@ -160,6 +163,7 @@ enum Part {
       case LOOKUP -> LookupProcess.measure(variant, rounds);
       case DEMO -> OneStageProcess.measureDemo(directory);
       case ONE_STAGE -> OneStageProcess.measure(variant, directory);
+      case WRITING -> WritingProcess.measure(variant, directory);
       case WORTH -> WorthProcess.measure(variant, directory);
       case GAINS -> GainsProcess.measure(Integer.parseInt(variant), directory);
       case SUBWORDS -> SubwordsProcess.measure();

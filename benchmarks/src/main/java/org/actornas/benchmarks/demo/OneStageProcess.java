@@ -124,12 +124,17 @@ public final class OneStageProcess {
         .settings();
   }
 
-  /** Runs the demo with each seed, and once with the recipe parts. */
+  /**
+   * Runs the demo with each seed and judges what it writes. Also runs it once with the recipe
+   * parts.
+   */
   public static List<Result> measureDemo(Path directory) throws IOException, InterruptedException {
     Path runs = Files.createTempDirectory(directory, "demo-");
     List<Result> results = new ArrayList<>(List.of(demo(runs, "parts", SEEDS.get(0))));
     for (int seed : SEEDS) {
       results.add(demo(runs, "one-stage", seed));
+      results.addAll(
+          WritingProcess.judge("the demo, seed " + seed, runs.resolve("one-stage-" + seed)));
     }
     return results;
   }
