@@ -15,7 +15,6 @@ import java.util.Optional;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.protocol.status.Repetition;
 import org.actornas.protocol.status.UnknownWords;
 
 /**

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -61,9 +62,7 @@ public record TextFiles(Path text, List<Path> files) {
       try (InputStream in = new CheckedInputStream(Files.newInputStream(file), sum)) {
         in.transferTo(OutputStream.nullOutputStream());
       }
-      checksums.put(
-          String.valueOf(file.equals(text) ? file.getFileName() : text.relativize(file)),
-          "%08x".formatted(sum.getValue()));
+      checksums.put(name(file), "%08x".formatted(sum.getValue()));
     }
     return checksums;
   }
@@ -74,15 +73,44 @@ public record TextFiles(Path text, List<Path> files) {
    */
   public Optional<String> changesSince(Path run) {
     try {
-      Map<String, String> before = new TreeMap<>();
-      JsonText.readFile(RunFile.TEXT_FILES.in(run), Stored.class).stream()
-          .flatMap(stored -> stored.files().stream())
-          .filter(Objects::nonNull)
-          .forEach(one -> before.put(one.name(), one.crc32()));
+      Map<String, String> before = read(run);
       return before.isEmpty() ? Optional.empty() : changes(before, checksums());
     } catch (IOException e) {
       return Optional.empty(); // the caller still says that the text is another one
     }
+  }
+
+  /** Reads the checksum of each file of a folder's record, by name; empty if it has no record. */
+  public static Map<String, String> read(Path run) throws IOException {
+    Map<String, String> checksums = new TreeMap<>();
+    JsonText.readFile(RunFile.TEXT_FILES.in(run), Stored.class).stream()
+        .flatMap(stored -> stored.files().stream())
+        .filter(Objects::nonNull)
+        .forEach(one -> checksums.put(one.name(), one.crc32()));
+    return checksums;
+  }
+
+  /**
+   * Returns the files that a run has had too.
+   *
+   * @param byName whether a file that has changed counts
+   */
+  public TextFiles sharedWith(Path run, boolean byName) throws IOException {
+    Map<String, String> before = read(run);
+    Set<String> known = Set.copyOf(before.values());
+    Map<String, String> now = checksums();
+    return new TextFiles(
+        text,
+        files.stream()
+            .filter(
+                file ->
+                    known.contains(now.get(name(file)))
+                        || (byName && before.containsKey(name(file))))
+            .toList());
+  }
+
+  private String name(Path file) {
+    return String.valueOf(file.equals(text) ? file.getFileName() : text.relativize(file));
   }
 
   private static Optional<String> changes(Map<String, String> before, Map<String, String> now) {

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.recurrent.TextRules;
@@ -20,6 +22,7 @@ import org.actornas.recurrent.scratch.TrainingCheckpoints;
 import org.actornas.recurrent.scratch.export.BaseModel;
 import org.actornas.recurrent.scratch.model.SgdMethod;
 import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.TextFiles;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.FailureText;
@@ -28,8 +31,9 @@ import org.actornas.search.text.FailureText;
  * A training that goes on from the model of a run with another text. It has a folder of its own.
  *
  * @param corpus the other text, in the tokens of the model
+ * @param seen its files that the first text has had too
  */
-record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus) {
+record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus, TextFiles seen) {
   private static final String SCRATCH = "nas.from-scratch.";
 
   /** The factor on the learning rate. At its first rate, a model overfits a short text at once. */
@@ -116,7 +120,19 @@ record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus) {
             config,
             SCRATCH + "score-streams",
             TextRules.scoreStreams(shortest, training.testStreams()));
-    return new FineTuning(base, config, corpus);
+    boolean isSamePlace =
+        config.settings().corpus().path().equals(GivenRun.settings(run).corpus().path());
+    try {
+      return new FineTuning(base, config, corpus, corpus.files().sharedWith(run, isSamePlace));
+    } catch (IOException e) {
+      throw unreadable(run, e);
+    }
+  }
+
+  /** Puts the first model into the new run. */
+  void write(Path run) throws IOException {
+    base.write(run);
+    seen.write(RunFile.BASE.in(run), FileChanges.unfenced());
   }
 
   private static void requireTokens(Path run, Reading model, ResolvedConfig wanted)
@@ -128,7 +144,7 @@ record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus) {
               .formatted(run, model.tokens().label(), model.isRaw() ? "--text" : "--data"));
     }
     String size = "nas.corpus.vocabulary.max-size";
-    if (isGiven(wanted, size)) {
+    if (wanted.source(size).startsWith("--")) {
       throw new CommandException(
           ExitCode.CONFIGURATION,
           "the model of %s keeps its vocabulary, but %s asks for another one. For that, give --architecture %s in place of the run"
@@ -171,8 +187,11 @@ record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus) {
     return isGiven(config, key) ? config : config.with(key, value);
   }
 
+  /** Whether an option or a file of this command sets a key. */
   private static boolean isGiven(ResolvedConfig config, String key) {
-    return config.source(key).startsWith("--");
+    return !config.isDefault(key)
+        && Stream.of(RunFile.CONFIG.fileName(), "added-keys.conf", ResolvedConfig.MACHINE)
+            .noneMatch(config.source(key)::contains);
   }
 
   private static CommandException unreadable(Path run, IOException e) {

@@ -139,7 +139,7 @@ final class ResumeCommand implements Callable<Integer> {
     List<String> arguments =
         new ArrayList<>(
             Run.isTraining(folder)
-                ? List.of("train", "--run=" + folder)
+                ? List.of("train", "--run=" + folder, "--same-text")
                 : List.of("run", "--resume=" + folder));
     arguments.addAll(changes);
     arguments.addAll(options);

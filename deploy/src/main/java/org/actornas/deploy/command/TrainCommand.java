@@ -119,6 +119,10 @@ final class TrainCommand implements Callable<Integer> {
   @Option(names = "--strategy", hidden = true)
   private @Nullable String strategy;
 
+  /** With {@code nas resume}, a text is always that of the run at a new place. */
+  @Option(names = "--same-text", hidden = true)
+  private boolean hasSameText;
+
   private final TerminalProbe probe = TerminalProbe.ofThisProcess();
 
   /** This field is volatile, because other threads write log lines to the screen. */
@@ -173,6 +177,7 @@ final class TrainCommand implements Callable<Integer> {
     if (isBest()
         && run != null
         && config.namesText()
+        && !hasSameText
         && FineTuning.isWanted(run, wanted.settings())) {
       assignment = fineTuning(run, here(wanted, false));
     } else if (isBest() && run != null && showsEarlierResult(run, wanted)) {
@@ -326,7 +331,7 @@ final class TrainCommand implements Callable<Integer> {
     log(
         "the model of %s goes on from its weights with %s, and %1$s stays as it is"
             .formatted(run, next.corpus().name()));
-    return inOwnFolder(next.config(), cell, next.corpus(), Optional.of(next.base()));
+    return inOwnFolder(next.config(), cell, next.corpus(), Optional.of(next));
   }
 
   private static void requireFit(SearchConfig settings, ArchitectureJson cell, Corpus corpus)
@@ -340,8 +345,9 @@ final class TrainCommand implements Callable<Integer> {
 
   /** Finds the folder in which the same command has begun this training, or creates one. */
   private Assignment inOwnFolder(
-      ResolvedConfig resolved, ArchitectureJson cell, Corpus corpus, Optional<BaseModel> base)
+      ResolvedConfig resolved, ArchitectureJson cell, Corpus corpus, Optional<FineTuning> origin)
       throws CommandException, SearchFailedException {
+    Optional<BaseModel> base = origin.map(FineTuning::base);
     SearchConfig settings = resolved.settings();
     requireFit(settings, cell, corpus);
     SearchConfig.Run named = settings.run();
@@ -355,7 +361,7 @@ final class TrainCommand implements Callable<Integer> {
     }
     RunDirectory created = RunDirectory.create(resolved, "train");
     Assignment assignment = new Assignment(created.path(), cell, settings, corpus, base);
-    write(assignment);
+    write(assignment, origin);
     log("run " + created.id() + " in " + created.path());
     return assignment;
   }
@@ -398,11 +404,12 @@ final class TrainCommand implements Callable<Integer> {
   }
 
   /** Writes what {@code nas train --run} needs to resume the training. The cell comes last. */
-  private static void write(Assignment assignment) throws CommandException {
+  private static void write(Assignment assignment, Optional<FineTuning> origin)
+      throws CommandException {
     Path run = assignment.directory();
     try {
-      if (assignment.base().isPresent()) {
-        assignment.base().get().write(run);
+      if (origin.isPresent()) {
+        origin.get().write(run);
       }
       assignment.corpus().files().write(run, FileChanges.unfenced());
       Files.createDirectories(RunFile.BEST.in(run));
@@ -423,8 +430,7 @@ final class TrainCommand implements Callable<Integer> {
             TrainingRun.settings(assignment.directory(), config),
             config.session(config.workers().device(0)),
             assignment.corpus(),
-            config.trainingOf(assignment.corpus().hash()),
-            assignment.base().map(BaseModel::weights));
+            config.trainingOf(assignment.corpus().hash()));
     TrainingScreen rows =
         new TrainingScreen(
             out,
@@ -438,7 +444,13 @@ final class TrainCommand implements Callable<Integer> {
       Optional<TrainedCell> trained;
       try {
         screen = rows;
-        trained = new CellTraining(plan, listener(rows, time), stopRequested).run();
+        trained =
+            new CellTraining(
+                    plan,
+                    assignment.base().map(BaseModel::weights),
+                    listener(rows, time),
+                    stopRequested)
+                .run();
       } finally {
         rows.end();
       }

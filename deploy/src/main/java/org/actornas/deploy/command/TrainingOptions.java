@@ -53,8 +53,12 @@ final class TrainingOptions extends SourceOptions {
     return sources;
   }
 
-  /** Rejects a length in the unit that the training does not count. */
+  /** Rejects a length without a unit, or in one that the training does not count. */
   void requireUnit(boolean isSupernet) throws CommandException {
+    if (time != null && time.strip().matches("[\\d.]+")) {
+      throw new CommandException(
+          ExitCode.USAGE, "--time is %s. It needs a unit, as in 90s or 5m".formatted(time));
+    }
     if (isSupernet && time != null) {
       throw new CommandException(
           ExitCode.USAGE, "--time is for a recurrent cell. A supernet takes --minibatches");

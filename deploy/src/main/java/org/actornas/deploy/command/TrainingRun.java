@@ -59,9 +59,12 @@ final class TrainingRun {
 
   /** The weights at which the model of a run has begun. */
   static Origin origin(Path run) {
-    return BaseModel.isIn(run)
-        ? Origin.OTHER_MODEL
-        : hasKeptWeights(run) ? Origin.SHARED_WEIGHTS : Origin.RANDOM;
+    if (BaseModel.isIn(run)) {
+      return Files.exists(RunFile.TEXT_FILES.in(RunFile.BASE.in(run)))
+          ? Origin.MODEL_OF_SAME_FILES
+          : Origin.OTHER_MODEL;
+    }
+    return hasKeptWeights(run) ? Origin.SHARED_WEIGHTS : Origin.RANDOM;
   }
 
   private static boolean hasKeptWeights(Path run) {

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.status.Remedy;
-import org.actornas.protocol.status.Repetition;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.recurrent.corpus.Quality;
 import org.actornas.recurrent.form.PartKind;
@@ -21,6 +20,7 @@ import org.actornas.recurrent.scratch.EndReason;
 import org.actornas.recurrent.scratch.ScratchSettings.Limits;
 import org.actornas.recurrent.scratch.TrainingLength;
 import org.actornas.recurrent.scratch.export.TrainingResult;
+import org.actornas.runs.Repetition;
 
 /**
  * The result of a training run, as text.
@@ -35,7 +35,9 @@ public record TrainingSummary(
   public enum Origin {
     RANDOM,
     SHARED_WEIGHTS,
-    OTHER_MODEL
+    OTHER_MODEL,
+    /** Another model, whose text has shared a file with this one. */
+    MODEL_OF_SAME_FILES
   }
 
   public static final String CONTAINS_TEXT =
@@ -109,6 +111,9 @@ public record TrainingSummary(
     return Stream.of(
             Optional.of(CONTAINS_TEXT).filter(any -> cell.parts().size(PartKind.LOOKUP) > 0),
             quality().or(this::shortness),
+            Optional.of(
+                    "The first model has trained on a part of this text, which may now be in the validation and test splits. So the scores are too good.")
+                .filter(any -> origin == Origin.MODEL_OF_SAME_FILES),
             result.repetition().flatMap(Repetition::warning),
             Optional.ofNullable(result.unknownWords()).flatMap(UnknownWords::warning))
         .flatMap(Optional::stream)
@@ -119,7 +124,7 @@ public record TrainingSummary(
   private Optional<String> shortness() {
     return result
         .length()
-        .filter(any -> origin != Origin.OTHER_MODEL)
+        .filter(any -> origin == Origin.RANDOM || origin == Origin.SHARED_WEIGHTS)
         .flatMap(TrainingLength::doubt)
         .map(doubt -> doubt + " " + longer());
   }

@@ -59,7 +59,9 @@ class GivenTextsTest {
 
     assertThat(List.of(words.code(), characters.code())).containsOnly(0);
     assertThat(words.err()).startsWith("warning: ").contains("--set corpus.tokens=characters");
-    assertThat(characters.err()).isEmpty();
+    assertThat(characters.err())
+        .startsWith("warning: Of the test split, 100.0 % repeats")
+        .hasLineCount(1);
     assertThat(folder.toFile().listFiles()).containsExactly(text.toFile());
   }
 

@@ -262,7 +262,8 @@ class WritingTest {
     assertThat(bits(two, first)).as("it has not forgotten the first text yet").isLessThan(1);
     Files.move(sequel, folder.resolve("moved.txt"));
     assertThat(nas("train", two, "--text", folder.resolve("moved.txt"), "--epochs=20").out())
-        .contains(two.resolve("best").toString());
+        .contains(two.resolve("best").toString())
+        .doesNotContain("The first model");
 
     assertThat(written(two, "--prompt=The king", "--temperature=0"))
         .startsWith("The king greeted the");
@@ -286,6 +287,7 @@ class WritingTest {
                 "--set=from-scratch.adamw.learning-rate=0.1")
             .out();
 
+    assertThat(tried("train", book, "--text", sequel, "--time=300").err()).contains("needs a unit");
     assertThat(rows).contains("cut short by from-scratch.time-budget = 2 s");
     List<Double> rates =
         rows.lines()
@@ -307,7 +309,8 @@ class WritingTest {
   }
 
   @Test
-  void changed_files_are_named(@TempDir Path folder) throws IOException {
+  void changed_files_are_named_and_going_on_with_them_is_doubted(@TempDir Path folder)
+      throws IOException {
     for (int chapter = 1; chapter <= 3; chapter++) {
       Files.writeString(folder.resolve(chapter + ".txt"), story(chapter, 300, "met", "\n"));
     }
@@ -341,5 +344,9 @@ class WritingTest {
             ended ->
                 assertThat(ended.err())
                     .contains("1 changed (1.txt); 1 new (4.txt); 1 missing (3.txt)."));
+    assertThat(tried("resume", training, "--text", folder, "--epochs=2").err())
+        .contains("1 changed");
+    assertThat(nas("train", training, "--text", folder).out())
+        .contains("The first model has trained on a part of this text");
   }
 }

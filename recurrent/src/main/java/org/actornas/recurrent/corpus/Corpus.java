@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import org.actornas.checkpoint.Sha256;
-import org.actornas.protocol.status.Repetition;
 import org.actornas.protocol.status.UnknownWords;
+import org.actornas.runs.Repetition;
 import org.actornas.runs.TextFiles;
 import org.jspecify.annotations.Nullable;
 

@@ -30,23 +30,44 @@ final class Documents {
     return length == text.length ? text : Arrays.copyOf(text, length);
   }
 
+  /** Drops the line ends after each end, because a file often has the end on a line of its own. */
+  static byte[] withoutLeadingLineEnds(byte[] text) {
+    int length = 0;
+    for (byte next : text) {
+      if (length == 0 || text[length - 1] != Subwords.END || !isLineEnd(next)) {
+        text[length++] = next;
+      }
+    }
+    return length == text.length ? text : Arrays.copyOf(text, length);
+  }
+
+  private static boolean isLineEnd(byte value) {
+    return value == '\n' || value == '\r';
+  }
+
   static byte[] written(byte[] text) {
     return new String(text, StandardCharsets.ISO_8859_1)
         .replace(END, Subwords.END_NAME)
         .getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  /** Returns a text that ends as a document does: with a line end and then its end. */
-  static byte[] ended(byte[] text) {
-    byte last = text[text.length - 1];
-    if (last == Subwords.END) {
-      return text;
+  /**
+   * Returns the text of a file as a document: without leading line ends, and with a line end and an
+   * end.
+   */
+  static byte[] of(byte[] file) {
+    int from = 0;
+    while (from < file.length - 1 && isLineEnd(file[from])) {
+      from++;
     }
-    boolean endsLine = last == '\n' || last == '\r';
-    byte[] longer = Arrays.copyOf(text, text.length + (endsLine ? 1 : 2));
-    longer[text.length] = '\n';
-    longer[longer.length - 1] = Subwords.END;
-    return longer;
+    byte last = file[file.length - 1];
+    int added = last == Subwords.END ? 0 : isLineEnd(last) ? 1 : 2;
+    byte[] text = Arrays.copyOfRange(file, from, file.length + added);
+    if (added == 2) {
+      text[text.length - 2] = '\n';
+    }
+    text[text.length - 1] = Subwords.END;
+    return text;
   }
 
   static int count(byte[] text) {

@@ -42,12 +42,14 @@ final class JsonRecords {
   private final String name;
   private final String field;
   private final String option;
+  private final boolean readsMessages;
 
   /**
    * @param name the name of the file, for error messages
    * @param option the option that names the field, for error messages
    */
-  JsonRecords(String name, String field, String option) {
+  JsonRecords(String name, String field, String option, boolean readsMessages) {
+    this.readsMessages = readsMessages;
     this.name = name;
     this.field = field;
     this.option = option;
@@ -140,7 +142,8 @@ final class JsonRecords {
       boolean isString = json.nextToken() == JsonToken.VALUE_STRING;
       if (key.equals(field) && isString) {
         text = json.getText();
-      } else if ((key.equals(field) || key.equals(Conversation.FIELD))
+      } else if (readsMessages
+          && (key.equals(field) || key.equals(Conversation.FIELD))
           && json.hasToken(JsonToken.START_ARRAY)) {
         JsonNode list = JSON.readTree(json);
         if (key.equals(field) && !list.path(0).isObject()) {

@@ -43,7 +43,7 @@ final class RawFile {
     boolean hasRecords = isJsonLines(file) || JSON.matcher(file.toString()).matches();
     byte[] text;
     try {
-      text = read(file, hasRecords, reading, option);
+      text = read(file, hasRecords, reading.listing(Reading.Listing.ALL), option);
     } catch (TextFile.UndecodableException e) {
       throw new CorpusException(e.getMessage() + ".", e);
     } catch (IOException e) {
@@ -81,14 +81,20 @@ final class RawFile {
             if (field.isEmpty()) {
               characters.transferTo(text);
             } else {
-              new JsonRecords(file.toString(), field, option)
+              new JsonRecords(
+                      file.toString(),
+                      field,
+                      option,
+                      reading.listing() != Reading.Listing.GITIGNORE)
                   .read(
                       characters,
                       record -> text.append(ended(record.replace('\0', ' '), reading.documents())));
             }
           });
     }
-    return reading.documents() ? Documents.read(bytes.toByteArray()) : bytes.toByteArray();
+    return reading.documents()
+        ? Documents.withoutLeadingLineEnds(Documents.read(bytes.toByteArray()))
+        : bytes.toByteArray();
   }
 
   private static String ended(String record, boolean isDocument) {

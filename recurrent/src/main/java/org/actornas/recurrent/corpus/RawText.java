@@ -154,7 +154,7 @@ public final class RawText {
   /** Turns all splits into given subwords. */
   public Corpus tokenize(Reading reading, Subwords given) {
     int documents = splits.stream().mapToInt(Documents::count).sum();
-    Subwords subwords = given.endingDocuments(documents > 0);
+    Subwords subwords = given.endingDocuments(documents > 0 || given.endsDocuments());
     List<Corpus.Part> parts =
         Stream.of(Split.values())
             .map(

@@ -21,7 +21,7 @@ public record Reading(
     GIT,
     /**
      * The files that are neither hidden nor ignored by a rule of the repository, whether tracked or
-     * not.
+     * not. Files of conversations are left out. Stored runs depend on these rules.
      */
     GITIGNORE,
     /** All files outside {@code .git}. */
@@ -51,9 +51,11 @@ public record Reading(
 
   /** The rules for a copy that has only the files which these rules have chosen. */
   public Reading ofCopy() {
-    return listing == Listing.GIT
-        ? new Reading(maxVocabulary, tokens, textField, documents, Listing.ALL)
-        : this;
+    return listing == Listing.GIT ? listing(Listing.ALL) : this;
+  }
+
+  Reading listing(Listing other) {
+    return new Reading(maxVocabulary, tokens, textField, documents, other);
   }
 
   public boolean isRaw() {

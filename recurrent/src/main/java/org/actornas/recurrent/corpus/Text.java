@@ -37,7 +37,8 @@ final class Text {
             String start = start(characters);
             if (!reading.textField().isEmpty()
                 && JsonRecords.isJson(name, start, start.length() == START)) {
-              records(new JsonRecords(name, reading.textField(), option), characters, tokenizer);
+              records(
+                  new JsonRecords(name, reading.textField(), option, true), characters, tokenizer);
             } else {
               Misreadings.ofStart(name, start, reading, option).ifPresent(doubts);
               lines(characters, tokenizer);

@@ -233,7 +233,7 @@ final class TextFolder {
     }
     bytes += text.length;
     RawFile.requireRoom(root, bytes);
-    texts.add(reading.documents() ? Documents.ended(text) : text);
+    texts.add(reading.documents() ? Documents.of(text) : text);
     files.add(root.relativize(file));
     Optional<String> misread = Misreadings.ofRawFile(file, text);
     misreading = misreading.or(() -> misread);

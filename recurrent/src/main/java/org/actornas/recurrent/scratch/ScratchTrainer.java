@@ -452,11 +452,13 @@ public final class ScratchTrainer implements AutoCloseable {
             BitsPerByte.of(corpus, settings.testStreams(), bestScore, test),
             corpus.repetition()),
         settings.seed(),
-        progress.pass().position() > 0 ? progress.epoch() : progress.epochsDone(),
-        ended,
-        new TrainingLength(
-            progress.steps().taken(),
-            (double) progress.steps().taken() / training.minibatchCount(settings.sizes().steps())));
+        new TrainedCell.Course(
+            progress.pass().position() > 0 ? progress.epoch() : progress.epochsDone(),
+            ended,
+            new TrainingLength(
+                progress.steps().taken(),
+                (double) progress.steps().taken()
+                    / training.minibatchCount(settings.sizes().steps()))));
   }
 
   /** Whether the best weights fail to recover from a state that the validation split leads to. */

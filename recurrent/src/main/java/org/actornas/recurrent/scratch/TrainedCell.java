@@ -1,11 +1,11 @@
 package org.actornas.recurrent.scratch;
 
 import java.util.Optional;
-import org.actornas.protocol.status.Repetition;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.recurrent.corpus.Quality;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.scratch.model.WeightSet;
+import org.actornas.runs.Repetition;
 
 /**
  * The result of training a cell from scratch: the weights with the best score on the validation
@@ -15,7 +15,6 @@ import org.actornas.recurrent.scratch.model.WeightSet;
  *     averaged weights
  * @param maxHiddenNorm the maximum L2 norm of each row of the hidden state; infinity for no limit
  * @param seed the seed of the initial weights and of dropout
- * @param epochs the number of epochs; the last one may be incomplete
  */
 public record TrainedCell(
     CellShape shape,
@@ -23,9 +22,13 @@ public record TrainedCell(
     float maxHiddenNorm,
     Scores scores,
     long seed,
-    int epochs,
-    EndReason ended,
-    TrainingLength length) {
+    Course course) {
+  /**
+   * How far the training went.
+   *
+   * @param epochs the number of epochs; the last one may be incomplete
+   */
+  public record Course(int epochs, EndReason ended, TrainingLength length) {}
 
   /**
    * The scores of the weights, with corpus statistics for context.
@@ -45,6 +48,14 @@ public record TrainedCell(
       UnknownWords unknownWords,
       Optional<BitsPerByte> bits,
       Repetition repetition) {}
+
+  public int epochs() {
+    return course.epochs();
+  }
+
+  public EndReason ended() {
+    return course.ended();
+  }
 
   /** Rates the model by its validation perplexity. */
   public Quality quality() {

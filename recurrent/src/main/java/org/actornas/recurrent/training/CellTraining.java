@@ -31,6 +31,7 @@ import org.actornas.recurrent.scratch.TrainedCell;
 import org.actornas.recurrent.scratch.TrainingCheckpoints;
 import org.actornas.recurrent.scratch.TrainingListener;
 import org.actornas.recurrent.scratch.export.BestCellFolder;
+import org.actornas.recurrent.scratch.model.WeightSet;
 import org.actornas.runs.KeptModel;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,15 +51,22 @@ public final class CellTraining {
   private static final Duration MAX_STEP = Duration.ofMinutes(5);
 
   private final TrainingPlan plan;
+  private final Optional<WeightSet> initial;
   private final TrainingListener listener;
   private final BooleanSupplier stopRequested;
 
   /**
+   * @param initial trained weights to begin at; empty for random ones
    * @param listener receives steps and epochs
    * @param stopRequested polled before each step; a stopped training run can be resumed
    */
-  public CellTraining(TrainingPlan plan, TrainingListener listener, BooleanSupplier stopRequested) {
+  public CellTraining(
+      TrainingPlan plan,
+      Optional<WeightSet> initial,
+      TrainingListener listener,
+      BooleanSupplier stopRequested) {
     this.plan = plan;
+    this.initial = initial;
     this.listener = listener;
     this.stopRequested = stopRequested;
   }
@@ -98,7 +106,7 @@ public final class CellTraining {
           settings.limits().maxEpochs(),
           settings.seed());
       if (restored.isEmpty()) {
-        plan.initial().ifPresent(trainer::inherit);
+        initial.ifPresent(trainer::inherit);
       }
       resume(trainer, restored);
       EndReason reason = trainer.train(new Recorder(curves), checkpoints, stopRequested);

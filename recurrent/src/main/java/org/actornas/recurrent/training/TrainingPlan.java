@@ -1,14 +1,12 @@
 package org.actornas.recurrent.training;
 
 import java.nio.file.Path;
-import java.util.Optional;
 import org.actornas.checkpoint.Identity;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.TrainingCheckpoints;
-import org.actornas.recurrent.scratch.model.WeightSet;
 import org.actornas.tensorflow.SessionSettings;
 
 /**
@@ -20,7 +18,6 @@ import org.actornas.tensorflow.SessionSettings;
  * @param session the device and the threads
  * @param corpus the text to train on
  * @param conditions identifies the corpus and the settings
- * @param initial trained weights to begin at; empty for random ones
  */
 public record TrainingPlan(
     Path directory,
@@ -29,8 +26,7 @@ public record TrainingPlan(
     ScratchSettings settings,
     SessionSettings session,
     Corpus corpus,
-    Identity conditions,
-    Optional<WeightSet> initial) {
+    Identity conditions) {
 
   /**
    * Returns the identity of the training run. A checkpoint can be resumed only if the identity

@@ -164,4 +164,24 @@ class DocumentsTest {
 
     assertThat(Conventions.of(subwords).lineEnds()).containsExactly(end);
   }
+
+  @Test
+  void an_end_may_stand_on_a_line_of_its_own() throws IOException {
+    Files.writeString(folder.resolve("a.txt"), "\na\r\n<|endoftext|>\r\n".repeat(900));
+    Files.writeString(folder.resolve("b.txt"), "\n\nb");
+
+    assertThat(text(load(folder), Split.TRAIN))
+        .startsWith("a\r\n\0a\r\n\0")
+        .endsWith("a\r\n\0b\n\0");
+  }
+
+  @Test
+  void the_folder_of_a_stored_run_is_read_without_its_conversations() throws IOException {
+    Path chat = records(1, any -> "{\"messages\": [{\"role\": \"user\", \"content\": \"Hi\"}]}");
+    Path book = Files.writeString(folder.resolve("book.txt"), "a");
+
+    assertThat(RawText.files(folder, READING)).containsExactly(chat, book);
+    assertThat(RawText.files(folder, READING.listing(Reading.Listing.GITIGNORE)))
+        .containsExactly(book);
+  }
 }

@@ -514,13 +514,15 @@ public record SearchConfig(
    * identity, because the hash of the corpus covers their effect.
    */
   public Map<String, String> readingSettings() {
-    return settings(
-        List.of(
-            "nas.corpus.tokens",
-            "nas.corpus.text-field",
-            "nas.corpus.documents",
-            "nas.corpus.files",
-            "nas.corpus.max-scored-tokens"));
+    Map<String, String> settings =
+        settings(
+            List.of(
+                "nas.corpus.tokens",
+                "nas.corpus.text-field",
+                "nas.corpus.documents",
+                "nas.corpus.max-scored-tokens"));
+    settings.put("nas.corpus.files", corpus.reading().listing().label()); // a node may read a copy
+    return settings;
   }
 
   /** The settings of some keys or groups of keys, keyed by name. */

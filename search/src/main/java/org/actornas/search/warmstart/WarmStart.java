@@ -205,6 +205,7 @@ public final class WarmStart {
       throws IOException {
     Map<String, String> fixed = new TreeMap<>(now.problem().identity());
     fixed.remove("nas.constraints");
+    fixed.remove("nas.from-scratch.window-dropout"); // it hardly changes a perplexity
     // named numbers keep their meaning, but a reward is that of the earlier main objective
     if (!now.problem().objectives().main().measuresReward()
         || before.problem().objectives().main().measuresReward()) {

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import java.util.Optional;
-import org.actornas.protocol.status.Repetition;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.recurrent.scratch.BitsPerByte;
 import org.actornas.recurrent.scratch.TrainedCell;
 import org.actornas.recurrent.scratch.TrainingLength;
+import org.actornas.runs.Repetition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,7 +80,7 @@ public record TrainingResult(
         scores.bits().map(BitsPerByte::test).orElse(null),
         scores.bits().map(BitsPerByte::gzip).orElse(null),
         scores.repetition().share(),
-        trained.length().minibatches(),
-        trained.length().passes());
+        trained.course().length().minibatches(),
+        trained.course().length().passes());
   }
 }

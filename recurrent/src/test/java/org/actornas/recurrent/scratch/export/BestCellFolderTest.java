@@ -171,7 +171,10 @@ class BestCellFolderTest {
             "quality",
             "unknown_words",
             "parameters",
-            "memory");
+            "memory",
+            "repeated_test_share",
+            "minibatches",
+            "passes");
     assertThat(result.get("max_hidden_norm").isNull()).isTrue();
     assertThat(result.get("valid_perplexity").asDouble())
         .isEqualTo(trained.scores().valid().perplexity());

@@ -1,4 +1,4 @@
-package org.actornas.protocol.status;
+package org.actornas.runs;
 
 import java.util.Locale;
 import java.util.Optional;
