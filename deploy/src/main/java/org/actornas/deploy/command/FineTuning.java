@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.SuggestedCommand;
+import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.TextRules;
 import org.actornas.recurrent.cell.Dropouts;
 import org.actornas.recurrent.corpus.Corpus;
@@ -120,12 +121,30 @@ record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus, TextFile
             config,
             SCRATCH + "score-streams",
             TextRules.scoreStreams(shortest, training.testStreams()));
-    boolean isSamePlace =
-        config.settings().corpus().path().equals(GivenRun.settings(run).corpus().path());
+    return new FineTuning(base, config, corpus, seen(run, base, corpus));
+  }
+
+  /**
+   * Finds the files that a run has had too. All count if much of the test split is in the run's
+   * text.
+   */
+  private static TextFiles seen(Path run, BaseModel base, Corpus corpus) throws CommandException {
+    ConfiguredCorpus first = GivenRun.settings(run).corpus();
+    boolean isSamePlace = Path.of(first.path()).equals(corpus.files().text());
     try {
-      return new FineTuning(base, config, corpus, corpus.files().sharedWith(run, isSamePlace));
+      return !isSamePlace && repeats(corpus, first, base)
+          ? corpus.files()
+          : corpus.files().sharedWith(run, isSamePlace);
     } catch (IOException e) {
       throw unreadable(run, e);
+    }
+  }
+
+  private static boolean repeats(Corpus corpus, ConfiguredCorpus first, BaseModel base) {
+    try {
+      return corpus.repetitionOf(first.load(Optional.of(base.lexicon()))).warning().isPresent();
+    } catch (SearchFailedException e) {
+      return false; // the model needs its first text no more
     }
   }
 

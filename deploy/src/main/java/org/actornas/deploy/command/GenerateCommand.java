@@ -67,7 +67,8 @@ final class GenerateCommand implements Callable<Integer> {
   @Option(
       names = "--message",
       paramLabel = "TEXT",
-      description = "Write the answer to a user's message, with a model of conversations.")
+      description =
+          "Write the answer to a user's message, with a model of conversations. --prompt gives the earlier lines.")
   private @Nullable String message;
 
   @Option(
@@ -138,7 +139,7 @@ final class GenerateCommand implements Callable<Integer> {
     require(!stops.contains(""), "--stop is empty. It must be the text before which to stop.");
     requireAlone("--tokens", "--sentences", "--max-length", "--documents", "--message");
     requireAlone("--documents", "--sentences", "--message");
-    requireAlone("--message", "--prompt");
+
     try (ExportedModel model = given.open()) {
       generate(model, seed == null ? ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE) : seed);
     } catch (ArithmeticException e) {
@@ -173,7 +174,7 @@ final class GenerateCommand implements Callable<Integer> {
           "--message needs a model of conversations, but the text of this one has no answer of an assistant. Use --prompt, or train with --text on JSON Lines whose records have the field messages.");
       return new Request(
           Unit.DOCUMENT,
-          Conversation.prompt(message),
+          Conversation.prompt(prompt, message),
           most,
           Stream.concat(stops.stream(), Conversation.AFTER_ANSWER.stream()).toList());
     }

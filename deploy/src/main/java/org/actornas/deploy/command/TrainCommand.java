@@ -317,6 +317,11 @@ final class TrainCommand implements Callable<Integer> {
     if (!Run.isTraining(run)) {
       noteOtherSize(run, resolved);
     }
+    if (resolved.source("nas.run.id").startsWith("--")) {
+      err.printf(
+          "note: --run-id has no effect without another text, so the training continues in %s%n",
+          run);
+    }
     Optional<BaseModel> base = FineTuning.baseOf(run, settings);
     Corpus corpus = settings.corpus().load(base.map(BaseModel::lexicon));
     CorpusChecks.requireSame(run, corpus, FineTuning.advice(run, settings));

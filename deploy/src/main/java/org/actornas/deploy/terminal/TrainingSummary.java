@@ -98,6 +98,9 @@ public record TrainingSummary(
                       .formatted(known.maxEpochs(), known.patience()))
           .orElse(", because the last ones (from-scratch.patience) were no better");
     }
+    if (limits.filter(Limits::decaysWithTime).isPresent()) {
+      return ", before the end of --time. --epochs allows more";
+    }
     return result.ended().equals(EndReason.FINALS_BUDGET.label())
         ? ", in the finals; the last one may be incomplete"
         : "";

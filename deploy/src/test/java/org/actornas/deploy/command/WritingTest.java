@@ -218,7 +218,17 @@ class WritingTest {
   @Test
   void a_message_gets_its_answer() {
     assertThat(written(chat, "--message=Who is the miller?", "--temperature=0"))
-        .isEqualTo("A miller.\nMore?\n");
+        .isEqualTo("A miller.\nMore?\n")
+        .isEqualTo(written(chat, "--message= Who is the miller? \n", "--temperature=0"));
+    assertThat(
+            written(
+                chat,
+                "--tokens=500",
+                "--stop=<|endoftext|>",
+                "--prompt=User: Who is",
+                "--temperature=0"))
+        .endsWith("More?\n")
+        .hasLineCount(3);
   }
 
   @Test
@@ -227,7 +237,7 @@ class WritingTest {
             List.of(
                 tried("generate", book, "--documents=1"),
                 tried("generate", book, "--message=a"),
-                tried("generate", chat, "--message=a", "--prompt=b"),
+                tried("generate", chat, "--message=a", "--tokens=9"),
                 tried("generate", chat, "--stop=")))
         .allMatch(ended -> ended.code() == ExitCode.USAGE.code() && ended.out().isEmpty());
   }
@@ -295,6 +305,18 @@ class WritingTest {
             .map(row -> Double.valueOf(row.strip().split(" +")[4]))
             .toList();
     assertThat(rates.get(rates.size() - 1)).isLessThan(0.9 * rates.get(0));
+  }
+
+  @Test
+  void a_revision_of_the_first_text_under_another_name_is_doubted(@TempDir Path folder)
+      throws IOException {
+    Path revised =
+        Files.writeString(
+            folder.resolve("revised.txt"), "Revised\r\n" + story(1, 700, "met", "\r\n"));
+
+    assertThat(
+            nas("train", book, "--text", revised, "--out", folder, "--time=1m", "--epochs=1").out())
+        .contains("The first model has trained on a part", "before the end of --time");
   }
 
   @Test

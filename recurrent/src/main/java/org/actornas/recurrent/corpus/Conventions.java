@@ -91,7 +91,7 @@ public record Conventions(List<String> lineEnds, String start, boolean conversat
         .findFirst()
         .map(
             end ->
-                "has the line ends %s, but the model was trained on %s, so the score is too bad. Convert the line ends."
+                "has the line ends %s, but the model was trained on %s, so the score is worse than it should be. Convert the line ends."
                     .formatted(
                         name(end),
                         lineEnds.stream()

@@ -18,9 +18,13 @@ public final class Conversation {
 
   private Conversation() {}
 
-  /** Returns the beginning of a conversation, up to the answer to a user's message. */
-  public static String prompt(String message) {
-    return "User: " + message + ANSWER;
+  /**
+   * Returns the beginning of a conversation, up to the answer to a user's message.
+   *
+   * @param earlier the lines before that message; may be empty
+   */
+  public static String prompt(String earlier, String message) {
+    return (earlier.isBlank() ? "" : earlier.strip() + "\n") + "User: " + message.strip() + ANSWER;
   }
 
   /**

@@ -215,10 +215,15 @@ public final class Corpus {
   /** How much of the test split repeats the training split. The first call measures it. */
   public synchronized Repetition repetition() {
     if (repetition == null) {
-      repetition =
-          new Repetition(new Overlap(lexicon).share(tokens(Split.TRAIN), tokens(Split.TEST)));
+      repetition = repetitionOf(this);
     }
     return repetition;
+  }
+
+  /** How much of the test split repeats the training split of a corpus with the same tokens. */
+  public Repetition repetitionOf(Corpus other) {
+    return new Repetition(
+        new Overlap(lexicon).share(other.tokens(Split.TRAIN), tokens(Split.TEST)));
   }
 
   public Vocabulary vocabulary() {

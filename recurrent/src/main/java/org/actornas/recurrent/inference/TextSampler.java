@@ -121,7 +121,7 @@ public final class TextSampler {
   private boolean ends(Opening next) {
     return switch (request.unit()) {
       case SENTENCE -> lexicon.endsLine(next.token(), next.known());
-      case PASSAGE -> false;
+      case PASSAGE -> stops.contains(Subwords.END_NAME) && lexicon.endsDocument(next.token());
       case DOCUMENT -> lexicon.endsDocument(next.token());
     };
   }
