@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.programs.trial.TrialSettings;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.recurrent.corpus.CorpusException;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ConfigSources;
@@ -20,13 +21,16 @@ import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ProblemKind;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.lifecycle.FittedDefaults;
 import org.actornas.search.lifecycle.LifeCycle;
 import org.actornas.search.lifecycle.LocalRun;
 import org.actornas.search.lifecycle.RunningSearch;
 import org.actornas.search.local.LocalSearch;
 import org.actornas.search.problem.ConfiguredTrials;
 import org.actornas.search.problem.FoundDevices;
+import org.actornas.search.problem.OwnStrategy;
 import org.actornas.search.problem.SearchParts.JavaParts;
+import org.actornas.search.problem.StartFolder;
 import org.actornas.tensorflow.NativeCache;
 import org.actornas.worker.engine.Workload;
 
@@ -39,7 +43,8 @@ public final class SearchBuilder {
   private static final Config AKKA =
       ConfigFactory.parseString("akka.jvm-exit-on-fatal-error = off");
 
-  private final Evaluator evaluator;
+  private final Optional<Evaluator> evaluator;
+  private final Optional<Path> file;
   private final Map<String, Object> settings = new LinkedHashMap<>();
   private Optional<Strategy> own = Optional.empty();
 
@@ -47,9 +52,23 @@ public final class SearchBuilder {
    * @param decisions the decisions of each architecture, in order
    */
   public SearchBuilder(Evaluator evaluator, Decision... decisions) {
-    this.evaluator = evaluator;
+    this.evaluator = Optional.of(evaluator);
+    this.file = Optional.empty();
     set("search-space.decisions", List.of(decisions).stream().map(Decision::hocon).toList());
     set("evaluation.kind", "java");
+  }
+
+  private SearchBuilder(Path file) {
+    this.evaluator = Optional.empty();
+    this.file = Optional.of(file);
+  }
+
+  /**
+   * Describes the search that {@code nas run --config FILE} would start, such as one for a cell
+   * with shared weights. The methods of the builder replace the file's settings.
+   */
+  public static SearchBuilder fromConfig(Path file) {
+    return new SearchBuilder(file);
   }
 
   /** Adds an objective of which more is better. The first one says which architecture is best. */
@@ -165,12 +184,19 @@ public final class SearchBuilder {
     try {
 
       ConfigSources sources = new ConfigSources().preset(ConfigSources.DEFAULT_PRESET);
+      file.ifPresent(sources::file);
       settings.forEach((key, value) -> sources.option("set(\"" + key + "\")", key, value));
-      ResolvedConfig config = sources.continuingNamedRun().resolve();
-      return start(config.on(Runtime.getRuntime().availableProcessors()));
+      int cores = Runtime.getRuntime().availableProcessors();
+      if (file.isEmpty()) {
+        return start(sources.continuingNamedRun().resolve().on(cores));
+      }
+      ResolvedConfig written = StartFolder.record(sources.continuingNamedRun()).resolve();
+      int workers = written.on(cores).settings().workers().count();
+      return start(FittedDefaults.of(written, workers, line -> {}).on(cores));
     } catch (InvalidConfigException
         | SearchFailedException
         | IOException
+        | CorpusException
         | NativeCache.UnusableCacheException e) {
       throw new SearchException(e);
     } catch (InterruptedException e) {
@@ -183,13 +209,13 @@ public final class SearchBuilder {
       throws SearchFailedException, InvalidConfigException, IOException, InterruptedException {
     SearchConfig.Run named = config.settings().run();
     ProblemKind kind = config.settings().evaluation().kind();
-    if (kind.reads(ProblemKind.Keys.SHARED_WEIGHTS)) {
+    if (evaluator.isPresent() && kind.reads(ProblemKind.Keys.SHARED_WEIGHTS)) {
       throw new SearchFailedException(
           SearchFailedException.Reason.CONFIGURATION,
-          "nas.evaluation.kind is %s, but an Evaluator has no shared weights. Start this search with nas run"
+          "nas.evaluation.kind is %s, but an Evaluator has no shared weights. Start this search with nas run, or with SearchBuilder.fromConfig"
               .formatted(kind));
     }
-    if (named.strategy() == StrategyName.JAVA && own.isEmpty()) {
+    if (named.strategy() == StrategyName.JAVA && own.isEmpty() && !named.hasOwnStrategy()) {
       throw new SearchFailedException(
           SearchFailedException.Reason.CONFIGURATION,
           "the search has a custom strategy (nas.run.strategy = java). Pass it to"
@@ -209,12 +235,18 @@ public final class SearchBuilder {
   }
 
   private Workload workload(SearchConfig config) throws SearchFailedException {
+    if (own.isEmpty()) {
+      OwnStrategy.require(config);
+    }
+    if (evaluator.isEmpty()) {
+      return LifeCycle.loadProblem(config);
+    }
     FoundDevices.require(config);
     return ConfiguredTrials.workload(
         config,
         seat ->
             new EvaluatorCalls(
-                evaluator,
+                evaluator.orElseThrow(),
                 // an evaluator has no output, so it never counts as silent
                 config.evaluation().trial().timeoutCounts() == TrialSettings.TimeoutCounts.SILENCE
                     ? config.evaluation().program().unlimited()

@@ -1,9 +1,17 @@
 package org.actornas.api;
 
 import java.util.List;
+import java.util.Map;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
-/** Chooses the architectures that a search evaluates. */
+/**
+ * Chooses the architectures that a search evaluates, also with shared weights.
+ *
+ * <p>Pass one to {@link SearchBuilder#strategy(Strategy)}, or name its class with {@code nas run
+ * --strategy}. Such a class needs a public constructor without parameters. A checkpoint holds the
+ * results but no field of the strategy, so derive all state from the results.
+ */
 @FunctionalInterface
 public interface Strategy {
 
@@ -22,6 +30,11 @@ public interface Strategy {
 
     /** Returns a copy of {@code parent} with one randomly chosen decision changed. */
     Choices mutate(Choices parent, RandomGenerator random);
+
+    /** Returns the choices of each decision by its name, in order. Ranges are left out. */
+    default Map<String, List<@Nullable Object>> choices() {
+      throw new UnsupportedOperationException("only the space of a search knows its choices");
+    }
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.actornas.api;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,10 +15,37 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.JsonLiteral;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.search.problem.OwnStrategy;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the user's strategy choose the architectures of a search. */
 record StrategyCalls(Strategy strategy, SearchSpace space) implements Explorer, Strategy.Space {
+  /** Creates the strategy that a configuration names. */
+  public static final class Adapter implements OwnStrategy.Adapter {
+    @Override
+    public Explorer adapt(Class<?> type, SearchSpace space) throws ReflectiveOperationException {
+      return new StrategyCalls(
+          type.asSubclass(Strategy.class).getConstructor().newInstance(), space);
+    }
+  }
+
+  @Override
+  public Map<String, List<@Nullable Object>> choices() {
+    Map<String, List<@Nullable Object>> choices = new LinkedHashMap<>();
+    for (SearchSpace.Decision decision : space.decisions()) {
+      if (decision.range().isEmpty()) {
+        choices.put(decision.name(), plain(decision.choices()));
+      }
+    }
+    return choices;
+  }
+
+  private static List<@Nullable Object> plain(List<Object> choices) {
+    List<@Nullable Object> plain = new ArrayList<>();
+    choices.forEach(choice -> plain.add(JavaValues.plain(choice)));
+    return plain;
+  }
+
   @Override
   public int capacity() {
     return 1_000;

@@ -29,13 +29,13 @@ export function Slices({ detail, query, answer, importance }) {
   const slice = i => html`
     <${Plot} key=${i} title=${detail.texts[i].label} height=${240} legend=${false} series=${series(i)}
       x=${decisionScale(detail, i, words(detail).choice_prefix)} y=${scale} />`;
-  const rows = () => [['decision', 'importance'], ...free.map(i => [detail.texts[i].label, share(i)])];
+  const rows = () => [['decision', 'importance'], ...free.map(i => [detail.texts[i].label, shares.get(i) ?? ''])];
   return html`
     ${free.some(share) ? html`
       <${Figure} title=${`Importance for the ${objective.name}`} rows=${rows} wide
         note="How much the result changes if only this decision changes, by a model fitted to the trials. The shares add up to 100 %.">
         <table class="importance"><tbody>${shown.map(i => html`
-          <tr key=${i}><th scope="row" class="text">${detail.texts[i].label}</th><td>${percent(share(i))}</td>
+          <tr key=${i}><th scope="row" class="text">${detail.texts[i].label}</th><td>${shares.has(i) ? percent(share(i)) : 'not varied'}</td>
             <td><div style=${{ width: `${100 * share(i)}%` }}></div></td></tr>`)}
         </tbody></table>
       <//>` : html`<p class="soft">The trials so far do not show which decisions matter for the ${objective.name}.</p>`}

@@ -44,7 +44,18 @@ public record RunEvidence(
       String strategy,
       Optional<String> reconstruction,
       long seed,
-      Provenance provenance) {}
+      Provenance provenance,
+      Variant variant) {
+    /** A search that is compared with no other. */
+    public Search(
+        String id,
+        String strategy,
+        Optional<String> reconstruction,
+        long seed,
+        Provenance provenance) {
+      this(id, strategy, reconstruction, seed, provenance, Variant.NONE);
+    }
+  }
 
   /**
    * Per-decision statistics of the {@link #trials} of one epoch's controller steps.
@@ -60,9 +71,16 @@ public record RunEvidence(
    * @param untrained the trace of the initial policy on its own samples
    * @param trained the trace of the final policy on the architectures of the last trials. If the
    *     strategy has no policy network, the trace comes from an untrained network
+   * @param choices for each decision, the probability with which the final strategy samples each
+   *     choice. It is empty for a strategy that learns no probabilities
    */
-  public record Traces(ControllerTrace untrained, ControllerTrace trained) {
+  public record Traces(
+      ControllerTrace untrained, ControllerTrace trained, List<List<Double>> choices) {
     public static final Traces NONE = new Traces(ControllerTrace.NONE, ControllerTrace.NONE);
+
+    public Traces(ControllerTrace untrained, ControllerTrace trained) {
+      this(untrained, trained, List.of());
+    }
   }
 
   /**
@@ -86,9 +104,11 @@ public record RunEvidence(
     return search.seed();
   }
 
-  /** The strategy name, followed by the reconstruction loss if there is one. */
+  /** The strategy name, followed by its reconstruction loss and its variant if it has them. */
   public String label() {
-    return strategy() + search.reconstruction().map(form -> " (" + form + ")").orElse("");
+    return strategy()
+        + search.reconstruction().map(form -> " (" + form + ")").orElse("")
+        + search.variant().suffix();
   }
 
   /** Whether a policy network has chosen the architectures. */
@@ -101,10 +121,22 @@ public record RunEvidence(
   }
 
   /** A copy with another id. */
-  public RunEvidence named(String name) {
+  public RunEvidence named(String id) {
+    return named(id, strategy(), search.variant());
+  }
+
+  /** A copy with the names that it has among the runs of one report. */
+  public RunEvidence named(String id, String strategy, Variant variant) {
     Search named =
-        new Search(name, strategy(), search.reconstruction(), seed(), search.provenance());
+        new Search(id, strategy, search.reconstruction(), seed(), search.provenance(), variant);
     return new RunEvidence(named, terms, trials, epochs, decisions, traces, additions);
+  }
+
+  /** Of other runs with this seed, the first one whose settings differ least from this one's. */
+  public Optional<RunEvidence> closest(List<RunEvidence> others) {
+    return others.stream()
+        .filter(other -> other.seed() == seed())
+        .min(Comparator.comparingLong(other -> search.variant().distance(other.search.variant())));
   }
 
   /** A copy with other objectives. */

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The runs that use the same strategy and the same reconstruction loss.
+ * The runs that use the same strategy with the same settings.
  *
  * @param label the {@linkplain RunEvidence#label label} that the runs share
  * @param runs the runs, sorted by seed
@@ -38,8 +38,8 @@ public record StrategyRuns(String label, List<RunEvidence> runs) {
   }
 
   /**
-   * Returns the runs that used random search. If several have the same seed, only the first is
-   * included.
+   * Returns the runs that used random search. If several of one variant have the same seed, only
+   * the first is included.
    */
   public static List<RunEvidence> random(List<StrategyRuns> strategies) {
     return strategies.stream()

@@ -79,12 +79,7 @@ record BeatsRandom(
   static BeatsRandom of(Subject subject, StrategyRuns trained, List<RunEvidence> random) {
     List<Pair> pairs =
         trained.seeds().stream()
-            .flatMap(
-                run ->
-                    random.stream()
-                        .filter(other -> other.seed() == run.seed())
-                        .limit(1)
-                        .map(other -> new Pair(run, other)))
+            .flatMap(run -> run.closest(random).stream().map(other -> new Pair(run, other)))
             .toList();
     String missing =
         pairs.isEmpty()

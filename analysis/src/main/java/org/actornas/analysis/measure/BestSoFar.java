@@ -133,10 +133,7 @@ public record BestSoFar(
       double[] differences =
           strategy.seeds().stream()
               .flatMap(
-                  run ->
-                      random.stream()
-                          .filter(other -> other.seed() == run.seed())
-                          .map(other -> lead(run, other, evaluations)))
+                  run -> run.closest(random).stream().map(other -> lead(run, other, evaluations)))
               .mapToDouble(Double::doubleValue)
               .toArray();
       if (!strategy.isRandom() && differences.length > 0) {

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -42,7 +43,8 @@ public record Importance(int decision, double share) {
 
   /**
    * Returns the importance of each decision, the largest first. The result is deterministic. It is
-   * empty if the trials are too few, or do not show that any decision matters.
+   * empty if the trials are too few, or do not show that any decision matters. A decision that the
+   * trials never varied is left out, because they say nothing about it.
    *
    * @param objective any number that the trials report
    */
@@ -59,13 +61,26 @@ public record Importance(int decision, double share) {
     }
     List<Map.Entry<Architecture, Double>> some = thinned(List.copyOf(scores.entrySet()));
     RandomGenerator random = new CounterRandom(1).at(CounterRandom.Purpose.PERMUTATION, 0);
+    int[] varied =
+        IntStream.range(0, space.size())
+            .filter(step -> varies(space, step, scores.keySet()))
+            .toArray();
     return ResponseSurface.fit(
             space,
             some.stream().map(Map.Entry::getKey).toList(),
             some.stream().mapToDouble(Map.Entry::getValue).toArray(),
             random)
-        .map(surface -> shares(space, surface, random))
+        .map(surface -> shares(space, varied, surface, random))
         .orElse(List.of());
+  }
+
+  private static boolean varies(SearchSpace space, int step, Set<Architecture> tried) {
+    return tried.stream()
+            .filter(one -> space.active(one.decisions())[step])
+            .mapToInt(one -> one.decision(step))
+            .distinct()
+            .count()
+        > 1;
   }
 
   /**
@@ -131,9 +146,9 @@ public record Importance(int decision, double share) {
   }
 
   private static List<Importance> shares(
-      SearchSpace space, ResponseSurface surface, RandomGenerator random) {
+      SearchSpace space, int[] varied, ResponseSurface surface, RandomGenerator random) {
     double[] changes = new double[space.size()];
-    int[] used = IntStream.range(0, space.size()).filter(surface::dependsOn).toArray();
+    int[] used = Arrays.stream(varied).filter(surface::dependsOn).toArray();
     for (int draw = 0; draw < DRAWS; draw++) {
       // inactive decisions get levels too, because another decision may activate them
       int[] levels =
@@ -150,7 +165,8 @@ public record Importance(int decision, double share) {
       }
     }
     double sum = StatUtils.sum(changes);
-    return IntStream.range(0, sum > 0 ? changes.length : 0)
+    return Arrays.stream(varied)
+        .filter(step -> sum > 0)
         .mapToObj(step -> new Importance(step, changes[step] / sum))
         .sorted(Comparator.comparingDouble(Importance::share).reversed())
         .toList();

@@ -1,9 +1,11 @@
 package org.actornas.analysis.report;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.actornas.analysis.measure.Importance;
 import org.actornas.analysis.report.Section.Paragraph;
 import org.actornas.analysis.report.Section.Part;
@@ -22,9 +24,10 @@ final class ImportanceSection {
     Objectives objectives = study.terms().objectives();
     List<String> head = new ArrayList<>(List.of("Decision"));
     List<Part> parts = new ArrayList<>();
-    Map<Integer, List<String>> rows = new LinkedHashMap<>();
+    Map<Integer, Map<String, String>> rows = new LinkedHashMap<>();
     for (Objective objective : objectives.all()) {
       List<Importance> shares = Importance.of(space, objectives, objective, study.comparable());
+      String column = objective.name() + " (%)";
       if (shares.isEmpty()) {
         parts.add(
             new Paragraph(
@@ -32,11 +35,12 @@ final class ImportanceSection {
                     "The {nouns} are too few or too noisy to show which decisions matter for %s.",
                     objective.name())));
       } else {
-        head.add(objective.name() + " (%)");
+        head.add(column);
       }
       for (Importance one : shares) {
-        rows.computeIfAbsent(one.decision(), step -> new ArrayList<>(List.of(space.label(step))))
-            .add(NumberText.decimal(100 * one.share(), 1));
+        rows.computeIfAbsent(
+                one.decision(), step -> new HashMap<>(Map.of(head.get(0), space.label(step))))
+            .put(column, NumberText.decimal(100 * one.share(), 1));
       }
     }
     if (!rows.isEmpty()) {
@@ -45,10 +49,28 @@ final class ImportanceSection {
           new Table(
               "importance",
               study.say(
-                      "Each decision's share of the variation over the whole search space, including its interplay with others. It comes from a model that is fitted to the evaluated {nouns}. 0 means that they show no influence. A narrower range gives a smaller share.")
+                      "Each decision's share of the variation over the decisions that were varied, including its interplay with others. It comes from a model that is fitted to the evaluated {nouns}. 0 means that they show no influence. A narrower range gives a smaller share.")
                   + study.comparableCaption(),
               head,
-              List.copyOf(rows.values())));
+              rows.values().stream()
+                  .map(
+                      row ->
+                          head.stream()
+                              .map(column -> row.getOrDefault(column, PageNumbers.NONE))
+                              .toList())
+                  .toList()));
+      List<String> unvaried =
+          IntStream.range(0, space.size())
+              .filter(step -> !rows.containsKey(step) && space.binned().choices(step) > 1)
+              .mapToObj(space::label)
+              .toList();
+      if (!unvaried.isEmpty()) {
+        parts.add(
+            new Paragraph(
+                study.say(
+                    "The {nouns} never varied these decisions, so their importance is not known: %s.",
+                    String.join(", ", unvaried))));
+      }
     }
     return new Section("importance", "Which decisions matter?", parts);
   }

@@ -18,8 +18,9 @@ import org.actornas.checkpoint.FileChanges;
 
 /**
  * Writes the report files. The page {@code report.html} is self-contained and works offline. The
- * folder {@code figures/} has all figures and tables as PNG and CSV. On one machine, the output is
- * deterministic. On another machine the pictures can differ, because they depend on the fonts.
+ * folder {@code figures/} has all figures and tables as PNG and CSV, and {@code figures/data/} has
+ * the numbers of each run behind them. On one machine, the output is deterministic. On another
+ * machine the pictures can differ, because they depend on the fonts.
  */
 public final class ReportFiles {
   private ReportFiles() {}
@@ -49,6 +50,10 @@ public final class ReportFiles {
           }
         }
       }
+    }
+    Path data = Files.createDirectories(folder.resolve("data"));
+    for (Map.Entry<String, String> file : RawData.of(study).entrySet()) {
+      write(data.resolve(file.getKey() + ".csv"), file.getValue());
     }
     Path page = directory.resolve("report.html");
     write(page, Page.of(study, sections, pictures));

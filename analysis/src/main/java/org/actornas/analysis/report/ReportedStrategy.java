@@ -56,8 +56,7 @@ record ReportedStrategy(String label, Look look, List<RunFindings> runs, List<Ru
 
   /**
    * Selects the style of a strategy. Each of the built-in strategies has the same colour in every
-   * report. If a strategy appears again with a different reconstruction loss, it gets a fallback
-   * colour.
+   * report. If a strategy appears again with other settings, it gets a fallback colour.
    */
   private static Look look(String name, List<ReportedStrategy> before) {
     boolean isSecond = before.stream().anyMatch(strategy -> strategy.name().equals(name));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -82,5 +83,20 @@ class RunEvidenceTest {
                 .get()
                 .applyAsDouble(Architecture.of(0), Architecture.of(32)))
         .isEqualTo(0.75);
+  }
+
+  @Test
+  void a_run_is_paired_with_the_run_of_its_seed_that_has_the_closest_settings() {
+    List<RunEvidence> random =
+        List.of(sized("random", 2, "16"), sized("random", 1, "8"), sized("random", 1, "16"));
+
+    assertThat(sized("enas", 1, "16").closest(random)).containsSame(random.get(2));
+    assertThat(sized("enas", 3, "16").closest(random)).isEmpty();
+  }
+
+  private static RunEvidence sized(String strategy, int seed, String size) {
+    return new MadeUpRun(strategy, seed)
+        .build()
+        .named("run", strategy, new Variant(Map.of("size", size), List.of("size")));
   }
 }

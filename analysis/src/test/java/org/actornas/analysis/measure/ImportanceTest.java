@@ -119,4 +119,20 @@ class ImportanceTest {
     assertThat(shares[0]).isGreaterThan(0.5);
     assertThat(shares[1] + shares[2]).isGreaterThan(0.05);
   }
+
+  @Test
+  void a_decision_that_never_varied_has_no_importance() {
+    Random random = new Random(1);
+    List<Trial> history = new ArrayList<>();
+    for (int step = 0; step < 40; step++) {
+      int[] levels = SPACE.draw(random).decisions();
+      levels[5] = 2;
+      Architecture next = SPACE.architecture(levels);
+      history.add(Trial.of(step, next, Report.of(reward(next), List.of())));
+    }
+
+    assertThat(of(history))
+        .extracting(Importance::decision)
+        .containsExactlyInAnyOrder(0, 1, 2, 3, 4);
+  }
 }

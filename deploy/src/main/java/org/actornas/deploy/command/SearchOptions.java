@@ -2,7 +2,9 @@ package org.actornas.deploy.command;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.SearchConfig;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,7 +24,7 @@ class SearchOptions extends SourceOptions {
       paramLabel = "NAME",
       description =
           "Strategy: enas-memory, enas, enas-multitask, evolution, differential-evolution,"
-              + " predictor, progressive, nao, darts or random. Default: predictor for your own"
+              + " predictor, progressive, nao, darts or random, or a class of your own. Default: predictor for your own"
               + " program or a pretrained supernet, evolution for another supernet with several"
               + " objectives, else enas-memory.")
   private @Nullable String strategy;
@@ -45,7 +47,12 @@ class SearchOptions extends SourceOptions {
     set(sources, "--epochs", "search.epochs", epochs);
     budget.given().forEach((name, value) -> set(sources, "--" + name, "budget." + name, value));
     set(sources, "--seed", "run.seed", seed);
-    set(sources, "--strategy", "run.strategy", strategy);
+    if (strategy != null && SearchConfig.Run.isClassName(strategy)) {
+      set(sources, "--strategy", "run.strategy", StrategyName.JAVA.label());
+      set(sources, "--strategy", "run.strategy-class", strategy);
+    } else {
+      set(sources, "--strategy", "run.strategy", strategy);
+    }
     set(sources, "--run-id", "run.id", id);
     if (warmStart != null) {
       Path earlier = warmStart.folder(path -> GivenRun.isRun(path) || Files.isRegularFile(path));

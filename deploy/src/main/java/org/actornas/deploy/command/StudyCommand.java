@@ -22,6 +22,7 @@ import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.plan.StrategyName;
+import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.RecipeLines;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.Runs;
@@ -33,6 +34,7 @@ import org.actornas.search.lifecycle.RunDirectory;
 import org.actornas.search.lifecycle.SearchRunner;
 import org.actornas.search.notes.SettingNotes;
 import org.actornas.search.problem.FoundDevices;
+import org.actornas.search.problem.OwnStrategy;
 import org.actornas.search.problem.SearchProgram;
 import org.actornas.search.problem.StartFolder;
 import org.actornas.worker.engine.Workload;
@@ -91,7 +93,9 @@ final class StudyCommand implements Callable<Integer> {
         && resolved.settings().run().strategy() == StrategyName.PREDICTOR) {
       usual.add(1, StrategyName.PREDICTOR);
     }
-    List<StudyRun> plan = searches.plan(usual, resolved.settings());
+    List<StudyRun> plan =
+        searches.plan(usual.stream().map(StudyRun.Method::new).toList(), resolved.settings());
+    requireValid(plan);
     Workload workload = resolved.settings().problem().load();
     Optional<Corpus> corpus =
         workload instanceof CorpusWorkload cells ? Optional.of(cells.text()) : Optional.empty();
@@ -114,6 +118,22 @@ final class StudyCommand implements Callable<Integer> {
       SearchConfig settings = LifeCycle.stored(study).settings();
       start = new StartFolder(settings).ofResumed(study);
       return study(plan, study, settings, corpus);
+    }
+  }
+
+  /** Finds a wrong value or class now, and not after the searches before it. */
+  private void requireValid(List<StudyRun> plan) throws Exception {
+    for (StudyRun run : plan) {
+      boolean isPlain = run.variant().isEmpty() && run.method().ownClass().isEmpty();
+      if (!isPlain && run.seed() == plan.get(0).seed()) {
+        ConfigSources sources = config.sources().forStudy();
+        run.variant()
+            .forEach(
+                (key, value) -> sources.assignment(searches.sourceOfVariants(), key + "=" + value));
+        sources.option("--strategies", "run.strategy", run.method().name().label());
+        sources.option("--strategies", "run.strategy-class", run.method().ownClass());
+        OwnStrategy.require(sources.resolve().settings());
+      }
     }
   }
 
@@ -153,16 +173,41 @@ final class StudyCommand implements Callable<Integer> {
     if (complete.isEmpty()) {
       return stopped(end, study, "its searches");
     }
-    int trained = noTraining ? 0 : trainBest(complete, study);
-    if (trained != ExitCode.OK.code()) {
-      return stopped(trained, study, "the training of the best cell");
+    List<List<StudyRun>> groups = comparable(complete, study);
+    for (int i = 0; i < groups.size(); i++) {
+      int trained = noTraining ? 0 : trainBest(groups.get(i), study);
+      if (trained != ExitCode.OK.code()) {
+        return stopped(trained, study, "the training of the best cell");
+      }
+      Path folder = groups.size() == 1 ? study : study.resolve("report-" + (i + 1));
+      int reported = report(groups.get(i), study, folder, settings.study().permutations());
+      if (reported != ExitCode.OK.code()) {
+        return reported;
+      }
     }
-    int reported = report(complete, study, settings.study().permutations());
-    return reported == ExitCode.OK.code() ? end : reported;
+    return end;
   }
 
-  private int report(List<StudyRun> runs, Path study, int permutations) {
-    List<String> arguments = new ArrayList<>(List.of("report", "--out", study.toString()));
+  /** Variants with another search space or another vocabulary cannot share a report. */
+  private List<List<StudyRun>> comparable(List<StudyRun> runs, Path study) throws CommandException {
+    if (runs.stream().allMatch(run -> run.variant().isEmpty())) {
+      return List.of(runs);
+    }
+    Map<Map<String, String>, List<StudyRun>> groups = new LinkedHashMap<>();
+    for (StudyRun run : runs) {
+      Map<String, String> shared = read(study.resolve(run.id())).search().provenance().conditions();
+      groups.computeIfAbsent(shared, any -> new ArrayList<>()).add(run);
+    }
+    if (groups.size() > 1) {
+      err.printf(
+          "the variants differ in their search space, objectives or data, so the study has %s reports%n",
+          groups.size());
+    }
+    return List.copyOf(groups.values());
+  }
+
+  private int report(List<StudyRun> runs, Path study, Path folder, int permutations) {
+    List<String> arguments = new ArrayList<>(List.of("report", "--out", folder.toString()));
     arguments.addAll(List.of("--permutations", Integer.toString(permutations)));
     runs.forEach(run -> arguments.add(study.resolve(run.id()).toString()));
     return nas(arguments.toArray(String[]::new));
@@ -184,7 +229,8 @@ final class StudyCommand implements Callable<Integer> {
       throws SearchFailedException, IOException {
     Path directory = study.resolve(run.id());
     if (RunDirectory.isComplete(directory)) {
-      if (corpus.isPresent()) {
+      if (corpus.isPresent()
+          && run.variant().keySet().stream().noneMatch(key -> key.startsWith("corpus."))) {
         CorpusChecks.requireSame(
             directory, corpus.get(), "Put the old text back, or choose another --run-id.");
       }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
 @Command(
     description = {
       "Submit a search to a running cluster. The search does not need this terminal.",
-      "With --strategies or --seeds, submit a study: a search for each strategy and seed, at whose"
+      "With --strategies, --seeds or --vary, submit a study: a search for each strategy and seed, at whose"
           + " end some cells are trained from scratch."
     })
 final class SubmitCommand implements Callable<Integer> {
@@ -103,12 +103,21 @@ final class SubmitCommand implements Callable<Integer> {
     SearchConfig.Run usual = settings.run();
     List<String> submitted = new ArrayList<>();
     int rejected = 0;
-    for (StudyRun run : searches.plan(List.of(usual.strategy()), settings)) {
+    for (StudyRun run :
+        searches.plan(
+            List.of(new StudyRun.Method(usual.strategy(), usual.strategyClass())), settings)) {
       String id = usual.id().isEmpty() ? run.id() : usual.id() + "-" + run.id();
       try {
         ConfigSources sources = config.sources().option("--run-id", "run.id", id);
         run.settings(settings.study())
-            .forEach((key, value) -> sources.option("a study", key, value));
+            .forEach(
+                (key, value) -> {
+                  if (run.variant().containsKey(key)) {
+                    sources.assignment(searches.sourceOfVariants(), key + "=" + value);
+                  } else {
+                    sources.option("a study", key, value);
+                  }
+                });
         submitted.add(submit(client, sources, sent));
       } catch (ClusterException e) {
         if (e.reason() != ClusterException.Reason.REJECTED) {

@@ -1,53 +1,91 @@
 package org.actornas.deploy.study;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.notes.SettingNotes;
 
 /**
  * One search of a study.
  *
+ * @param variant the values of the varied keys that this strategy reads
  * @param seed the seed of all random numbers
  */
-public record StudyRun(StrategyName strategy, long seed) {
+public record StudyRun(Method method, Map<String, String> variant, long seed) {
 
   /**
-   * Lists the runs of a study: all strategies with the first seed, then all with the next seed.
-   * With this order, the strategies can be compared even if the study is interrupted.
+   * A strategy of a study.
+   *
+   * @param ownClass the user's class if the strategy is {@code java}; empty for any other
    */
-  public static List<StudyRun> plan(List<StrategyName> strategies, List<Long> seeds) {
-    List<StudyRun> runs = new ArrayList<>();
-    for (long seed : seeds) {
-      for (StrategyName strategy : strategies) {
-        runs.add(new StudyRun(strategy, seed));
-      }
+  public record Method(StrategyName name, String ownClass) {
+    public Method(StrategyName name) {
+      this(name, "");
     }
-    return List.copyOf(runs);
   }
 
   /**
-   * Returns the strategy and seed of this search, and the settings that all searches of a study
-   * share.
+   * Lists the runs of a study: all strategies and variants with the first seed, then all with the
+   * next seed. With this order, they can be compared even if the study is interrupted. A strategy
+   * runs only once for all values of a key that it ignores.
    */
+  public static List<StudyRun> plan(
+      List<Method> methods, List<Map<String, String>> variants, List<Long> seeds) {
+    List<StudyRun> runs = new ArrayList<>();
+    for (long seed : seeds) {
+      for (Method method : methods) {
+        for (Map<String, String> variant : variants) {
+          Map<String, String> read = new LinkedHashMap<>(variant);
+          read.keySet().removeIf(key -> SettingNotes.isIgnoredBy(method.name, key));
+          runs.add(new StudyRun(method, read, seed));
+        }
+      }
+    }
+    return runs.stream().distinct().toList();
+  }
+
+  /** Returns the settings of this search, and those that all searches of a study share. */
   public Map<String, String> settings(SearchConfig.Study study) {
     Map<String, String> settings = new HashMap<>();
-    settings.put("run.strategy", strategy.label());
+    settings.put("run.strategy", method.name.label());
+    settings.put("run.strategy-class", method.ownClass);
     settings.put("run.seed", Long.toString(seed));
     // do not drop bad candidates early, because the report needs full scores for all of them
     settings.put("search.race-size", "1");
     settings.put("search.retrained-cells", Integer.toString(study.retrainedCells()));
     settings.put("finals.budget", "0"); // a study trains only the best cell of all its searches
-    if (strategy == StrategyName.RANDOM) {
+    if (method.name == StrategyName.RANDOM) {
       settings.put("run.warm-start", ""); // random search cannot use a warm start
     }
+    settings.putAll(variant);
     return settings;
   }
 
   /** The name of the run and of its folder in the study. */
   public String id() {
-    return strategy.label() + "-" + seed;
+    String strategy = method.ownClass.isEmpty() ? method.name.label() : inName(method.ownClass);
+    String varied =
+        variant.entrySet().stream()
+            .map(one -> "-" + one.getKey() + "-" + inName(one.getValue()))
+            .collect(joining());
+    String end = "-" + seed;
+    String whole = strategy + varied + end;
+    return SearchConfig.Run.isId(whole)
+        ? whole
+        : method.name.label() + "-" + hash(strategy + varied) + end;
+  }
+
+  private static String inName(String text) {
+    return text.matches("[A-Za-z0-9._-]+") ? text : hash(text);
+  }
+
+  private static String hash(String text) {
+    return "%08x".formatted(text.hashCode());
   }
 }

@@ -282,7 +282,12 @@ public final class ConfigSources {
    * is plain text.
    */
   public ConfigSources assignment(String text) {
-    String option = "--set " + text;
+    return assignment("--set", text);
+  }
+
+  /** Adds an assignment that came from another option than {@code --set}. */
+  public ConfigSources assignment(String name, String text) {
+    String option = name + " " + text;
     int equals = text.indexOf('=');
     if (equals < 1) {
       messages.report(option, "expected key=value, such as search.epochs=3");
@@ -298,7 +303,7 @@ public final class ConfigSources {
               && !(path.equals(ConfigCheck.COMMAND) && isCommandLine(value));
       String start = path + " = ";
       String checked =
-          messages.reader().checked(start + (isHocon ? value : "\"\""), "--set " + key);
+          messages.reader().checked(start + (isHocon ? value : "\"\""), name + " " + key);
       ConfigValue parsed =
           isHocon
               ? WrittenValue.parsed(checked.substring(start.length()), option)

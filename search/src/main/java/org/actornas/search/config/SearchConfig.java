@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,6 +76,7 @@ public record SearchConfig(
       List.of(
           "nas.run.seed",
           "nas.run.strategy",
+          "nas.run.strategy-class",
           "nas.corpus.vocabulary",
           "nas.search-space",
           "nas.objectives",
@@ -234,8 +236,33 @@ public record SearchConfig(
    *
    * @param id the name of the run and of its folder; empty to generate a name
    * @param warmStart the folder of an earlier run to warm-start from; may be empty
+   * @param strategyClass the class of the strategy {@code java}; may be empty
    */
-  public record Run(Path directory, String id, long seed, StrategyName strategy, Path warmStart) {
+  public record Run(
+      Path directory,
+      String id,
+      long seed,
+      StrategyName strategy,
+      Path warmStart,
+      String strategyClass) {
+    /** The strategy's label, or the simple name of the user's class. */
+    public String strategyName() {
+      return hasOwnStrategy() ? strategyClass.replaceAll(".*[.$]", "") : strategy.label();
+    }
+
+    /** Whether the strategy is a class that the configuration names. */
+    public boolean hasOwnStrategy() {
+      return strategy == StrategyName.JAVA && !strategyClass.isEmpty();
+    }
+
+    /** Whether a text is the name of a class with its package, which no strategy's label is. */
+    public static boolean isClassName(String text) {
+      return text.contains(".")
+          && Arrays.stream(text.split("\\.", -1))
+              .allMatch(
+                  part -> part.matches("\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*"));
+    }
+
     /** Describes the allowed ids in error messages. */
     public static final String ID =
         "at most 100 letters, digits, dots, hyphens and underscores, beginning with a letter or"
@@ -291,9 +318,19 @@ public record SearchConfig(
    */
   public record RecipeChoice(boolean isNamed, String note) {}
 
-  /** A study's settings for training from scratch and for permutation tests. */
+  /**
+   * A study's searches, and its settings for training from scratch and for permutation tests.
+   *
+   * @param vary entries such as {@code policy.temperature=1,5}
+   */
   public record Study(
-      int retrainedCells, int retrainEpochs, int retrainMinibatches, int permutations) {}
+      int retrainedCells,
+      int retrainEpochs,
+      int retrainMinibatches,
+      int permutations,
+      List<Long> seeds,
+      List<String> strategies,
+      List<String> vary) {}
 
   /**
    * The worker settings. {@code count} and {@code devices} apply only to this process. The other
@@ -430,7 +467,13 @@ public record SearchConfig(
   public SearchConfig onNode(SearchConfig node, String id, int cores) {
     String text = node.cluster().storage().corpusPath();
     return with(
-        new Run(node.run().directory(), id, run.seed(), run.strategy(), run.warmStart()),
+        new Run(
+            node.run().directory(),
+            id,
+            run.seed(),
+            run.strategy(),
+            run.warmStart(),
+            run.strategyClass()),
         new ConfiguredCorpus(
             text.isEmpty() ? textOnNode() : text, corpus.reading(), corpus.maxScored()),
         new Workers(

@@ -87,7 +87,11 @@ final class SearchKeys {
           text("run.id", SearchConfig.Run.ID, id -> id.isEmpty() || SearchConfig.Run.isId(id)),
           anyWhole("run.seed"),
           STRATEGY,
-          WARM_START);
+          WARM_START,
+          text(
+              "run.strategy-class",
+              "a class with its package, such as example.HillClimbing",
+              name -> name.isEmpty() || SearchConfig.Run.isClassName(name)));
 
   private static final Setting<ConfiguredCorpus> CORPUS =
       record(
@@ -338,7 +342,15 @@ final class SearchKeys {
               whole("study.retrained-cells", 0),
               whole("study.retrain-epochs", 1),
               whole("study.retrain-minibatches", 1),
-              whole("study.permutations", 1)),
+              whole("study.permutations", 1),
+              Key.texts(
+                      "study.seeds", "a list of whole numbers", seed -> seed.matches("-?\\d{1,18}"))
+                  .as(seeds -> seeds.stream().map(Long::valueOf).toList()),
+              Key.texts("study.strategies", "a list of strategies", any -> true),
+              Key.texts(
+                  "study.vary",
+                  "a list such as [\"policy.temperature=1,5\"]",
+                  entry -> entry.contains("="))),
           WORKERS,
           record(
               ControllerSettings.Checkpoints.class,

@@ -84,12 +84,11 @@ final class SearchRules {
         "evaluation.compare-from-step",
         (Integer from) -> from == 0,
         "expected 0 with nas.evaluation.kind = %s: a trial trains nothing, so it can't be stopped early");
-    unlessRead(
-        keys,
-        Keys.JAVA,
+    keys.compare(
+        "run.strategy-class",
         "run.strategy",
-        (StrategyName strategy) -> strategy != StrategyName.JAVA,
-        "does not fit nas.evaluation.kind = %s: only a Java program that runs the search itself can bring a strategy");
+        (String name, StrategyName strategy) -> name.isEmpty() || strategy == StrategyName.JAVA,
+        "is not used with nas.run.strategy = %s. Set that key to java, or pass the class to --strategy");
     unlessRead(
         keys,
         Keys.GRADIENTS,

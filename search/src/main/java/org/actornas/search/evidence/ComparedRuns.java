@@ -12,6 +12,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.RunEvidence;
+import org.actornas.analysis.evidence.Variant;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.Plan;
@@ -19,6 +20,9 @@ import org.actornas.runs.Run;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.results.ShownObjectives;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.InvalidConfigException;
+import org.actornas.search.config.SearchConfig;
 
 /** Reads the runs of one report and checks that they can be compared. */
 final class ComparedRuns {
@@ -65,9 +69,39 @@ final class ComparedRuns {
         ShownObjectives.of(
             evidence.get(0).terms().objectives(),
             evidence.stream().flatMap(run -> run.trials().stream()).toList());
+    List<SearchConfig> configs = new ArrayList<>();
+    for (Path run : runs) {
+      configs.add(config(run));
+    }
+    List<RunEvidence> named =
+        IntStream.range(0, runs.size())
+            .mapToObj(
+                i ->
+                    evidence
+                        .get(i)
+                        .named(names.get(i), configs.get(i).run().strategyName(), Variant.NONE))
+            .toList();
+    List<Variant> variants =
+        Variants.of(
+            IntStream.range(0, runs.size())
+                .mapToObj(i -> Variants.Settings.of(named.get(i).label(), configs.get(i)))
+                .toList());
     return IntStream.range(0, runs.size())
-        .mapToObj(i -> evidence.get(i).named(names.get(i)).judgedBy(shown))
+        .mapToObj(
+            i ->
+                named
+                    .get(i)
+                    .named(names.get(i), named.get(i).strategy(), variants.get(i))
+                    .judgedBy(shown))
         .toList();
+  }
+
+  private static SearchConfig config(Path run) throws UnreadableRunException {
+    try {
+      return new ConfigSources().run(RunFile.CONFIG.in(run)).resolve().settings();
+    } catch (InvalidConfigException e) {
+      throw new UnreadableRunException(run, String.valueOf(e.getMessage()), e);
+    }
   }
 
   /**

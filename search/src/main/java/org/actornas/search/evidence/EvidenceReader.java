@@ -190,7 +190,8 @@ public final class EvidenceReader {
       return new Traces(
           untrained,
           new ControllerTrace(
-              List.copyOf(byBins.values()), bins.finalHidden(), bins.argmaxProbabilities()));
+              List.copyOf(byBins.values()), bins.finalHidden(), bins.argmaxProbabilities()),
+          LearnedChoices.of(run, plan));
     }
   }
 

@@ -30,6 +30,7 @@ import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.FoundDevices;
+import org.actornas.search.problem.OwnStrategy;
 import org.actornas.search.problem.SearchParts;
 import org.actornas.search.problem.SearchProgram;
 import org.actornas.search.problem.StartFolder;
@@ -57,6 +58,10 @@ public final class LifeCycle {
           "nas.run.id",
           "nas.run.seed",
           "nas.run.strategy",
+          "nas.run.strategy-class",
+          "nas.study.seeds",
+          "nas.study.strategies",
+          "nas.study.vary",
           "nas." + StartFolder.KEY);
 
   private static final String NODES_APART =
@@ -71,6 +76,12 @@ public final class LifeCycle {
 
   /** The loader of a search whose workers are on this machine. */
   public static Workload load(SearchConfig settings) throws SearchFailedException {
+    OwnStrategy.require(settings);
+    return loadProblem(settings);
+  }
+
+  /** As {@link #load}, for a caller that brings the strategy itself. */
+  public static Workload loadProblem(SearchConfig settings) throws SearchFailedException {
     SearchProgram.require(settings);
     Workload workload = settings.problem().load();
     FoundDevices.require(settings);
@@ -117,6 +128,7 @@ public final class LifeCycle {
     ResolvedConfig config = WarmStart.among(runs, submitted).absolute();
     SearchConfig settings = onNode.apply(config.settings());
     var unused = loader.load(settings);
+    OwnStrategy.require(settings);
     WarmStart.require(settings);
     RunDirectory.named(runs, id)
         .write(

@@ -18,6 +18,7 @@ import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.command.ProgramSettings.WorkingDirectory;
 import org.actornas.programs.trial.TrialSettings;
 import org.actornas.recurrent.scratch.model.Sizing;
+import org.actornas.runs.plan.AuxiliaryTask;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
@@ -72,6 +73,8 @@ public final class SettingNotes {
       policy.hidden-size policy.temperature policy.tanh-constant policy.initial-range
       policy.entropy-use policy.entropy-weight policy.max-importance-weight\
       """;
+
+  private static final String MEMORY = "memory-buffer reconstruction.loss";
 
   /** A factor on a supernet's learning rate that is further from 1 was probably meant as a rate. */
   private static final float USUAL_FACTOR = 5;
@@ -235,17 +238,36 @@ public final class SettingNotes {
     }
   }
 
+  private static String networkKeys(StrategyName strategy) {
+    return NETWORK + (strategy.learnsFromGradients() ? "" : " policy.learning-rate");
+  }
+
+  /** Whether a key, without {@code nas.}, belongs to other strategies than this one. */
+  public static boolean isIgnoredBy(StrategyName strategy, String key) {
+    List<String> groups = new ArrayList<>();
+    if (!strategy.hasPolicy()) {
+      groups.addAll(List.of(networkKeys(strategy).split("\\s+")));
+    }
+    if (!strategy.usesMemory()) {
+      groups.addAll(List.of(MEMORY.split(" ")));
+    }
+    if (strategy.auxiliaryTask() == AuxiliaryTask.NONE) {
+      groups.add("reconstruction");
+    }
+    if (strategy != StrategyName.JAVA) {
+      groups.add("run.strategy-class");
+    }
+    return groups.stream().anyMatch(group -> key.equals(group) || key.startsWith(group + "."));
+  }
+
   private void addStrategy() {
     StrategyName strategy = config.run().strategy();
     String withStrategy = "with run.strategy = " + strategy.label();
     idle(
         !strategy.hasPolicy(),
-        NETWORK + (strategy.learnsFromGradients() ? "" : " policy.learning-rate"),
+        networkKeys(strategy),
         withStrategy + ", which has no policy network");
-    idle(
-        !strategy.usesMemory(),
-        "memory-buffer reconstruction.loss",
-        withStrategy + ", but only with enas-memory");
+    idle(!strategy.usesMemory(), MEMORY, withStrategy + ", but only with enas-memory");
     if (strategy.learnsFromGradients()
         && config.corpus().reading().isRaw()
         && !config.recipeChoice().isNamed()

@@ -304,6 +304,11 @@ public final class SearchParts {
   public SearchStrategy strategy(Optional<PolicySnapshot> saved) {
     SearchStrategy strategy =
         java.flatMap(JavaParts::explorer)
+            .or(
+                () ->
+                    config.run().strategy() == StrategyName.JAVA
+                        ? Optional.of(OwnStrategy.of(config))
+                        : Optional.empty())
             .map(explorer -> SearchStrategy.of(problem.space(), random(), explorer))
             .orElseGet(
                 () ->

@@ -139,7 +139,7 @@ public final class WarmStart {
     boolean hasPopulation =
         !strategy.hasPolicy() && !strategy.learnsFromGradients() && strategy != StrategyName.JAVA;
     boolean isComparable = config.problem().objectives().comparesAllTrials();
-    if (hasPopulation && !isComparable) {
+    if ((hasPopulation || strategy == StrategyName.JAVA) && !isComparable) {
       throw new IOException(
           "the strategy %s learns from earlier results, but rewards under the shared weights of two searches cannot be compared. Only a policy can be taken over, such as that of enas"
               .formatted(strategy.label()));

@@ -1,0 +1,110 @@
+package org.actornas.deploy.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.actornas.deploy.command.SmallSearch.Ended;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs a study that varies a key, and reads its report. */
+class AblationTest {
+  @TempDir static Path folder;
+
+  private static Ended study(String id, String options) throws IOException {
+    return SmallSearch.nas(
+        folder,
+        "study",
+        ("--no-training --set study.retrained-cells=0 --run-id " + id + " " + options).split(" "));
+  }
+
+  @BeforeAll
+  static void study() throws IOException {
+    Ended ended =
+        study(
+            "s",
+            "--set study.strategies=random,enas,darts --set study.seeds=7 --vary policy.temperature=1,4");
+    assertThat(ended.code()).as(ended.err()).isZero();
+  }
+
+  private static List<String> csv(String name) throws IOException {
+    return Files.readAllLines(folder.resolve("s/figures/" + name + ".csv"));
+  }
+
+  @Test
+  void each_variant_has_a_row_that_names_it() throws IOException {
+    assertThat(csv("summary").stream().skip(1).map(row -> row.split(",")[0]))
+        .containsExactly(
+            "random",
+            "enas [policy.temperature = 1.0]",
+            "enas [policy.temperature = 4.0]",
+            "darts");
+    assertThat(csv("settings"))
+        .containsExactly(
+            "Run,policy.temperature",
+            "random-7,",
+            "enas-policy.temperature-1-7,1.0",
+            "enas-policy.temperature-4-7,4.0",
+            "darts-7,");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"darts-7", "enas-policy.temperature-4-7"})
+  void the_probabilities_of_a_decision_are_named_and_add_up_to_one(String run) throws IOException {
+    List<String[]> rows =
+        csv("data/choices").stream()
+            .filter(row -> row.startsWith(run + ",") && row.contains(",7,act_1,"))
+            .map(row -> row.split(","))
+            .toList();
+
+    assertThat(rows)
+        .extracting(row -> row[4])
+        .containsExactly("tanh", "relu", "identity", "sigmoid");
+    assertThat(rows.stream().mapToDouble(row -> Double.parseDouble(row[5])).sum())
+        .isCloseTo(1, within(1e-5));
+    assertThat(rows.stream().map(row -> row[5]).distinct()).hasSizeGreaterThan(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"epochs", "samples", "argmax-probabilities", "hidden-states", "table1"})
+  void the_data_behind_the_figures_is_there_for_each_run(String name) throws IOException {
+    List<String> rows = csv("data/" + name);
+    int columns = rows.get(0).split(",").length;
+
+    assertThat(rows).allMatch(row -> row.split(",", -1).length == columns);
+    assertThat(rows.stream().skip(1).map(row -> row.split(",")[0]).distinct()).hasSize(4);
+  }
+
+  @Test
+  void variants_with_other_search_spaces_get_a_report_each() throws IOException {
+    Ended ended = study("nodes", "--strategies random --vary search-space.nodes=2,3");
+
+    assertThat(ended.code()).as(ended.err()).isZero();
+    assertThat(folder.resolve("nodes/report-1/report.html")).content().contains("cell of 2 nodes");
+    assertThat(folder.resolve("nodes/report-2/report.html")).content().contains("cell of 3 nodes");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--vary policy.temperature=1,hot|--vary policy.temperature=hot",
+        "--vary policy.temprature=1,2|policy.temperature",
+        "--strategies random,example.Missing|there is no such class",
+        "--strategies random,java.lang.String|does not implement org.actornas.api.Strategy"
+      })
+  void a_mistake_is_found_before_the_first_search(String options, String words) throws IOException {
+    Ended ended = study("wrong", options);
+
+    assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());
+    assertThat(ended.err()).contains(words);
+    assertThat(folder.resolve("wrong")).doesNotExist();
+  }
+}
