@@ -41,6 +41,7 @@ import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Lease;
 import org.actornas.runs.results.Effort;
 import org.actornas.tensorflow.NativeCalls;
 
@@ -57,6 +58,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
    *
    * @param strategy the search strategy, which the controller closes when it stops
    * @param space the search space that names the choices in the log; empty to omit them
+   * @param mixesCells whether each lease gets the strategy's {@link SearchStrategy#mixture}
    */
   public record Partners(
       NativeCalls<SearchStrategy> strategy,
@@ -64,7 +66,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
       ActorRef<BufferProtocol> buffer,
       ActorRef<RunRecorder.Command> recorder,
       ActorRef<News> listener,
-      Optional<SearchSpace> space) {}
+      Optional<SearchSpace> space,
+      boolean mixesCells) {}
 
   /** An event that the controller reports to its listener. */
   public sealed interface News {}
@@ -106,6 +109,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
   private record Drawn(List<SampledArchitecture> samples, long policyVersion) implements Command {}
 
   private record LearnedFrom(Learned results) implements Command {}
+
+  private record Mixed(ActorRef<WorkerProtocol> worker, Lease lease) implements Command {}
 
   private record PolicyFailed(Throwable cause) implements Command {}
 
@@ -207,6 +212,10 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         .onMessage(Drawn.class, drawn -> handle(() -> onDrawn(drawn)))
         .onMessage(
             LearnedFrom.class, learned -> handle(() -> core.onLearned(learned.results(), now())))
+        .onMessage(
+            Mixed.class,
+            mixed ->
+                handle(() -> mixed.worker().tell(new WorkerProtocol.LeaseGranted(mixed.lease()))))
         .onMessage(PolicyFailed.class, failed -> handle(() -> onPolicyFailed(failed)))
         .onMessage(
             Stored.class, stored -> handle(() -> core.onStored(stored.answer().size(), now())))
@@ -295,7 +304,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
   private void act(ControllerAction<ActorRef<WorkerProtocol>> action) {
     if (action instanceof ControllerAction.Tell<ActorRef<WorkerProtocol>> tell) {
-      tell.worker().tell(tell.message());
+      tell(tell.worker(), tell.message());
     } else if (action instanceof ControllerAction.Watch<ActorRef<WorkerProtocol>> watch) {
       getContext().watchWith(watch.worker(), new WorkerGone(watch.workerId(), watch.worker()));
     } else if (action instanceof ControllerAction.MergeRound<ActorRef<WorkerProtocol>>) {
@@ -348,6 +357,15 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
       partners.listener().tell(new Saved());
     } else if (action instanceof ControllerAction.Break<ActorRef<WorkerProtocol>> broken) {
       throw new IllegalStateException(broken.reason());
+    }
+  }
+
+  /** No checkpoint holds a task's mixture, so the strategy adds its present one to each lease. */
+  private void tell(ActorRef<WorkerProtocol> worker, WorkerProtocol message) {
+    if (partners.mixesCells() && message instanceof WorkerProtocol.LeaseGranted granted) {
+      askPolicy(strategy -> new Mixed(worker, granted.lease().mixing(strategy.mixture())));
+    } else {
+      worker.tell(message);
     }
   }
 

@@ -263,7 +263,8 @@ class ControllerTest {
                 kit.spawn(buffer()),
                 kit.spawn(recording()),
                 kit.spawn(sorting()),
-                Optional.empty()),
+                Optional.empty(),
+                false),
             System::nanoTime));
   }
 }

@@ -213,7 +213,8 @@ public record SearchActors(
             spawn(parent, MemoryBuffer.create(buffer.with(resources.buffer())), "buffer", run),
             recorder,
             listener,
-            Optional.of(parts.config().space()));
+            Optional.of(parts.config().space()),
+            parts.config().run().strategy().mixesCells());
     ActorRef<ControllerProtocol> controller =
         spawn(
             parent,

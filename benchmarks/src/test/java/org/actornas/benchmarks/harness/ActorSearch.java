@@ -76,7 +76,8 @@ final class ActorSearch implements AutoCloseable {
                     buffer,
                     kit.spawn(recording(recorder.ref())),
                     listener.ref(),
-                    Optional.empty()),
+                    Optional.empty(),
+                    false),
                 System::nanoTime));
   }
 

@@ -27,8 +27,7 @@ import org.tensorflow.types.TInt32;
 
 /**
  * The encoder, predictor and decoder of neural architecture optimization (Luo et al., 2018, section
- * 3). They have fully connected layers instead of LSTMs, because a search has few results to learn
- * from.
+ * 3).
  *
  * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
  * the tensor shapes.
@@ -36,22 +35,35 @@ import org.tensorflow.types.TInt32;
  * <p>Owns a graph and a session until it is closed.
  */
 public final class EmbeddingNetwork implements AutoCloseable {
-  private static final int EMBEDDING = 32;
   private static final int HIDDEN = 32;
   private static final float INITIAL_RANGE = 0.2f;
-  private static final float LEARNING_RATE = 0.03f;
-
-  /** The number of Adam steps per call to {@link #train}. Each step uses all results. */
-  private static final int TRAINING_STEPS = 30;
-
-  /** The weight of the reconstruction loss, relative to the predictor's loss. */
-  private static final float RECONSTRUCTION = 0.5f;
-
   private static final int ASCENT_STEPS = 10;
 
-  /** The length of each step of gradient ascent. */
-  private static final float STEP_LENGTH = 0.3f;
+  /** The layers of a network, and how it is trained. */
+  public enum Kind {
+    /** Fully connected layers, which suit a search with few results. */
+    DENSE(30, 0.03f, 0.5f),
+    /** LSTMs, as published. */
+    LSTM(150, 0.02f, 2f),
+    /** Fully connected layers whose decoder is not trained. */
+    PREDICTOR(30, 0.03f, 0f);
 
+    /** The number of Adam steps per call to {@link #train}. Each step uses all results. */
+    private final int steps;
+
+    private final float learningRate;
+
+    /** The weight of the reconstruction loss, relative to the predictor's loss. */
+    private final float reconstruction;
+
+    Kind(int steps, float learningRate, float reconstruction) {
+      this.steps = steps;
+      this.learningRate = learningRate;
+      this.reconstruction = reconstruction;
+    }
+  }
+
+  private final Kind kind;
   private final Graph graph;
   private final Session session;
   private final SearchSpace space;
@@ -61,10 +73,12 @@ public final class EmbeddingNetwork implements AutoCloseable {
   private final Placeholder<TFloat32> choices; // [R, D * C], one-hot
   private final Placeholder<TFloat32> scores; // [R]
   private final Adam adam;
+  private final Operand<TFloat32> predicted; // [R]
   private final Operand<TInt32> decoded; // [ASCENT_STEPS, R, D]
 
   private EmbeddingNetwork(
-      Graph graph, SearchSpace space, CounterRandom random, SessionSettings settings) {
+      Graph graph, Kind kind, SearchSpace space, CounterRandom random, SessionSettings settings) {
+    this.kind = kind;
     this.graph = graph;
     this.space = space;
     this.layout = new DecisionLayout(space);
@@ -73,56 +87,51 @@ public final class EmbeddingNetwork implements AutoCloseable {
     int inputs = layout.decisions() * layout.width();
     this.choices = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.of(-1, inputs)));
     this.scores = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.of(-1)));
-    Variable encoder = variables.add("encoder", Shape.of(inputs, EMBEDDING));
+    Autoencoder coder =
+        kind == Kind.LSTM
+            ? new LstmAutoencoder(tf, variables, layout)
+            : new DenseAutoencoder(tf, variables, layout);
     Predictor predictor =
         new Predictor(
             tf,
-            variables.add("predictor-hidden", Shape.of(EMBEDDING, HIDDEN)),
+            coder,
+            variables.add("predictor-hidden", Shape.of(coder.width(), HIDDEN)),
             variables.add("predictor-output", Shape.of(HIDDEN, 1)));
-    Variable decoder = variables.add("decoder", Shape.of(EMBEDDING, inputs));
 
-    Operand<TFloat32> embedding = tf.math.tanh(tf.linalg.matMul(choices, encoder.value()));
-    Operand<TFloat32> errors = tf.math.squaredDifference(predictor.predict(embedding), scores);
-    Operand<TFloat32> likelihoods =
-        decode(tf, embedding, decoder)
-            .logProbabilitiesOf(
-                tf.reshape(
-                    choices, tf.constant(new int[] {-1, layout.decisions(), layout.width()})));
+    Operand<TFloat32> embedding = coder.encode(choices);
+    this.predicted = predictor.predict(embedding);
     Operand<TFloat32> loss =
         tf.math.sub(
-            tf.math.mean(errors, tf.constant(0)),
-            tf.math.mul(
-                tf.constant(RECONSTRUCTION),
-                tf.math.mean(likelihoods, tf.constant(new int[] {0, 1}))));
+            tf.math.mean(tf.math.squaredDifference(predicted, scores), tf.constant(0)),
+            tf.math.mul(tf.constant(kind.reconstruction), coder.logLikelihood(embedding, choices)));
     this.adam = new Adam(tf, variables, variables.gradients(loss), loss);
 
-    List<Operand<TInt32>> path = new ArrayList<>();
+    List<Operand<TFloat32>> path = new ArrayList<>();
     Operand<TFloat32> point = embedding;
     for (int step = 0; step < ASCENT_STEPS; step++) {
       point = tf.math.add(point, predictor.ascent(point));
-      path.add(
-          tf.math.argMax(
-              decode(tf, point, decoder).logProbabilities(), tf.constant(2), TInt32.class));
+      path.add(point);
     }
-    this.decoded = tf.stack(path);
+    this.decoded = coder.decode(path);
     this.initial = variables.initial(random, INITIAL_RANGE);
     this.session = settings.sequential().open(graph);
   }
 
   /** A network with one hidden layer that predicts the scores of embeddings. */
-  private record Predictor(Ops tf, Variable hidden, Variable output) {
+  private record Predictor(Ops tf, Autoencoder coder, Variable hidden, Variable output) {
 
     /** Returns a score for each embedding, [R]. */
     Operand<TFloat32> predict(Operand<TFloat32> embeddings) {
       return tf.squeeze(
           tf.linalg.matMul(
-              tf.math.tanh(tf.linalg.matMul(embeddings, hidden.value())), output.value()),
+              tf.math.tanh(tf.linalg.matMul(coder.summary(embeddings), hidden.value())),
+              output.value()),
           Squeeze.axis(List.of(1L)));
     }
 
     /**
-     * Returns a step of gradient ascent for each embedding, [R, EMBEDDING]. The step raises the
-     * predicted score.
+     * Returns a step of gradient ascent for each embedding, [R, n]. The step raises the predicted
+     * score.
      */
     Operand<TFloat32> ascent(Operand<TFloat32> embeddings) {
       Operand<TFloat32> gradient =
@@ -130,18 +139,9 @@ public final class EmbeddingNetwork implements AutoCloseable {
       Operand<TFloat32> square =
           tf.reduceSum(tf.math.square(gradient), tf.constant(1), ReduceSum.keepDims(true));
       return tf.math.mul(
-          tf.constant(STEP_LENGTH),
+          tf.constant(coder.stepLength()),
           tf.math.mul(gradient, tf.math.rsqrt(tf.math.add(square, tf.constant(1e-12f)))));
     }
-  }
-
-  /** Returns the distribution of each decision, [R, D, C]. */
-  private Distributions decode(Ops tf, Operand<TFloat32> embeddings, Variable decoder) {
-    return Distributions.of(
-        tf,
-        tf.reshape(
-            tf.math.add(tf.linalg.matMul(embeddings, decoder.value()), tf.constant(layout.mask())),
-            tf.constant(new int[] {-1, layout.decisions(), layout.width()})));
   }
 
   /**
@@ -150,8 +150,8 @@ public final class EmbeddingNetwork implements AutoCloseable {
    * @param random the generator for the initial weights
    */
   public static EmbeddingNetwork open(
-      SearchSpace space, CounterRandom random, SessionSettings settings) {
-    return Gpus.onNewGraph(graph -> new EmbeddingNetwork(graph, space, random, settings));
+      Kind kind, SearchSpace space, CounterRandom random, SessionSettings settings) {
+    return Gpus.onNewGraph(graph -> new EmbeddingNetwork(graph, kind, space, random, settings));
   }
 
   /**
@@ -167,9 +167,9 @@ public final class EmbeddingNetwork implements AutoCloseable {
     for (int i = 0; i < targets.length; i++) {
       targets[i] = (float) scores[i];
     }
-    for (int step = 1; step <= TRAINING_STEPS; step++) {
-      try (Feeds run = runOn(architectures)) {
-        adam.addTo(run, step, LEARNING_RATE);
+    for (int step = 1; step <= kind.steps; step++) {
+      try (Feeds run = runOn(architectures, space.size())) {
+        adam.addTo(run, step, kind.learningRate);
         run.array(this.scores, Shape.of(targets.length), targets).run().close();
       }
     }
@@ -183,7 +183,7 @@ public final class EmbeddingNetwork implements AutoCloseable {
    *     that architecture is returned once
    */
   public List<Architecture> improve(List<Architecture> architectures) {
-    try (Feeds run = runOn(architectures);
+    try (Feeds run = runOn(architectures, space.size());
         Result result = run.fetch(decoded).run()) {
       int[] values = Feeds.ints(result, 0);
       List<Architecture> found = new ArrayList<>();
@@ -200,17 +200,33 @@ public final class EmbeddingNetwork implements AutoCloseable {
   }
 
   /**
-   * Begins a run on architectures, as one-hot rows, [R, D * C]. An inactive decision is encoded as
-   * all zeros.
+   * Predicts the scores of architectures of which only the first decisions are made. For a later
+   * decision, the network reads the mean of all choices.
    */
-  private Feeds runOn(List<Architecture> architectures) {
+  public float[] predict(List<Architecture> architectures, int made) {
+    try (Feeds run = runOn(architectures, made);
+        Result result = run.fetch(predicted).run()) {
+      return Feeds.array(result, 0);
+    }
+  }
+
+  /**
+   * Begins a run on the first decisions of architectures, as one-hot rows, [R, D * C]. An inactive
+   * decision is encoded as all zeros.
+   */
+  private Feeds runOn(List<Architecture> architectures, int made) {
     int row = layout.decisions() * layout.width();
     float[] values = new float[architectures.size() * row];
     for (int i = 0; i < architectures.size(); i++) {
       int[] decisions = architectures.get(i).decisions();
       boolean[] active = space.active(decisions);
       for (int step = 0; step < decisions.length; step++) {
-        values[i * row + step * layout.width() + decisions[step]] = active[step] ? 1 : 0;
+        int first = i * row + step * layout.width();
+        if (step < made) {
+          values[first + decisions[step]] = active[step] ? 1 : 0;
+        } else {
+          Arrays.fill(values, first, first + space.choices(step), 1f / space.choices(step));
+        }
       }
     }
     return new Feeds(session).array(choices, Shape.of(architectures.size(), row), values);

@@ -57,7 +57,7 @@ final class Darts implements SearchStrategy {
   }
 
   /** The softmax over the choices of each decision. */
-  private ChoiceShares weights() {
+  ChoiceShares weights() {
     List<float[]> weights = new ArrayList<>();
     int from = 0;
     for (SearchSpace.Decision decision : space.decisions()) {
@@ -137,6 +137,15 @@ final class Darts implements SearchStrategy {
 
   @Override
   public Learned learn(Results results, List<Architecture> remembered) {
+    return learn(results, results.architectures().get(0));
+  }
+
+  /**
+   * Learns from the gradients of some results.
+   *
+   * @param sample any architecture of this space; its entropy is reported
+   */
+  Learned learn(Results results, Architecture sample) {
     ChoiceShares weights = weights();
     double[] gradient = new double[size];
     for (List<Double> ofWeights : results.gradients()) {
@@ -152,7 +161,7 @@ final class Darts implements SearchStrategy {
             isFinite ? PolicyUpdate.Outcome.APPLIED : PolicyUpdate.Outcome.DROPPED_NOT_FINITE,
             0,
             OptionalDouble.empty(),
-            weights.describe(results.architectures().get(0)).entropy(),
+            weights.describe(sample).entropy(),
             norm),
         1);
   }

@@ -9,6 +9,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.PolicySettings;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.tensorflow.SessionSettings;
@@ -38,6 +39,8 @@ public interface SearchStrategy extends AutoCloseable {
       SessionSettings session) {
     Function<Explorer, SearchStrategy> of =
         explorer -> new PopulationStrategy(space, objectives, random, explorer);
+    Function<EmbeddingNetwork.Kind, EmbeddingNetwork> network =
+        kind -> EmbeddingNetwork.open(kind, space.binned(), random, session);
     return switch (name) {
       case ENAS, ENAS_MEMORY, ENAS_MULTITASK ->
           Enas.open(settings, space, random, session, name.auxiliaryTask());
@@ -46,7 +49,12 @@ public interface SearchStrategy extends AutoCloseable {
       case DIFFERENTIAL_EVOLUTION -> of.apply(new DifferentialEvolution(space));
       case PREDICTOR -> of.apply(new PredictorSearch(space, objectives, revisits, false));
       case PROGRESSIVE -> of.apply(new PredictorSearch(space, objectives, revisits, true));
-      case NAO -> of.apply(new Nao(space, EmbeddingNetwork.open(space.binned(), random, session)));
+      case NAO -> of.apply(new Nao(space, network.apply(EmbeddingNetwork.Kind.DENSE)));
+      case NAO_LSTM ->
+          of.apply(new NaoLstm(space, objectives, network.apply(EmbeddingNetwork.Kind.LSTM)));
+      case PNAS ->
+          of.apply(new Pnas(space, objectives, network.apply(EmbeddingNetwork.Kind.PREDICTOR)));
+      case DARTS_MIXTURE -> new DartsMixture(space, random, settings.learningRate());
       case DARTS -> new Darts(space, random, settings.learningRate());
       case JAVA ->
           throw new IllegalArgumentException(
@@ -106,6 +114,11 @@ public interface SearchStrategy extends AutoCloseable {
 
   /** Lets an untrained policy prefer these first choices. Other strategies ignore them. */
   default void favour(Architecture choices) {}
+
+  /** The {@linkplain Work.Evaluate#mixture mixture} that workers compute; empty for none. */
+  default List<Double> mixture() {
+    return List.of();
+  }
 
   /** The number of updates that the strategy has applied. */
   long version();

@@ -127,6 +127,35 @@ class SearchStrategyTest {
     return Arrays.stream(values).average().orElseThrow();
   }
 
+  @Test
+  void pnas_extends_the_cells_of_one_round_in_the_next() {
+    try (SearchStrategy strategy = open(StrategyName.PNAS, CELLS, 1)) {
+      List<Architecture> all =
+          Search.of(strategy, CELLS, SearchStrategyTest::reward).run(4 * Pnas.BEAM);
+
+      for (int node = 2; node < 4; node++) {
+        int before = 2 * node - 1;
+        List<Architecture> round = all.subList(node * Pnas.BEAM, (node + 1) * Pnas.BEAM);
+        assertThat(round.stream().map(one -> one.first(before)))
+            .isSubsetOf(
+                all.subList((node - 1) * Pnas.BEAM, node * Pnas.BEAM).stream()
+                    .map(one -> one.first(before))
+                    .toList());
+        assertThat(round.stream().map(one -> one.first(before + 2))).doesNotHaveDuplicates();
+      }
+    }
+  }
+
+  @Test
+  void the_cell_of_a_mixture_has_the_strongest_pair_of_each_node() {
+    try (SearchStrategy strategy = open(StrategyName.DARTS_MIXTURE, CELLS, 1)) {
+      Search.of(strategy, CELLS, SearchStrategyTest::reward).run(EVALUATIONS);
+
+      assertThat(strategy.mixture()).hasSize(4 * (1 + 6));
+      assertThat(strategy.best(0, 1).get(0).architecture()).isEqualTo(BEST);
+    }
+  }
+
   @ParameterizedTest
   @EnumSource(names = "JAVA", mode = EnumSource.Mode.EXCLUDE)
   void a_restored_strategy_goes_on_as_if_it_had_never_stopped(StrategyName name) {
@@ -144,7 +173,9 @@ class SearchStrategyTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = "JAVA", mode = EnumSource.Mode.EXCLUDE)
+  @EnumSource(
+      names = {"JAVA", "DARTS_MIXTURE"},
+      mode = EnumSource.Mode.EXCLUDE)
   void proposals_belong_to_a_search_space_with_conditions(StrategyName name) {
     SearchSpace space =
         new SearchSpace(
@@ -238,6 +269,20 @@ class SearchStrategyTest {
       return gradients;
     }
 
+    /** The same for each node of a cell, and each pair of a parent and an activation. */
+    private List<Double> pairGradients(Architecture architecture) {
+      List<Double> gradients = new ArrayList<>();
+      for (int step = 0; step < space.size(); step += 2) {
+        for (int pair = 0; pair < Math.max(1, step / 2) * 4; pair++) {
+          int[] changed = architecture.decisions();
+          changed[Math.max(0, step - 1)] = pair / 4;
+          changed[step] = pair % 4;
+          gradients.add(-reward.applyAsDouble(space.architecture(changed)));
+        }
+      }
+      return gradients;
+    }
+
     List<Architecture> run(int evaluations) {
       List<Architecture> all = new ArrayList<>();
       for (int i = 0; i < evaluations; i++) {
@@ -253,7 +298,10 @@ class SearchStrategyTest {
                 List.of(Report.of(earned, List.of())),
                 List.of(baseline.advantage(earned)),
                 Optional.empty(),
-                List.of(gradients(proposed.get(0))),
+                List.of(
+                    strategy.mixture().isEmpty()
+                        ? gradients(proposed.get(0))
+                        : pairGradients(proposed.get(0))),
                 1),
             all.subList(Math.max(0, all.size() - 20), all.size()));
         all.addAll(proposed);

@@ -24,7 +24,7 @@ class SearchOptions extends SourceOptions {
       paramLabel = "NAME",
       description =
           "Strategy: enas-memory, enas, enas-multitask, evolution, differential-evolution,"
-              + " predictor, progressive, nao, darts or random, or a class of your own. Default: predictor for your own"
+              + " predictor, progressive, pnas, nao, nao-lstm, darts, darts-mixture or random, or a class of your own. Default: predictor for your own"
               + " program or a pretrained supernet, evolution for another supernet with several"
               + " objectives, else enas-memory.")
   private @Nullable String strategy;

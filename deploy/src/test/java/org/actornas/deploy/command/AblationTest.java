@@ -30,7 +30,7 @@ class AblationTest {
     Ended ended =
         study(
             "s",
-            "--set study.strategies=random,enas,darts --set study.seeds=7 --vary policy.temperature=1,4");
+            "--set study.strategies=random,enas,darts,darts-mixture --set study.seeds=7 --vary policy.temperature=1,4");
     assertThat(ended.code()).as(ended.err()).isZero();
   }
 
@@ -45,18 +45,20 @@ class AblationTest {
             "random",
             "enas [policy.temperature = 1.0]",
             "enas [policy.temperature = 4.0]",
-            "darts");
+            "darts",
+            "darts-mixture");
     assertThat(csv("settings"))
         .containsExactly(
             "Run,policy.temperature",
             "random-7,",
             "enas-policy.temperature-1-7,1.0",
             "enas-policy.temperature-4-7,4.0",
-            "darts-7,");
+            "darts-7,",
+            "darts-mixture-7,");
   }
 
   @ParameterizedTest
-  @CsvSource({"darts-7", "enas-policy.temperature-4-7"})
+  @CsvSource({"darts-7", "darts-mixture-7", "enas-policy.temperature-4-7"})
   void the_probabilities_of_a_decision_are_named_and_add_up_to_one(String run) throws IOException {
     List<String[]> rows =
         csv("data/choices").stream()
@@ -79,7 +81,7 @@ class AblationTest {
     int columns = rows.get(0).split(",").length;
 
     assertThat(rows).allMatch(row -> row.split(",", -1).length == columns);
-    assertThat(rows.stream().skip(1).map(row -> row.split(",")[0]).distinct()).hasSize(4);
+    assertThat(rows.stream().skip(1).map(row -> row.split(",")[0]).distinct()).hasSize(5);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package org.actornas.protocol.work;
 
 import java.time.Duration;
+import java.util.List;
 
 /**
  * A task handed to one worker for a limited time. If the worker does not renew the lease in time,
@@ -20,6 +21,11 @@ public record Lease(
    * which 4 KiB are reserved for the rest of the lease.
    */
   public static final long MAX_BYTES = (256L << 10) - 4096;
+
+  /** Returns this lease with a {@linkplain Work#mixing mixture}. */
+  public Lease mixing(List<Double> weights) {
+    return new Lease(id, timeout, work.mixing(weights), policyVersion, weightsVersion);
+  }
 
   public long taskId() {
     return id.taskId();

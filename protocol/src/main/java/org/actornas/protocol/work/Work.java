@@ -13,6 +13,11 @@ public sealed interface Work {
   /** The kind of work, as in logs. */
   String kind();
 
+  /** Returns this work with a {@linkplain Evaluate#mixture mixture}, if its kind can have one. */
+  default Work mixing(List<Double> weights) {
+    return this;
+  }
+
   /**
    * Train the shared weights on consecutive minibatches, each with its own cell.
    *
@@ -25,6 +30,7 @@ public sealed interface Work {
    *     them at once
    * @param compressed whether the round spares the network: deltas travel in 4 bits, and the state
    *     of an optimizer stays with the worker
+   * @param mixture as in {@link Evaluate}. If it is not empty, it is trained in place of each cell
    */
   record TrainShared(
       List<Architecture> architectures,
@@ -32,12 +38,25 @@ public sealed interface Work {
       float learningRate,
       long firstStep,
       boolean inRound,
-      boolean compressed)
+      boolean compressed,
+      List<Double> mixture)
       implements Work {
     public static final String KIND = "train-shared";
 
     public TrainShared {
       architectures = List.copyOf(architectures);
+      mixture = List.copyOf(mixture);
+    }
+
+    /** A work without a mixture. */
+    public TrainShared(
+        List<Architecture> architectures,
+        StreamCursor cursor,
+        float learningRate,
+        long firstStep,
+        boolean inRound,
+        boolean compressed) {
+      this(architectures, cursor, learningRate, firstStep, inRound, compressed, List.of());
     }
 
     /** A work without compression. */
@@ -59,7 +78,14 @@ public sealed interface Work {
     /** Returns this work with the carry that the store has for its cursor. */
     public TrainShared withCarry(float[] carry) {
       StreamCursor whole = new StreamCursor(cursor.id(), cursor.position(), carry);
-      return new TrainShared(architectures, whole, learningRate, firstStep, inRound, compressed);
+      return new TrainShared(
+          architectures, whole, learningRate, firstStep, inRound, compressed, mixture);
+    }
+
+    @Override
+    public TrainShared mixing(List<Double> weights) {
+      return new TrainShared(
+          architectures, cursor, learningRate, firstStep, inRound, compressed, weights);
     }
 
     @Override
@@ -73,12 +99,26 @@ public sealed interface Work {
    *
    * @param minibatch the controller step number, which selects the minibatch. The value is taken
    *     modulo the number of full validation minibatches
+   * @param mixture the weights of a mixture of all cells, whose gradient is wanted; may be empty.
+   *     There is a weight for each node, parent and activation, in this order
    */
-  record Evaluate(List<Architecture> architectures, long minibatch) implements Work {
+  record Evaluate(List<Architecture> architectures, long minibatch, List<Double> mixture)
+      implements Work {
     public static final String KIND = "evaluate";
 
     public Evaluate {
       architectures = List.copyOf(architectures);
+      mixture = List.copyOf(mixture);
+    }
+
+    /** A work without a mixture. */
+    public Evaluate(List<Architecture> architectures, long minibatch) {
+      this(architectures, minibatch, List.of());
+    }
+
+    @Override
+    public Evaluate mixing(List<Double> weights) {
+      return new Evaluate(architectures, minibatch, weights);
     }
 
     @Override

@@ -30,6 +30,32 @@ public final class LanguageModel {
       float maxHiddenNorm,
       CellWeights weights,
       Wiring wiring) {
+    this(scope, shape, maxHiddenNorm, weights, wiring, Optional.empty());
+  }
+
+  /** A model of a mixture. Each node after the first has the matrices of all its edges. */
+  public LanguageModel(
+      GraphScope scope,
+      WeightsShape shape,
+      float maxHiddenNorm,
+      CellWeights weights,
+      MixedCell mixed) {
+    this(
+        scope,
+        shape,
+        maxHiddenNorm,
+        weights,
+        new FixedArchitecture(RecurrentCell.of(0)),
+        Optional.of(mixed));
+  }
+
+  private LanguageModel(
+      GraphScope scope,
+      WeightsShape shape,
+      float maxHiddenNorm,
+      CellWeights weights,
+      Wiring wiring,
+      Optional<MixedCell> mixed) {
     this.shape = shape;
     this.weights = weights;
     Wiring first = shape.isLstm() ? new FixedArchitecture(RecurrentCell.of(0)) : wiring;
@@ -64,7 +90,8 @@ public final class LanguageModel {
             scope.factor(weights.input()),
             residual,
             weights.projection().map(scope::factor),
-            SoftmaxLoss.Layer.of(scope, weights.decoder(), weights.softmaxBias()));
+            SoftmaxLoss.Layer.of(scope, weights.decoder(), weights.softmaxBias()),
+            mixed);
   }
 
   private static List<GroupMatrix> grouped(

@@ -38,12 +38,14 @@ public final class Prediction {
    * @param input the matrix W_x, [E, C]
    * @param residual the cell of any {@link ResidualLayer}
    * @param projection the matrix P, [H, E]
+   * @param mixed the mixture that takes the place of a single cell
    */
   record OuterLayers(
       Operand<TFloating> input,
       Optional<Recurrence> residual,
       Optional<Operand<TFloating>> projection,
-      SoftmaxLoss.Layer softmax) {}
+      SoftmaxLoss.Layer softmax,
+      Optional<MixedCell> mixed) {}
 
   Prediction(
       WeightsShape shape,
@@ -82,6 +84,10 @@ public final class Prediction {
   }
 
   private Unrolling unrolled(PreviousState previous) {
+    if (layers.mixed().isPresent()) {
+      return new MixedPass(
+          recurrence, layers.mixed().get(), weights.matrices(), text, projection, previous);
+    }
     if (layers.residual().isPresent()) {
       int ofLstm = 2 * shape.hidden();
       return new ResidualLayer(

@@ -2,6 +2,7 @@ package org.actornas.recurrent.cell;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.Parts;
@@ -49,6 +50,27 @@ public final class TrainingGraph {
       CellVariables variables,
       Wiring wiring,
       CounterRandom random) {
+    this(
+        scope,
+        shape,
+        batch,
+        regularization,
+        variables,
+        weights -> new LanguageModel(scope, shape, regularization.maxHiddenNorm(), weights, wiring),
+        random);
+  }
+
+  /**
+   * @param modelOf builds the model from the weights that dropout has left
+   */
+  public TrainingGraph(
+      GraphScope scope,
+      WeightsShape shape,
+      int batch,
+      Regularization regularization,
+      CellVariables variables,
+      Function<CellWeights, LanguageModel> modelOf,
+      CounterRandom random) {
     this.shape = shape;
     this.regularization = regularization;
     this.random = random;
@@ -61,8 +83,7 @@ public final class TrainingGraph {
             ? WeightDropout.create(tf, regularization.dropouts(), shape)
             : graphMasks.ofWeights();
     CellWeights weights = weightDropout.apply(tf, variables.weights());
-    LanguageModel model =
-        new LanguageModel(scope, shape, regularization.maxHiddenNorm(), weights, wiring);
+    LanguageModel model = modelOf.apply(weights);
     for (Shard shard : Shard.divide(batch, scope.shardsFor(shape))) {
       replicas.add(replica(tf, model, shard));
     }

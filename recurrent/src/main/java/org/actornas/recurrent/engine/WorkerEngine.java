@@ -113,13 +113,13 @@ public final class WorkerEngine implements Engine {
         carry = zeroState(training);
       }
       model.limitDepth(settings.depthAt(step));
+      RecurrentCell cell = settings.cells().cell(architecture);
+      Minibatch minibatch = training.at(position, steps);
       TrainingStep done =
-          model.train(
-              settings.cells().cell(architecture),
-              training.at(position, steps),
-              carry,
-              work.learningRate(),
-              step++);
+          work.mixture().isEmpty()
+              ? model.train(cell, minibatch, carry, work.learningRate(), step++)
+              : model.trainMixture(
+                  work.mixture(), cell, minibatch, carry, work.learningRate(), step++);
       position += steps;
       carry = done.carry();
       if (done.applied()) {
@@ -146,7 +146,7 @@ public final class WorkerEngine implements Engine {
         listener.nearlyDone();
       }
       RecurrentCell cell = settings.cells().cell(architecture);
-      if (settings.evaluatesChoices()) {
+      if (settings.evaluatesChoices() && work.mixture().isEmpty()) {
         ChoiceGraph.Scored scored = model.evaluateChoices(cell, minibatch);
         reports.add(charged(cell, rewarded(cell, Math.exp(scored.loss()))));
         gradients.addAll(
@@ -157,6 +157,13 @@ public final class WorkerEngine implements Engine {
         reports.add(charged(cell, rewarded(cell, perplexity)));
       }
       progress.addAndGet(minibatch.targets().length);
+    }
+    if (!work.mixture().isEmpty()) {
+      RecurrentCell like = settings.cells().cell(work.architectures().get(0));
+      // the controller expects a gradient with each cell
+      Collections.nCopies(
+              reports.size(), model.evaluateMixture(work.mixture(), like, minibatch).gradients())
+          .forEach(gradients::addAll);
     }
     return new Outcome.Evaluated(reports, minibatch.targets().length, weightsVersion, gradients);
   }

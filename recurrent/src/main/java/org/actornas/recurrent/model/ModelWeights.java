@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.recurrent.cell.ArchitectureInput;
 import org.actornas.recurrent.cell.CellBlocks;
@@ -82,6 +84,16 @@ final class ModelWeights {
     return new FedCell(tf, architecture.edges(), UnaryOperator.identity());
   }
 
+  /** Returns the variables of a mixture, in which each node has the matrices of all its edges. */
+  CellVariables ofMixture(Ops tf) {
+    List<Operand<TInt32>> ids = new ArrayList<>();
+    for (int node = 1; node < shape.nodes(); node++) {
+      int first = edgeNames.indexOf(CellBlocks.edge(0, node));
+      ids.add(tf.constant(IntStream.range(first, first + node).toArray()));
+    }
+    return new FedCell(tf, ids, UnaryOperator.identity());
+  }
+
   /** Returns the variables that the LSTM uses. */
   CellVariables ofLstm(Ops tf) {
     return new FedCell(tf, List.of(), CellBlocks::ofLstm);
@@ -135,9 +147,16 @@ final class ModelWeights {
       optimizer.add(variable(own.apply(CellBlocks.INPUT)), gradients.input());
       optimizer.add(variable(own.apply(CellBlocks.INPUT_BIAS)), gradients.inputBias());
       optimizer.add(variable(own.apply(CellBlocks.RECURRENT)), gradients.matrices().get(0));
+      Set<String> names =
+          shape.partWeights().stream().map(WeightSpec::name).collect(Collectors.toSet());
       gradients
           .further()
-          .forEach((name, gradient) -> optimizer.add(variable(CellBlocks.ofPart(name)), gradient));
+          .forEach(
+              (name, gradient) -> {
+                if (names.contains(name)) { // the weights of a mixture are no variable
+                  optimizer.add(variable(CellBlocks.ofPart(name)), gradient);
+                }
+              });
       for (int i = 0; i < ids.size(); i++) {
         optimizer.add(edges, ids.get(i), matrices.get(i), gradients.matrices().get(i + 1));
       }

@@ -39,9 +39,12 @@ public final class SharedModel implements SharedNetwork {
   private final SharedGraphs ofCells;
   private final SharedGraphs ofLstm;
   private final GraphScope scope;
+  private final CounterRandom random;
 
   /** Built when it is first used, because most strategies do not need it. */
   private @Nullable ChoiceGraph choices;
+
+  private @Nullable MixtureGraphs mixtures;
 
   private @Nullable DeviceDeltas deltas;
   private int depth = RecurrentCell.MAX_NODES;
@@ -54,6 +57,7 @@ public final class SharedModel implements SharedNetwork {
   public SharedModel(
       ModelSettings settings, SessionSettings sessionSettings, CounterRandom random) {
     this.settings = settings;
+    this.random = random;
     WeightsShape shape = settings.shape();
     try {
       scope = GraphScope.of(graph, sessionSettings);
@@ -160,6 +164,35 @@ public final class SharedModel implements SharedNetwork {
     try (Feeds run = fed(cell)) {
       return choices.evaluate(run, cell, minibatch, new float[minibatch.batch() * shape.state()]);
     }
+  }
+
+  @Override
+  public TrainingStep trainMixture(
+      List<Double> mixture,
+      RecurrentCell like,
+      Minibatch minibatch,
+      float[] carry,
+      float learningRate,
+      long counter) {
+    MixtureGraphs graphs = mixtures();
+    try (Feeds run = graphs.cell().feed(new Feeds(session), mixture, like)) {
+      return graphs.training().train(run, minibatch, carry, like.parts(), learningRate, counter);
+    }
+  }
+
+  @Override
+  public ChoiceGraph.Scored evaluateMixture(
+      List<Double> mixture, RecurrentCell like, Minibatch minibatch) {
+    try (Feeds run = new Feeds(session)) {
+      return mixtures().gradients().evaluate(run, mixture, like, minibatch);
+    }
+  }
+
+  private MixtureGraphs mixtures() {
+    if (mixtures == null) {
+      mixtures = MixtureGraphs.build(scope.named("mixture"), settings, weights, random);
+    }
+    return mixtures;
   }
 
   @Override

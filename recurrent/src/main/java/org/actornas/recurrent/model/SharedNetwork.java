@@ -52,6 +52,27 @@ public interface SharedNetwork extends AutoCloseable {
     throw new UnsupportedOperationException("the choices of this model have no gradient");
   }
 
+  /**
+   * Trains a mixture of all cells, and so changes all blocks.
+   *
+   * @param like any cell of the search space
+   */
+  default TrainingStep trainMixture(
+      List<Double> mixture,
+      RecurrentCell like,
+      Minibatch minibatch,
+      float[] carry,
+      float learningRate,
+      long counter) {
+    throw new UnsupportedOperationException("the cells of this model cannot be mixed");
+  }
+
+  /** Scores a mixture from a zero state, and computes the gradient of its weights. */
+  default ChoiceGraph.Scored evaluateMixture(
+      List<Double> mixture, RecurrentCell like, Minibatch minibatch) {
+    throw new UnsupportedOperationException("the cells of this model cannot be mixed");
+  }
+
   @Override
   void close();
 }

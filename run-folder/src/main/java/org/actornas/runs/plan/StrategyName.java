@@ -24,7 +24,13 @@ public enum StrategyName implements Labelled {
   NAO(AuxiliaryTask.NONE),
   /** See {@code Darts}. */
   DARTS(AuxiliaryTask.NONE),
-  /** A custom strategy supplied by the Java program that runs the search. */
+  /** See {@code DartsMixture}. */
+  DARTS_MIXTURE(AuxiliaryTask.NONE),
+  /** See {@code Pnas}. */
+  PNAS(AuxiliaryTask.NONE),
+  /** See {@code NaoLstm}. */
+  NAO_LSTM(AuxiliaryTask.NONE),
+  /** The user's own strategy: a class, or an object of the Java program that runs the search. */
   JAVA(AuxiliaryTask.NONE);
 
   private final AuxiliaryTask auxiliaryTask;
@@ -45,7 +51,17 @@ public enum StrategyName implements Labelled {
 
   /** Whether the strategy needs the gradients of {@code Results}. */
   public boolean learnsFromGradients() {
-    return this == DARTS;
+    return this == DARTS || mixesCells();
+  }
+
+  /** Whether the workers compute a weighted mixture of all cells in place of a sampled one. */
+  public boolean mixesCells() {
+    return this == DARTS_MIXTURE;
+  }
+
+  /** Whether the strategy has a neural network of any kind. */
+  public boolean hasNetwork() {
+    return hasPolicy() || this == NAO || this == NAO_LSTM || this == PNAS;
   }
 
   /** Whether the strategy has a policy network. */

@@ -29,6 +29,9 @@ final class ConfigLimits {
    */
   static final int NETWORK_OUTPUTS = 250_000;
 
+  /** The graph of nao-lstm has a step of two LSTMs for each decision. */
+  private static final int LSTM_DECISIONS = 128;
+
   /** The 1 MiB that a node accepts in a request, less room for the request's other fields. */
   private static final int SUBMITTED_BYTES = (1 << 20) - 256;
 
@@ -53,8 +56,12 @@ final class ConfigLimits {
       return Optional.of(
           "there are %,d decisions: expected at most %,d".formatted(space.size(), DECISIONS));
     }
-    if ((strategy.hasPolicy() || strategy == StrategyName.NAO)
-        && space.size() * space.maxChoices() > NETWORK_OUTPUTS) {
+    if (strategy == StrategyName.NAO_LSTM && space.size() > LSTM_DECISIONS) {
+      return Optional.of(
+          "there are %,d decisions: expected at most %,d with the strategy nao-lstm. Use --strategy nao"
+              .formatted(space.size(), LSTM_DECISIONS));
+    }
+    if (strategy.hasNetwork() && space.size() * space.maxChoices() > NETWORK_OUTPUTS) {
       return Optional.of(
           ("%,d decisions with up to %,d choices are too many for the network of the strategy %s:"
                   + " expected a product of at most %,d. List fewer choices, or use --strategy"

@@ -193,7 +193,7 @@ public record SearchConfig(
 
   /** Whether the problem or the strategy builds a graph. */
   public boolean needsTensorFlow() {
-    return text().isPresent() || run.strategy().hasPolicy() || run.strategy() == StrategyName.NAO;
+    return text().isPresent() || run.strategy().hasNetwork();
   }
 
   /** Whether the user's own program evaluates the architectures. */

@@ -187,7 +187,9 @@ public final class SearchParts {
         && supernet().filter(Supernet::isInherited).isEmpty()) {
       return hasOpenSupernet() ? List.of(OpenSupernet.DESCRIPTION) : List.of();
     }
-    return work instanceof Work.Evaluate && config.run().strategy().learnsFromGradients()
+    StrategyName strategy = config.run().strategy();
+    return (work instanceof Work.Evaluate && strategy.learnsFromGradients())
+            || (work instanceof Work.TrainShared && strategy.mixesCells())
         ? List.copyOf(blocks().keySet())
         : supernet().map(net -> net.touchedBy(work.architectures())).orElse(List.of());
   }
