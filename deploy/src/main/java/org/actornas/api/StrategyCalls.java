@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 /** Lets the user's strategy choose the architectures of a search. */
 record StrategyCalls(Strategy strategy, SearchSpace space) implements Explorer, Strategy.Space {
   /** Creates the strategy that a configuration names. */
-  public static final class Adapter implements OwnStrategy.Adapter {
+  public static final class Adapter extends OwnStrategy.Adapter {
     @Override
-    public Explorer adapt(Class<?> type, SearchSpace space) throws ReflectiveOperationException {
+    protected Explorer adapt(Class<?> type, SearchSpace space) throws ReflectiveOperationException {
       return new StrategyCalls(
           type.asSubclass(Strategy.class).getConstructor().newInstance(), space);
     }

@@ -5,6 +5,7 @@ import org.actornas.recurrent.cell.Normalization;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.model.SharedOptimizer;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.scratch.ScratchSettings;
 
@@ -21,7 +22,11 @@ public record LanguageModelSettings(
     float initialRange,
     Extras extras) {
   /** What the shared model has beyond that of the paper. */
-  public record Extras(Normalization normalization, boolean memory, boolean sharesDepth) {}
+  public record Extras(
+      Normalization normalization,
+      boolean memory,
+      boolean sharesDepth,
+      SharedOptimizer optimizer) {}
 
   /** Whether the first nodes of each cell are trained as a cell too. */
   boolean sharesDepth() {

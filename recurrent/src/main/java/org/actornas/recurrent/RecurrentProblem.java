@@ -157,7 +157,11 @@ public record RecurrentProblem(
           recipe.training().regularization());
     }
     return new ModelSettings(
-        model.shape(text.vocabulary().size()), model.batch(), model.bpttSteps(), regularization);
+        model.shape(text.vocabulary().size()),
+        model.batch(),
+        model.bpttSteps(),
+        regularization,
+        model.extras().optimizer());
   }
 
   /** Returns the work on a corpus that fits. */

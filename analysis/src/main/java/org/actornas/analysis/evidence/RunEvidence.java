@@ -45,7 +45,7 @@ public record RunEvidence(
       Optional<String> reconstruction,
       long seed,
       Provenance provenance,
-      Variant variant) {
+      RunVariant variant) {
     /** A search that is compared with no other. */
     public Search(
         String id,
@@ -53,7 +53,7 @@ public record RunEvidence(
         Optional<String> reconstruction,
         long seed,
         Provenance provenance) {
-      this(id, strategy, reconstruction, seed, provenance, Variant.NONE);
+      this(id, strategy, reconstruction, seed, provenance, RunVariant.NONE);
     }
   }
 
@@ -126,7 +126,7 @@ public record RunEvidence(
   }
 
   /** A copy with the names that it has among the runs of one report. */
-  public RunEvidence named(String id, String strategy, Variant variant) {
+  public RunEvidence named(String id, String strategy, RunVariant variant) {
     Search named =
         new Search(id, strategy, search.reconstruction(), seed(), search.provenance(), variant);
     return new RunEvidence(named, terms, trials, epochs, decisions, traces, additions);

@@ -97,6 +97,6 @@ class RunEvidenceTest {
   private static RunEvidence sized(String strategy, int seed, String size) {
     return new MadeUpRun(strategy, seed)
         .build()
-        .named("run", strategy, new Variant(Map.of("size", size), List.of("size")));
+        .named("run", strategy, new RunVariant(Map.of("size", size), List.of("size")));
   }
 }

@@ -1,13 +1,10 @@
 package org.actornas.controller.strategy;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -137,9 +134,11 @@ final class Pnas implements Explorer {
         all.add(bins.architecture(levels));
       }
     }
-    List<Architecture> shuffled = new ArrayList<>(all);
-    Collections.shuffle(shuffled, new Random(step));
-    return shuffled.subList(0, Math.min(RANKED, shuffled.size()));
+    List<Architecture> listed = List.copyOf(all);
+    int kept = Math.min(RANKED, listed.size());
+    return IntStream.range(0, kept)
+        .mapToObj(i -> listed.get((int) ((long) i * listed.size() / kept)))
+        .toList();
   }
 
   /** Sums the predictions of networks of which each has missed another fifth of the results. */

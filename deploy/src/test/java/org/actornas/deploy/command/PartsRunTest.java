@@ -94,7 +94,7 @@ class PartsRunTest {
     nas("report", run, "--permutations=9");
     assertThat(run.resolve("figures/table1.csv"))
         .content()
-        .contains("around the cell,performance", "-0.064,,,+0.004");
+        .contains("around the cell,performance", ",,-0.064,,+0.004");
     assertThat(nas("train", run, "--epochs=3")).contains("+ copying");
     assertThat(run.resolve("best-of-finals-1")).doesNotExist();
   }

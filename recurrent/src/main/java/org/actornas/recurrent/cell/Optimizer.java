@@ -16,7 +16,7 @@ import org.tensorflow.types.family.TType;
  * Stochastic gradient descent with clipping: {@code w -= lr min(1, r / |g|) g}. Here lr is the
  * learning rate and r is the maximum gradient norm. The gradient g includes the weight decay {@code
  * l2 w}. Its norm |g| is taken over all registered weights. A variable with moments follows {@link
- * AdamW} instead, with the same clipped gradient.
+ * AdamW} or {@link LazyAdam} instead, with the same clipped gradient.
  */
 public final class Optimizer {
   private final Ops tf;
@@ -48,6 +48,25 @@ public final class Optimizer {
     Operand<TFloat32> g = decayed(gradient, variable.value());
     gradients.add(g);
     updates.add((rate, clip) -> rule.update(tf, variable, tf.math.mul(g, clip), rate));
+  }
+
+  /** Registers a whole variable for updates by Adam. */
+  public void add(Variable variable, Operand<TFloat32> gradient, LazyAdam rule) {
+    Operand<TFloat32> g = decayed(gradient, variable.value());
+    gradients.add(g);
+    updates.add((rate, clip) -> rule.update(tf, variable, tf.math.mul(g, clip), rate));
+  }
+
+  /** Registers one slice of a variable for updates by Adam. */
+  public void add(
+      Operand<? extends TType> handle,
+      Operand<TInt32> id,
+      Operand<TFloat32> values,
+      Operand<TFloat32> gradient,
+      LazyAdam rule) {
+    Operand<TFloat32> g = decayed(gradient, values);
+    gradients.add(g);
+    updates.add((rate, clip) -> rule.update(tf, handle, id, tf.math.mul(g, clip), rate));
   }
 
   /**

@@ -11,4 +11,13 @@ import org.actornas.recurrent.cell.WeightsShape;
  *     truncated at this length
  */
 public record ModelSettings(
-    WeightsShape shape, int batch, int steps, Regularization regularization) {}
+    WeightsShape shape,
+    int batch,
+    int steps,
+    Regularization regularization,
+    SharedOptimizer optimizer) {
+  /** A model that is trained by SGD. */
+  public ModelSettings(WeightsShape shape, int batch, int steps, Regularization regularization) {
+    this(shape, batch, steps, regularization, SharedOptimizer.SGD);
+  }
+}

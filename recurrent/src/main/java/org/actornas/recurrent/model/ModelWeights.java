@@ -13,6 +13,7 @@ import org.actornas.recurrent.cell.ArchitectureInput;
 import org.actornas.recurrent.cell.CellBlocks;
 import org.actornas.recurrent.cell.CellVariables;
 import org.actornas.recurrent.cell.CellWeights;
+import org.actornas.recurrent.cell.LazyAdam;
 import org.actornas.recurrent.cell.Optimizer;
 import org.actornas.recurrent.cell.WeightSpec;
 import org.actornas.recurrent.cell.WeightsShape;
@@ -37,6 +38,7 @@ import org.tensorflow.types.family.TType;
  */
 final class ModelWeights {
   private final WeightsShape shape;
+  private final List<ModelWeights> moments; // the two of Adam; none for SGD
   private final Map<BlockName, Variable> blocks = new LinkedHashMap<>();
   private final List<BlockName> edgeNames;
   private final Operand<? extends TType> edges; // [edges, H, C]
@@ -48,6 +50,16 @@ final class ModelWeights {
    * @param prefix sets the variables' names apart from those of other weights in the graph
    */
   ModelWeights(Ops tf, WeightsShape shape, String prefix) {
+    this(tf, shape, prefix, SharedOptimizer.SGD);
+  }
+
+  ModelWeights(Ops tf, WeightsShape shape, String prefix, SharedOptimizer optimizer) {
+    this.moments =
+        optimizer == SharedOptimizer.ADAM
+            ? List.of(
+                new ModelWeights(tf, shape, prefix + "first/"),
+                new ModelWeights(tf, shape, prefix + "second/"))
+            : List.of();
     this.shape = shape;
     this.edgeNames = shape.edges();
     shape
@@ -140,13 +152,13 @@ final class ModelWeights {
     @Override
     public void addTo(Optimizer optimizer, CellWeights gradients) {
       if (!shape.tied()) {
-        optimizer.add(variable(CellBlocks.DECODER), gradients.decoder());
+        add(optimizer, CellBlocks.DECODER, gradients.decoder());
       }
-      optimizer.add(variable(CellBlocks.EMBEDDING), gradients.embedding());
-      optimizer.add(variable(CellBlocks.SOFTMAX_BIAS), gradients.softmaxBias());
-      optimizer.add(variable(own.apply(CellBlocks.INPUT)), gradients.input());
-      optimizer.add(variable(own.apply(CellBlocks.INPUT_BIAS)), gradients.inputBias());
-      optimizer.add(variable(own.apply(CellBlocks.RECURRENT)), gradients.matrices().get(0));
+      add(optimizer, CellBlocks.EMBEDDING, gradients.embedding());
+      add(optimizer, CellBlocks.SOFTMAX_BIAS, gradients.softmaxBias());
+      add(optimizer, own.apply(CellBlocks.INPUT), gradients.input());
+      add(optimizer, own.apply(CellBlocks.INPUT_BIAS), gradients.inputBias());
+      add(optimizer, own.apply(CellBlocks.RECURRENT), gradients.matrices().get(0));
       Set<String> names =
           shape.partWeights().stream().map(WeightSpec::name).collect(Collectors.toSet());
       gradients
@@ -154,11 +166,33 @@ final class ModelWeights {
           .forEach(
               (name, gradient) -> {
                 if (names.contains(name)) { // the weights of a mixture are no variable
-                  optimizer.add(variable(CellBlocks.ofPart(name)), gradient);
+                  add(optimizer, CellBlocks.ofPart(name), gradient);
                 }
               });
       for (int i = 0; i < ids.size(); i++) {
-        optimizer.add(edges, ids.get(i), matrices.get(i), gradients.matrices().get(i + 1));
+        Operand<TFloat32> gradient = gradients.matrices().get(i + 1);
+        if (moments.isEmpty()) {
+          optimizer.add(edges, ids.get(i), matrices.get(i), gradient);
+        } else {
+          optimizer.add(
+              edges,
+              ids.get(i),
+              matrices.get(i),
+              gradient,
+              new LazyAdam(moments.get(0).edges, moments.get(1).edges));
+        }
+      }
+    }
+
+    private void add(Optimizer optimizer, BlockName block, Operand<TFloat32> gradient) {
+      if (moments.isEmpty()) {
+        optimizer.add(variable(block), gradient);
+      } else {
+        optimizer.add(
+            variable(block),
+            gradient,
+            new LazyAdam(
+                moments.get(0).variable(block).handle(), moments.get(1).variable(block).handle()));
       }
     }
   }
@@ -189,6 +223,7 @@ final class ModelWeights {
 
   /** Sets all weights to zero. Must be called before all other methods that take a session. */
   void initialize(Session session) {
+    moments.forEach(moment -> moment.initialize(session));
     blocks.forEach(
         (name, block) -> write(session, name, new float[Math.toIntExact(block.shape().size())]));
     try (Feeds run = new Feeds(session).target(edgesAsZeros)) {

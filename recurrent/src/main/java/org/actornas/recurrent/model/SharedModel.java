@@ -10,6 +10,7 @@ import org.actornas.recurrent.cell.ArchitectureInput;
 import org.actornas.recurrent.cell.ChoiceGraph;
 import org.actornas.recurrent.cell.FixedArchitecture;
 import org.actornas.recurrent.cell.GraphScope;
+import org.actornas.recurrent.cell.LazyAdam;
 import org.actornas.recurrent.cell.MinibatchScore;
 import org.actornas.recurrent.cell.TrainingStep;
 import org.actornas.recurrent.cell.WeightsShape;
@@ -47,6 +48,7 @@ public final class SharedModel implements SharedNetwork {
   private @Nullable MixtureGraphs mixtures;
 
   private @Nullable DeviceDeltas deltas;
+  private long trained; // the steps that Adam's moments have seen
   private int depth = RecurrentCell.MAX_NODES;
 
   /**
@@ -61,7 +63,7 @@ public final class SharedModel implements SharedNetwork {
     WeightsShape shape = settings.shape();
     try {
       scope = GraphScope.of(graph, sessionSettings);
-      weights = new ModelWeights(scope.named("weights").tf(), shape, "");
+      weights = new ModelWeights(scope.named("weights").tf(), shape, "", settings.optimizer());
       architecture = new ArchitectureInput(scope.named("architecture").tf(), shape.nodes());
       ofCells =
           SharedGraphs.build(
@@ -113,7 +115,8 @@ public final class SharedModel implements SharedNetwork {
               .formatted(minibatch.batch(), minibatch.steps(), settings.batch(), settings.steps()));
     }
     try (Feeds run = fed(cell)) {
-      return graphsOf(cell).train(run, minibatch, carry, cell.parts(), learningRate, counter);
+      return graphsOf(cell)
+          .train(run, minibatch, carry, cell.parts(), nextRate(learningRate), counter);
     }
   }
 
@@ -176,7 +179,9 @@ public final class SharedModel implements SharedNetwork {
       long counter) {
     MixtureGraphs graphs = mixtures();
     try (Feeds run = graphs.cell().feed(new Feeds(session), mixture, like)) {
-      return graphs.training().train(run, minibatch, carry, like.parts(), learningRate, counter);
+      return graphs
+          .training()
+          .train(run, minibatch, carry, like.parts(), nextRate(learningRate), counter);
     }
   }
 
@@ -186,6 +191,12 @@ public final class SharedModel implements SharedNetwork {
     try (Feeds run = new Feeds(session)) {
       return mixtures().gradients().evaluate(run, mixture, like, minibatch);
     }
+  }
+
+  private float nextRate(float learningRate) {
+    return settings.optimizer() == SharedOptimizer.ADAM
+        ? LazyAdam.rateAt(++trained, learningRate)
+        : learningRate;
   }
 
   private MixtureGraphs mixtures() {

@@ -42,6 +42,7 @@ import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.Layout;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.model.SharedOptimizer;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.recurrent.scratch.Choice;
@@ -141,7 +142,8 @@ final class SearchKeys {
               LanguageModelSettings.Extras.class,
               choice("model.normalization", Normalization.class),
               flag("model.memory"),
-              flag("model.share-depth")));
+              flag("model.share-depth"),
+              choice("model.optimizer", SharedOptimizer.class)));
 
   private static final Setting<Recipe> RECIPE =
       record(

@@ -16,6 +16,7 @@ import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.model.SharedOptimizer;
 import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.subword.Subwords;
 import org.actornas.runs.plan.Schedule;
@@ -84,6 +85,11 @@ final class SearchRules {
         "evaluation.compare-from-step",
         (Integer from) -> from == 0,
         "expected 0 with nas.evaluation.kind = %s: a trial trains nothing, so it can't be stopped early");
+    keys.compare(
+        "search.learning-rate.initial",
+        "model.optimizer",
+        (Float rate, SharedOptimizer optimizer) -> optimizer == SharedOptimizer.SGD || rate <= 0.1f,
+        "is a rate for SGD. With nas.model.optimizer = %s, expected at most 0.1, such as 0.001");
     keys.compare(
         "run.strategy-class",
         "run.strategy",

@@ -12,7 +12,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.RunEvidence;
-import org.actornas.analysis.evidence.Variant;
+import org.actornas.analysis.evidence.RunVariant;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.Plan;
@@ -79,12 +79,12 @@ final class ComparedRuns {
                 i ->
                     evidence
                         .get(i)
-                        .named(names.get(i), configs.get(i).run().strategyName(), Variant.NONE))
+                        .named(names.get(i), configs.get(i).run().strategyName(), RunVariant.NONE))
             .toList();
-    List<Variant> variants =
-        Variants.of(
+    List<RunVariant> variants =
+        RunVariants.of(
             IntStream.range(0, runs.size())
-                .mapToObj(i -> Variants.Settings.of(named.get(i).label(), configs.get(i)))
+                .mapToObj(i -> RunVariants.Settings.of(named.get(i).label(), configs.get(i)))
                 .toList());
     return IntStream.range(0, runs.size())
         .mapToObj(

@@ -1,6 +1,7 @@
 package org.actornas.search.evidence;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -38,6 +39,8 @@ final class LearnedChoices {
             SessionSettings.singleThreaded())) {
       strategy.restore(new PolicyFile(run.folder()).read());
       return plan.strategy().hasPolicy() ? sampled(strategy, space) : independent(strategy, space);
+    } catch (NoSuchFileException e) {
+      return List.of(); // the rest of a report on darts needs no checkpoint
     }
   }
 

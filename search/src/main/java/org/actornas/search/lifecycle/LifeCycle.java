@@ -76,8 +76,9 @@ public final class LifeCycle {
 
   /** The loader of a search whose workers are on this machine. */
   public static Workload load(SearchConfig settings) throws SearchFailedException {
+    Workload workload = loadProblem(settings);
     OwnStrategy.require(settings);
-    return loadProblem(settings);
+    return workload;
   }
 
   /** As {@link #load}, for a caller that brings the strategy itself. */

@@ -12,14 +12,15 @@ import org.actornas.search.config.SearchConfig;
 public final class OwnStrategy {
   private OwnStrategy() {}
 
-  /** The public API implements this, because its interface of a strategy is not visible here. */
-  public interface Adapter {
+  /** The public API extends this, because its interface of a strategy is not visible here. */
+  public abstract static class Adapter {
     /**
      * Creates an instance of the class.
      *
      * @throws ClassCastException if the class is no strategy
      */
-    Explorer adapt(Class<?> type, SearchSpace space) throws ReflectiveOperationException;
+    protected abstract Explorer adapt(Class<?> type, SearchSpace space)
+        throws ReflectiveOperationException;
   }
 
   /** Checks that this process can create the strategy {@code java}, if the search has it. */

@@ -224,7 +224,7 @@ class ConfigSourcesTest {
           model.embedding-size=1;model.hidden-size=40000 | too large with nas.model.embedding-size = 1: an array can't hold a block of the weights
           model.embedding-size=60000;model.hidden-size=30000 | too large with nas.model.embedding-size = 60000: an array can't hold a block of the weights
           model.hidden-size=10000;model.embedding-size=1;model.batch-size=1;evaluation.split-streams=1;model.bptt-steps=65536;evaluation.batch-size=65536 | too large with nas.model.bptt-steps = 65536: their product must be below 2^31
-          model.colour=red                          | unknown key; nas.model has hidden-size, embedding-size, batch-size, bptt-steps, initial-range, normalization, memory, share-depth
+          model.colour=red                          | unknown key; nas.model has hidden-size, embedding-size, batch-size, bptt-steps, initial-range, normalization, memory, share-depth, optimizer
           """)
   void a_mistake_in_the_last_assignment_is_reported_with_what_would_be_right(
       String assignments, String expected) {

@@ -12,8 +12,8 @@ import java.util.Map;
  *     ignores is left out
  * @param naming enough of these keys to tell apart the variants of the run's strategy
  */
-public record Variant(Map<String, String> settings, List<String> naming) {
-  public static final Variant NONE = new Variant(Map.of(), List.of());
+public record RunVariant(Map<String, String> settings, List<String> naming) {
+  public static final RunVariant NONE = new RunVariant(Map.of(), List.of());
 
   /** What follows the strategy in a label, such as {@code " [policy.temperature = 5]"}. */
   String suffix() {
@@ -25,7 +25,7 @@ public record Variant(Map<String, String> settings, List<String> naming) {
   }
 
   /** The number of keys that both variants have, but with different values. */
-  long distance(Variant other) {
+  long distance(RunVariant other) {
     return settings.entrySet().stream()
         .filter(
             one ->

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.actornas.analysis.evidence.Variant;
+import org.actornas.analysis.evidence.RunVariant;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.notes.SettingNotes;
 
@@ -23,14 +23,14 @@ import org.actornas.search.notes.SettingNotes;
  * number of workers, may differ by chance between the machines that ran the seeds. It makes a
  * variant only if two runs with the same seed differ in it.
  */
-final class Variants {
+final class RunVariants {
   /** The keys that name a run or say where its files are. */
   private static final String NAMING =
       "nas\\.(run\\.(?!recipe$|strategy-class$|warm-start$).*|study\\.(seeds|strategies|vary)|corpus\\.path)";
 
   private static final String RECIPE = "run.recipe";
 
-  private Variants() {}
+  private RunVariants() {}
 
   /**
    * A run as far as its settings go.
@@ -66,14 +66,14 @@ final class Variants {
   }
 
   /** Returns the variant of each run, in the same order. */
-  static List<Variant> of(List<Settings> runs) {
+  static List<RunVariant> of(List<Settings> runs) {
     Set<String> shown = differing(runs);
     return runs.stream()
         .map(
             run -> {
               Map<String, String> settings = new TreeMap<>(run.settings);
               settings.keySet().retainAll(shown);
-              return new Variant(
+              return new RunVariant(
                   settings,
                   naming(runs.stream().filter(one -> one.label.equals(run.label)).toList()));
             })

@@ -5,29 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.actornas.analysis.evidence.Variant;
+import org.actornas.analysis.evidence.RunVariant;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.SearchConfig;
 import org.junit.jupiter.api.Test;
 
-class VariantsTest {
+class RunVariantsTest {
   /** Each run is a list of assignments, separated by spaces. */
-  private static List<Variant> of(String... runs) throws InvalidConfigException {
-    List<Variants.Settings> settings = new ArrayList<>();
+  private static List<RunVariant> of(String... runs) throws InvalidConfigException {
+    List<RunVariants.Settings> settings = new ArrayList<>();
     for (String run : runs) {
       ConfigSources sources = new ConfigSources();
       List.of(run.split(" ")).forEach(sources::assignment);
       SearchConfig config = sources.resolve().settings();
-      settings.add(Variants.Settings.of(config.run().strategyName(), config));
+      settings.add(RunVariants.Settings.of(config.run().strategyName(), config));
     }
-    return Variants.of(settings);
+    return RunVariants.of(settings);
   }
 
   @Test
   void seeds_from_other_machines_are_one_variant() throws Exception {
     assertThat(of("run.seed=1 workers.count=1 run.id=a", "run.seed=2 workers.count=4 run.id=b"))
-        .containsOnly(Variant.NONE);
+        .containsOnly(RunVariant.NONE);
   }
 
   @Test
@@ -40,13 +40,13 @@ class VariantsTest {
   @Test
   void a_key_of_the_results_makes_a_variant_across_seeds() throws Exception {
     assertThat(of("run.seed=1 policy.temperature=1", "run.seed=2 policy.temperature=2"))
-        .extracting(Variant::naming)
+        .extracting(RunVariant::naming)
         .containsOnly(List.of("policy.temperature"));
   }
 
   @Test
   void keys_that_change_together_are_named_by_one() throws Exception {
-    List<Variant> variants = of("run.recipe=fixed", "run.recipe=bounded");
+    List<RunVariant> variants = of("run.recipe=fixed", "run.recipe=bounded");
 
     assertThat(variants.get(0).naming()).containsExactly("run.recipe");
     assertThat(variants.get(0).settings()).hasSizeGreaterThan(1);
@@ -59,7 +59,7 @@ class VariantsTest {
                 "run.strategy=random model.bptt-steps=7 policy.temperature=1",
                 "run.strategy=enas model.bptt-steps=9"))
         .containsExactly(
-            new Variant(Map.of("model.bptt-steps", "7"), List.of()),
-            new Variant(Map.of("model.bptt-steps", "9"), List.of()));
+            new RunVariant(Map.of("model.bptt-steps", "7"), List.of()),
+            new RunVariant(Map.of("model.bptt-steps", "9"), List.of()));
   }
 }
