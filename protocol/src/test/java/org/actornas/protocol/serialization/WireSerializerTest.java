@@ -16,6 +16,7 @@ import java.io.NotSerializableException;
 import java.nio.BufferOverflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -27,6 +28,10 @@ import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.NodeProtocol;
 import org.actornas.protocol.WireMessage;
 import org.actornas.protocol.WorkerProtocol;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.work.Lease;
+import org.actornas.protocol.work.StreamCursor;
+import org.actornas.protocol.work.Work;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -132,5 +137,28 @@ class WireSerializerTest {
     assertThatThrownBy(() -> serializer.fromBinary(new byte[0], "ZZ"))
         .isInstanceOf(NotSerializableException.class)
         .hasMessageContaining("unknown manifest 'ZZ'");
+  }
+
+  @Test
+  void a_mixture_reaches_the_worker_with_the_work_that_can_use_it() throws Exception {
+    List<Architecture> cells = List.of(Architecture.of(2));
+    List<Double> weights = List.of(0.1, 0.2, 0.3, 0.4);
+    StreamCursor cursor = new StreamCursor(1, 20, new float[0]);
+    List<Work> arrived = new ArrayList<>();
+    for (Work work :
+        List.of(
+            new Work.TrainShared(cells, cursor, 1, 5),
+            new Work.Evaluate(cells, 5),
+            new Work.Score(cells))) {
+      Lease lease = new Lease(new Lease.LeaseId(1, 1, 1), Duration.ofSeconds(1), work, 2, 3);
+      Object sent = new WorkerProtocol.LeaseGranted(lease.mixing(weights));
+      Object read = serializer.fromBinary(serializer.toBinary(sent), serializer.manifest(sent));
+      arrived.add(((WorkerProtocol.LeaseGranted) read).lease().work());
+    }
+
+    assertThat(((Work.TrainShared) arrived.get(0)).withCarry(new float[] {1}).mixture())
+        .isEqualTo(weights);
+    assertThat(arrived.subList(1, 3))
+        .containsExactly(new Work.Evaluate(cells, 5, weights), new Work.Score(cells));
   }
 }
