@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.actornas.checkpoint.RunFile;
@@ -44,6 +45,7 @@ class ClusterStoryTest {
 
   @Test
   void the_text_travels_the_log_has_all_actors_and_the_laptop_trains_on() throws Exception {
+    Random words = new Random(1); // a text that repeats itself would get a warning
     Path book =
         Files.write(
             laptop.resolve("book.txt"),
@@ -51,7 +53,8 @@ class ClusterStoryTest {
                 .mapToObj(
                     line ->
                         "w%d w%d w%d w%d"
-                            .formatted(line % 50, line * 7 % 50, line * 3 % 50, line % 11))
+                            .formatted(
+                                line % 50, line * 7 % 50, words.nextInt(50), words.nextInt(11)))
                 .toList());
     cluster.awaitMembers(1);
     nas(
