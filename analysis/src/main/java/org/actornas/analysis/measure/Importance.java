@@ -3,6 +3,7 @@ package org.actornas.analysis.measure;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
@@ -61,10 +63,7 @@ public record Importance(int decision, double share) {
     }
     List<Map.Entry<Architecture, Double>> some = thinned(List.copyOf(scores.entrySet()));
     RandomGenerator random = new CounterRandom(1).at(CounterRandom.Purpose.PERMUTATION, 0);
-    int[] varied =
-        IntStream.range(0, space.size())
-            .filter(step -> varies(space, step, scores.keySet()))
-            .toArray();
+    int[] varied = varied(space, scores.keySet());
     return ResponseSurface.fit(
             space,
             some.stream().map(Map.Entry::getKey).toList(),
@@ -74,13 +73,17 @@ public record Importance(int decision, double share) {
         .orElse(List.of());
   }
 
-  private static boolean varies(SearchSpace space, int step, Set<Architecture> tried) {
-    return tried.stream()
-            .filter(one -> space.active(one.decisions())[step])
-            .mapToInt(one -> one.decision(step))
-            .distinct()
-            .count()
-        > 1;
+  /** The decisions that had at least two values while they were active. */
+  private static int[] varied(SearchSpace space, Set<Architecture> tried) {
+    List<Set<Integer>> seen =
+        Stream.<Set<Integer>>generate(HashSet::new).limit(space.size()).toList();
+    for (Architecture one : tried) {
+      boolean[] active = space.active(one.decisions());
+      IntStream.range(0, active.length)
+          .filter(step -> active[step])
+          .forEach(step -> seen.get(step).add(one.decision(step)));
+    }
+    return IntStream.range(0, seen.size()).filter(step -> seen.get(step).size() > 1).toArray();
   }
 
   /**

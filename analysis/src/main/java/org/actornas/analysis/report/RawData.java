@@ -134,7 +134,6 @@ final class RawData {
 
   private static Stream<List<String>> samples(RunFindings findings) {
     RunEvidence run = findings.evidence();
-    SearchSpace space = run.terms().space();
     return run.trials().stream()
         .map(
             trial ->
@@ -144,24 +143,24 @@ final class RawData {
                         Long.toString(trial.step()),
                         number(run.value(trial)),
                         trial.architecture().text()),
-                    IntStream.range(0, space.size())
-                        .mapToObj(
-                            step ->
-                                decides(space, trial.architecture(), step)
-                                    ? value(space, step, trial.architecture().decision(step))
-                                    : "")));
+                    values(run.terms().space(), trial.architecture())));
   }
 
-  private static String value(SearchSpace space, int step, int level) {
-    return space.decisions().get(step).range().isPresent()
-        ? String.valueOf(space.decisions().get(step).value(level))
-        : space.choice(step, level);
+  private static Stream<String> values(SearchSpace space, Architecture architecture) {
+    boolean[] decided = decided(space, architecture);
+    return IntStream.range(0, space.size())
+        .mapToObj(
+            step ->
+                decided[step]
+                    ? space.decisions().get(step).value(architecture.decision(step)).toString()
+                    : "");
   }
 
   /** A finalist may have only the first decisions of its candidate. */
-  private static boolean decides(SearchSpace space, Architecture architecture, int step) {
-    return step < architecture.size()
-        && space.active(Arrays.copyOf(architecture.decisions(), space.size()))[step];
+  private static boolean[] decided(SearchSpace space, Architecture architecture) {
+    boolean[] decided = space.active(Arrays.copyOf(architecture.decisions(), space.size()));
+    Arrays.fill(decided, Math.min(architecture.size(), decided.length), decided.length, false);
+    return decided;
   }
 
   /** A range of numbers has no rows, because its values are too many. */
@@ -170,14 +169,16 @@ final class RawData {
     SearchSpace space = run.terms().space();
     List<Trial> finalSamples = run.trials(Phase.DERIVATION);
     List<Trial> samples = finalSamples.isEmpty() ? run.trials() : finalSamples;
+    List<boolean[]> decided =
+        samples.stream().map(trial -> decided(space, trial.architecture())).toList();
     List<List<Double>> learned = run.traces().choices();
     List<List<String>> rows = new ArrayList<>();
     for (int step = 0; step < space.size(); step++) {
       if (space.decisions().get(step).range().isEmpty()) {
         double[] counts = new double[space.choices(step)];
-        for (Trial trial : samples) {
-          if (decides(space, trial.architecture(), step)) {
-            counts[trial.architecture().decision(step)]++;
+        for (int i = 0; i < samples.size(); i++) {
+          if (decided.get(i)[step]) {
+            counts[samples.get(i).architecture().decision(step)]++;
           }
         }
         double sum = DoubleStream.of(counts).sum();

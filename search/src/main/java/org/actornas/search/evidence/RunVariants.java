@@ -68,14 +68,18 @@ final class RunVariants {
   /** Returns the variant of each run, in the same order. */
   static List<RunVariant> of(List<Settings> runs) {
     Set<String> shown = differing(runs);
+    Map<String, List<String>> naming =
+        runs.stream()
+            .collect(
+                groupingBy(
+                    Settings::label,
+                    Collectors.collectingAndThen(Collectors.toList(), RunVariants::naming)));
     return runs.stream()
         .map(
             run -> {
               Map<String, String> settings = new TreeMap<>(run.settings);
               settings.keySet().retainAll(shown);
-              return new RunVariant(
-                  settings,
-                  naming(runs.stream().filter(one -> one.label.equals(run.label)).toList()));
+              return new RunVariant(settings, Objects.requireNonNull(naming.get(run.label)));
             })
         .toList();
   }
