@@ -16,7 +16,7 @@ enum { OK = 0, OUT_OF_MEMORY = 2 };
 static const size_t MEMORY = (size_t)16 << 30;
 
 // The benchmark reads these.
-atomic_long uploads, uploaded_bytes, downloaded_bytes;
+atomic_long launches, uploads, uploaded_bytes, downloaded_bytes;
 
 static atomic_long last_handle;
 static _Thread_local long context; // the index of the current GPU plus 1; 0 for none
@@ -28,6 +28,7 @@ static int setting(const char *name, int otherwise) {
 
 #define SUCCEEDS(name) int name(void) { return OK; }
 #define GIVES(name, type, value) int name(type *result) { *result = (value); return OK; }
+#define LAUNCHES(name) int name(void) { launches++; return OK; }
 #define CREATES(name) GIVES(name, long, ++last_handle)
 
 // ---- devices
@@ -183,7 +184,15 @@ int cudnnGetProperty(int part, int *value) {
   return OK;
 }
 
-// The calls that have no result. TensorFlow reports a function that is missing here as not found.
+LAUNCHES(cuLaunchKernel)
+LAUNCHES(cudaLaunchKernel)
+LAUNCHES(cublasSgemm_v2)
+LAUNCHES(cublasSgemv_v2)
+LAUNCHES(cublasSgemmStridedBatched)
+LAUNCHES(cublasSgemmEx)
+LAUNCHES(cublasGemmStridedBatchedEx)
+
+// The other calls that have no result. TensorFlow reports a function that is missing here as not found.
 SUCCEEDS(__cudaPopCallConfiguration)
 SUCCEEDS(__cudaPushCallConfiguration)
 SUCCEEDS(__cudaRegisterFatBinaryEnd)
@@ -194,16 +203,13 @@ SUCCEEDS(cuDevicePrimaryCtxRelease_v2)
 SUCCEEDS(cuEventQuery)
 SUCCEEDS(cuEventRecord)
 SUCCEEDS(cuInit)
-SUCCEEDS(cuLaunchKernel)
 SUCCEEDS(cuMemsetD32_v2)
 SUCCEEDS(cuModuleUnload)
 SUCCEEDS(cuStreamSynchronize)
 SUCCEEDS(cuStreamWaitEvent)
 SUCCEEDS(cublasSetPointerMode_v2)
 SUCCEEDS(cublasSetStream_v2)
-SUCCEEDS(cublasSgemm_v2)
 SUCCEEDS(cudaGetLastError)
-SUCCEEDS(cudaLaunchKernel)
 SUCCEEDS(cudaMemcpyAsync)
 SUCCEEDS(cudaPeekAtLastError)
 SUCCEEDS(cublasSetMathMode)
@@ -214,7 +220,3 @@ SUCCEEDS(cuMemcpyDtoDAsync_v2)
 SUCCEEDS(cuMemsetD8Async)
 SUCCEEDS(cuMemsetD32Async)
 SUCCEEDS(cudaMemsetAsync)
-SUCCEEDS(cublasSgemv_v2)
-SUCCEEDS(cublasSgemmStridedBatched)
-SUCCEEDS(cublasSgemmEx)
-SUCCEEDS(cublasGemmStridedBatchedEx)

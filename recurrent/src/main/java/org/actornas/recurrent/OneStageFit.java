@@ -1,12 +1,16 @@
 package org.actornas.recurrent;
 
 import java.time.Duration;
+import java.util.Locale;
 import java.util.OptionalInt;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.actornas.protocol.work.Share;
 import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.recipe.StepCost;
 import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.model.AdamWMethod;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.recurrent.scratch.model.Sizing;
@@ -21,8 +25,14 @@ import org.actornas.runs.plan.FinalsPlan;
 final class OneStageFit {
   private static final String SCRATCH = "nas.from-scratch.";
 
-  /** The {@link StepCost} times the tokens that a core trains on in a second. */
-  private static final double OF_CORE = 9e9;
+  /** A GPU needs no more launches for a minibatch of this many streams than for a small one. */
+  private static final int MOST_STREAMS = 256;
+
+  /** A larger minibatch must leave so many steps, and streams that fill the window of copying. */
+  private static final int FEWEST_STEPS = 3000;
+
+  /** The tokens of the validation split for each stream that the controller evaluates. */
+  private static final int TOKENS_PER_EVALUATED = 1000;
 
   /** The share of the time that is left for training, beside evaluations and the start. */
   private static final double OF_TRAINING = 0.85;
@@ -55,21 +65,20 @@ final class OneStageFit {
   private final ScratchSettings training;
   private final boolean fitsVocabulary;
   private final int workers;
-  private final int cores;
+  private final StepCost cost;
   private final Duration time;
   private final int mostPasses;
+  private ScratchSettings.Sizes minibatch;
 
-  /**
-   * @param cores how many cores the device of each worker is worth
-   */
-  OneStageFit(TextFit.Keys keys, TextSurvey text, boolean fitsVocabulary, int workers, int cores) {
+  OneStageFit(TextFit.Keys keys, TextSurvey text, boolean fitsVocabulary, int workers) {
     this.keys = keys;
     this.text = text;
     this.given = keys.problem();
     this.training = given.recipe().training();
     this.fitsVocabulary = fitsVocabulary;
     this.workers = workers;
-    this.cores = cores;
+    this.cost = given.recipe().stepCost();
+    this.minibatch = training.sizes();
     this.mostPasses =
         keys.isDefault(SCRATCH + "epochs") ? MOST_PASSES : training.limits().maxEpochs();
     this.time = given.schedule().budget().time();
@@ -77,6 +86,10 @@ final class OneStageFit {
 
   /** Sets the widths, the vocabulary and the lengths of the phases. Returns the default model. */
   CellShape apply() {
+    if (cost == StepCost.GPU) {
+      keys.set("nas.finals.average-gradients", false);
+      fitMinibatch();
+    }
     CellShape model = choose();
     if (training.sizing().bound().isEmpty()) {
       keys.set(SCRATCH + "hidden-size", model.sizes().hidden());
@@ -85,10 +98,7 @@ final class OneStageFit {
     if (fitsVocabulary) {
       keys.set(TextFit.VOCABULARY, model.sizes().vocabulary());
     }
-    if (cores > 1) {
-      keys.set("nas.finals.average-gradients", false);
-    }
-    double perSecond = cores * OF_CORE / StepCost.of(model) / training.sizes().tokens();
+    double perSecond = tokensPerSecond(model) / minibatch.tokens();
     keys.set(
         "nas.finals.minibatches-per-lease",
         (int) TextRules.rounded(Math.max(FinalsPlan.SHORTEST_ROUND, SECONDS_OF_LEASE * perSecond)));
@@ -101,11 +111,56 @@ final class OneStageFit {
     return model;
   }
 
+  /** Takes the largest minibatch that the text and the time allow, at a rate that suits it. */
+  private void fitMinibatch() {
+    int usual = minibatch.batch();
+    int times = keys.isDefault(SCRATCH + "batch-size") ? MOST_STREAMS / usual : 1;
+    for (; times > 1; times /= 2) {
+      minibatch = training.sizes().withBatch(times * usual);
+      CellShape model = choose();
+      if (trained(model) / minibatch.tokens() >= FEWEST_STEPS
+          && tokens(model) / minibatch.batch() >= model.sizes().parts().size(PartKind.COPYING)) {
+        break;
+      }
+    }
+    minibatch = training.sizes().withBatch(times * usual);
+    if (times == 1) {
+      return;
+    }
+    keys.set(SCRATCH + "batch-size", minibatch.batch());
+    if (training.method() instanceof AdamWMethod) {
+      keys.set(
+          SCRATCH + "adamw.learning-rate",
+          TextRules.rounded(training.descent().learningRate() * Share.rateFactor(times)));
+    }
+    int most = text.facts().validTokens() / TOKENS_PER_EVALUATED;
+    IntUnaryOperator more =
+        streams -> Math.max(streams, Math.min(most, streams * minibatch.batch() / usual));
+    keys.set("nas.evaluation.batch-size", more.applyAsInt(given.validation().batch()));
+    keys.set("nas.evaluation.split-streams", more.applyAsInt(given.validation().splitStreams()));
+  }
+
+  private double tokensPerSecond(CellShape model) {
+    return StepCost.PER_SECOND / cost.of(model, minibatch);
+  }
+
+  /** Says which workers the sizes assume. */
+  String assumption(CellShape model) {
+    return String.format(
+        Locale.ROOT,
+        "sized for %d %s%s, at about %,.0f tokens/s each, in minibatches of %d x %d",
+        workers,
+        cost == StepCost.GPU ? "GPU" : "CPU core",
+        workers == 1 ? "" : "s",
+        TextRules.rounded(tokensPerSecond(model)),
+        minibatch.batch(),
+        minibatch.steps());
+  }
+
   private CellShape choose() {
     Sizing sizing = training.sizing();
     if (sizing.bound().isPresent()) {
-      // the state of a model that fills a bound has about this size
-      return model(sizing, (int) Math.sqrt(sizing.bound().getAsInt() / 11.0));
+      return model(sizing, sizing.roughHidden());
     }
     if (!keys.isDefault(SCRATCH + "hidden-size")) {
       return withUnits(sizing.givenHidden().orElseThrow());
@@ -163,11 +218,11 @@ final class OneStageFit {
       double searched =
           (double) given.schedule().epochs() * given.schedule().shared().minibatches();
       return (searched + finals.minibatches().orElse((int) (finals.budget() * searched)))
-          * training.sizes().tokens();
+          * minibatch.tokens();
     }
     double own = given.recipe().lstm() == LstmSize.NONE ? workers : workers / 2.0;
     double speed = own < 1 ? own : 1 / Share.cost((int) own);
-    return time.toSeconds() * OF_TRAINING * OF_CORE * cores * speed / StepCost.of(model);
+    return time.toSeconds() * OF_TRAINING * speed * tokensPerSecond(model);
   }
 
   private double trained(CellShape model) {
@@ -194,9 +249,7 @@ final class OneStageFit {
     }
     double share = time.isZero() ? 1 / (1 + given.trainings().finals().budget()) : OF_SEARCH;
     double wanted =
-        Math.min(
-            100_000,
-            share * trained(model) / training.sizes().tokens() / given.schedule().epochs());
+        Math.min(100_000, share * trained(model) / minibatch.tokens() / given.schedule().epochs());
     int lease = (int) Math.max(2, Math.min(Share.SHORTEST_PERIOD, wanted / workers / 2));
     int minibatches = lease * workers * (int) Math.max(1, Math.round(wanted / lease / workers));
     if (time.isZero()) {

@@ -212,7 +212,7 @@ public record RecurrentProblem(
                 ? kept.get()
                 : new SharedModel(settings.model(), seat.session(), random),
             seat.progress(),
-            new CellTrainee.Bench(recipe, trainings, text, seat, kept, System::nanoTime)::run,
+            new CellTrainee.Bench(recipe, trainings, text, seat, kept, System::nanoTime),
             time);
       }
 

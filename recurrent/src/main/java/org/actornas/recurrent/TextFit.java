@@ -6,9 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.actornas.protocol.log.Labelled;
 import org.actornas.protocol.trial.NumberText;
 import org.actornas.recurrent.cell.Dropouts;
 import org.actornas.recurrent.corpus.TextIndex;
+import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.recipe.StepCost;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.runs.CorpusFacts;
@@ -63,6 +66,14 @@ public final class TextFit {
     void set(String key, Object value);
   }
 
+  /** The workers that a search is expected to have. */
+  public record Workers(int count, boolean haveGpus, boolean areRemote) {
+    /** Whether the user should learn which speed the sizes assume. */
+    boolean areUnusual() {
+      return haveGpus || areRemote;
+    }
+  }
+
   private final Keys keys;
   private final LongSupplier nanoTime;
 
@@ -91,10 +102,12 @@ public final class TextFit {
   /**
    * Sets the keys. Returns the lines that say what was chosen, or why nothing was.
    *
-   * @param workers the number of workers that the search will have
    * @throws SearchFailedException if the text cannot be read
    */
-  public Optional<String> apply(int workers, boolean onGpu) throws SearchFailedException {
+  public Optional<String> apply(Workers workers) throws SearchFailedException {
+    if (given.recipe().keepsWeights() && workers.haveGpus()) {
+      keys.set("nas.search.assumed-device", Labelled.labelOf(StepCost.GPU));
+    }
     boolean hasFinals = given.trainings().finals().budget() > 0;
     if (given.recipe().fitsToText() && !hasFinals && keys.areIndependent()) {
       return Optional.of(
@@ -114,25 +127,36 @@ public final class TextFit {
     if (!time.isZero()) {
       allowForReading(text, (nanoTime.getAsLong() - began) / 1e9);
     }
-    int cores = onGpu ? CORES_OF_GPU : 1;
     if (given.recipe().keepsWeights()) {
-      return Optional.of(
-          fitOneStage(text, new OneStageFit(keys, text, fitsVocabulary, workers, cores))
-              + cutVocabulary(text));
+      return Optional.of(fitOneStage(text, workers) + cutVocabulary(text));
     }
+    int cores = workers.haveGpus() ? CORES_OF_GPU : 1;
+    boolean assumesSpeed = !time.isZero() && keys.isDefault(PARAMETERS);
     TextRules rules =
         time.isZero()
             ? fitSizeToPlan(text, plan.get())
-            : fitSizeToTime(text, workers > 1 ? cores : cores / 2.0);
+            : fitSizeToTime(text, workers.count() > 1 ? cores : cores / 2.0);
     int words = fitVocabulary(text);
     fitRegularization(rules, parameters());
-    fitScoreStreams(text.facts());
+    fitScoreStreams(text.facts(), given.recipe().training().testStreams());
     return Optional.of(
         line(text, rules, words, parameters())
             + (!time.isZero() && rules.passes(parameters()) > USEFUL_PASSES
                 ? ". A text this short needs less --time"
                 : "")
+            + (assumesSpeed && workers.areUnusual() ? assumption(workers) : "")
             + cutVocabulary(text));
+  }
+
+  private String assumption(Workers workers) {
+    return "\nnote: the recipe %s assumes that %s trains the model, in minibatches of %d x %d. --parameters sets its size, and --recipe one-stage fits it to the workers"
+        .formatted(
+            given.recipe().name().label(),
+            workers.haveGpus()
+                ? "one GPU with the speed of " + CORES_OF_GPU + " CPU cores"
+                : "one CPU core",
+            given.recipe().training().sizes().batch(),
+            given.recipe().training().sizes().steps());
   }
 
   /** A further line if a prepared corpus, which has its own unknown words, loses words. */
@@ -150,7 +174,8 @@ public final class TextFit {
         : "";
   }
 
-  private String fitOneStage(TextSurvey text, OneStageFit fit) {
+  private String fitOneStage(TextSurvey text, Workers workers) {
+    OneStageFit fit = new OneStageFit(keys, text, fitsVocabulary, workers.count());
     CellShape model = fit.apply();
     TextRules rules = fit.rules(model);
     int parameters = (int) TextRules.rounded((double) model.parameters());
@@ -159,11 +184,16 @@ public final class TextFit {
     }
     int relief = given.recipe().mayLookUp() ? RELIEF_OF_LOOKUP : 1;
     fitRegularization(new TextRules(rules.tokens(), rules.work() / relief), parameters / relief);
-    fitScoreStreams(text.facts());
+    Recipe fitted = keys.problem().recipe();
+    boolean isForGpu = fitted.stepCost() == StepCost.GPU;
+    fitScoreStreams(
+        text.facts(),
+        isForGpu ? fitted.training().sizes().batch() : fitted.training().testStreams());
     return line(text, rules, model.sizes().vocabulary(), parameters)
         + (!time.isZero() && fit.endsEarly(model)
             ? ". The text is short, so from-scratch.epochs may end the training before --time does"
             : "")
+        + (isForGpu || workers.areUnusual() ? "\n" + fit.assumption(model) : "")
         + (given.recipe().mayLookUp()
             ? "\nwith a lookup, the model will contain %s. --set search-space.lookup=false turns it off"
                 .formatted(TextIndex.contents(rules.tokens()).replace("(", isRaw ? "(about " : "("))
@@ -244,15 +274,13 @@ public final class TextFit {
     keys.set(DECAY, rules.weightDecay(parameters));
   }
 
-  private void fitScoreStreams(CorpusFacts text) {
+  private void fitScoreStreams(CorpusFacts text, int mostStreams) {
     if (given.recipe().remembersTokens()) {
       int most = keys.problem().corpus().maxScored();
       int shortest = Math.min(text.validTokens(), text.testTokens());
       keys.set(
           STREAMS,
-          TextRules.scoreStreams(
-              most == 0 ? shortest : Math.min(most, shortest),
-              given.recipe().training().testStreams()));
+          TextRules.scoreStreams(most == 0 ? shortest : Math.min(most, shortest), mostStreams));
     }
   }
 

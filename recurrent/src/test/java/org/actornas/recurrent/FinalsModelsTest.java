@@ -11,6 +11,7 @@ import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.recipe.FinalsModels;
 import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.recipe.StepCost;
 import org.actornas.recurrent.scratch.Choice;
 import org.actornas.recurrent.scratch.SmallTraining;
 import org.actornas.recurrent.scratch.model.LstmSize;
@@ -64,7 +65,8 @@ class FinalsModelsTest {
             SmallTraining.bounded(),
             LstmSize.SAME_PARAMETERS,
             List.of(Choice.values()),
-            0)
+            0,
+            StepCost.CPU)
         .contest()
         .models(finals);
   }

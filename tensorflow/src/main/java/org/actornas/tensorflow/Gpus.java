@@ -21,6 +21,8 @@ public final class Gpus {
   private static final String CUDA_BUILD =
       "/org/tensorflow/internal/c_api/linux-x86_64-gpu/libjnitensorflow.so";
 
+  private static final KernelCache KERNELS = new KernelCache();
+
   private static @Nullable CudaToolkit toolkit;
 
   private Gpus() {}
@@ -114,7 +116,11 @@ public final class Gpus {
     toolkit().require();
     choose(math);
     applyLogLevel();
-    return driver.require(gpu);
+    CudaDriver.Model model = driver.require(gpu);
+    if (System.getenv(KernelCache.VARIABLE) == null) {
+      CLibrary.setVariable(KernelCache.VARIABLE, KERNELS.add(NativeCache.require(), model));
+    }
+    return model;
   }
 
   /** Checks the GPU of a session, and lets TensorFlow open it until the process ends. */

@@ -109,7 +109,7 @@ final class GpuHostProcess {
         .with("MB to the host", (counter("downloaded_bytes") - down) / ROUNDS / 1e6);
   }
 
-  private static double counter(String name) {
+  static double counter(String name) {
     return (double)
         NativeLibrary.getInstance("libcuda.so.1").getGlobalVariableAddress(name).getLong(0);
   }

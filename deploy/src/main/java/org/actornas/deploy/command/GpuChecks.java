@@ -3,7 +3,10 @@ package org.actornas.deploy.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.corpus.GlossCorpus;
 import org.actornas.recurrent.model.ProbeStep;
+import org.actornas.recurrent.scratch.model.DefaultProbe;
 import org.actornas.search.text.FailureText;
 import org.actornas.tensorflow.CudaDriver;
 import org.actornas.tensorflow.Device;
@@ -27,6 +30,7 @@ final class GpuChecks {
 
   static List<Check> of(Device device, GpuMath math, Precision precision) {
     SessionSettings session = new SessionSettings(device, 1, device.isGpu() ? 2 : 1, precision);
+    SessionSettings core = SessionSettings.singleThreaded();
     try {
       List<Check> checks = new ArrayList<>();
       if (device.isGpu()) {
@@ -34,10 +38,17 @@ final class GpuChecks {
       }
       checks.add(
           step(
-              device,
+              device + " step",
               precision,
               ProbeStep.on(session, System::nanoTime),
-              ProbeStep.on(SessionSettings.singleThreaded(), System::nanoTime)));
+              ProbeStep.on(core, System::nanoTime)));
+      Corpus text = GlossCorpus.load(DefaultProbe.WORDS);
+      checks.add(
+          step(
+              device + " model",
+              precision,
+              DefaultProbe.on(session, text, System::nanoTime),
+              DefaultProbe.on(core, text, System::nanoTime)));
       return checks;
     } catch (GpuException e) {
       return List.of(Check.bad(device.text(), String.valueOf(e.getMessage())));
@@ -65,9 +76,9 @@ final class GpuChecks {
         : Check.ok(gpu.text(), model.toString());
   }
 
-  static Check step(Device device, Precision precision, ProbeStep found, ProbeStep cpu) {
+  static Check step(String name, Precision precision, ProbeStep found, ProbeStep cpu) {
     double error = found.gradientError(cpu);
-    String name = device + " step";
+
     double factor = precision == Precision.BFLOAT16 ? BFLOAT16_FACTOR : 1;
     String results =
         String.format(
@@ -79,9 +90,10 @@ final class GpuChecks {
     String speed =
         String.format(
             Locale.ROOT,
-            "%,.0f tokens/s, %.1f times as fast as one core in float32",
+            "%,.0f tokens/s, %.1f times as fast as one core in float32 (%,.0f tokens/s)",
             found.tokensPerSecond(),
-            found.tokensPerSecond() / cpu.tokensPerSecond());
+            found.tokensPerSecond() / cpu.tokensPerSecond(),
+            cpu.tokensPerSecond());
     return Math.abs(found.loss() / cpu.loss() - 1) <= factor * LOSS_TOLERANCE
             && error <= factor * GRADIENT_TOLERANCE
         ? Check.ok(name, results + "; " + speed)

@@ -24,6 +24,7 @@ import org.actornas.search.lifecycle.FittedDefaults;
 import org.actornas.search.notes.SettingNotes;
 import org.actornas.search.problem.SentText;
 import org.actornas.search.problem.StartFolder;
+import org.actornas.tensorflow.Device;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -160,8 +161,7 @@ final class SubmitCommand implements Callable<Integer> {
     ResolvedConfig resolved = StartFolder.record(sources.forCluster()).resolve();
     PrintWriter err = spec.commandLine().getErr();
     try {
-      resolved =
-          FittedDefaults.of(resolved, 2, err::println); // a worker each for the winner and the LSTM
+      resolved = FittedDefaults.onCluster(resolved, devices(client, resolved), err::println);
     } catch (SearchFailedException e) {
       RecipeLines.ofSearch(resolved.settings()).forEach(err::println);
       err.println(
@@ -188,6 +188,19 @@ final class SubmitCommand implements Callable<Integer> {
       out.println(message);
     }
     return run;
+  }
+
+  /** Returns the device of each worker that can take a new search, if its recipe asks for them. */
+  private static List<Device> devices(ClusterClient client, ResolvedConfig search)
+      throws ClusterException, InterruptedException {
+    if (!search.settings().recipe().keepsWeights()) {
+      return List.of();
+    }
+    return client.status("").nodes().stream()
+        .filter(node -> node.reachable() && !node.draining())
+        .flatMap(node -> node.devices().stream())
+        .map(Device::new)
+        .toList();
   }
 
   /** Returns why the search has not begun (such as a lack of worker nodes), or an empty string. */

@@ -54,7 +54,6 @@ import org.actornas.search.problem.SentText;
 import org.actornas.search.problem.StartFolder;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Style;
-import org.actornas.tensorflow.MatrixUnits;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -297,8 +296,7 @@ final class TrainCommand implements Callable<Integer> {
     if (!json) {
       RecipeLines.ofTraining(resolved.settings(), isNew).forEach(this::log);
     }
-    SettingNotes.withoutMatrixUnits(resolved.settings(), MatrixUnits::existOn)
-        .ifPresent(note -> err.println(note.text()));
+    SettingNotes.ofTraining(resolved).forEach(note -> err.println(note.text()));
     return resolved;
   }
 

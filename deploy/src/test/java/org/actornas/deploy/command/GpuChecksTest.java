@@ -3,7 +3,10 @@ package org.actornas.deploy.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.corpus.GlossCorpus;
 import org.actornas.recurrent.model.ProbeStep;
+import org.actornas.recurrent.scratch.model.DefaultProbe;
 import org.actornas.tensorflow.CudaDriver;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Precision;
@@ -21,9 +24,21 @@ class GpuChecksTest {
     ProbeStep found = ProbeStep.on(new SessionSettings(GPU, 1, 2), System::nanoTime);
     ProbeStep cpu = ProbeStep.on(new SessionSettings(Device.CPU, 1, 2), System::nanoTime);
 
-    assertThat(GpuChecks.step(GPU, Precision.FLOAT32, found, cpu).text())
+    assertThat(GpuChecks.step("step", Precision.FLOAT32, found, cpu).text())
         .startsWith("ok")
         .contains("tokens/s");
+    assertThat(found.gradientError(cpu)).isLessThan(0.001);
+  }
+
+  @Test
+  void the_default_model_on_a_gpu_takes_the_step_that_it_takes_on_a_cpu() throws Exception {
+    Corpus text = GlossCorpus.load(DefaultProbe.WORDS);
+    ProbeStep found = DefaultProbe.on(new SessionSettings(GPU, 1, 2), text, System::nanoTime);
+    ProbeStep cpu = DefaultProbe.on(SessionSettings.singleThreaded(), text, System::nanoTime);
+
+    assertThat(GpuChecks.step("model", Precision.FLOAT32, found, cpu).text())
+        .startsWith("ok")
+        .matches(".* tokens/s, .* tokens/s\\)");
     assertThat(found.gradientError(cpu)).isLessThan(0.001);
   }
 
@@ -33,7 +48,7 @@ class GpuChecksTest {
     ProbeStep cpu = new ProbeStep(7, List.of(new float[] {1}, new float[] {1000}), 1);
     ProbeStep found = new ProbeStep(loss, List.of(new float[] {change}, new float[] {1000}), 1);
 
-    assertThat(GpuChecks.step(GPU, Precision.FLOAT32, found, cpu).state()).isEqualTo(state);
+    assertThat(GpuChecks.step("step", Precision.FLOAT32, found, cpu).state()).isEqualTo(state);
   }
 
   @ParameterizedTest
@@ -42,7 +57,7 @@ class GpuChecksTest {
     ProbeStep cpu = new ProbeStep(7, List.of(new float[] {1}), 1);
     ProbeStep found = new ProbeStep(loss, List.of(new float[] {change}), 1);
 
-    assertThat(GpuChecks.step(GPU, Precision.BFLOAT16, found, cpu).state()).isEqualTo(state);
+    assertThat(GpuChecks.step("step", Precision.BFLOAT16, found, cpu).state()).isEqualTo(state);
   }
 
   @ParameterizedTest

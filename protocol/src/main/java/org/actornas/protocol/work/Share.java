@@ -33,6 +33,11 @@ public record Share(int part, int parts, int period) {
     return parts == 1 ? 1 : serial + (1 - serial) / parts;
   }
 
+  /** The factor on the learning rate that the mean gradient of so many minibatches allows. */
+  public static double rateFactor(int minibatches) {
+    return StrictMath.pow(minibatches, 0.35);
+  }
+
   /** The steps that this worker takes in place of a single worker's. */
   public long steps(long alone) {
     return Math.min(alone, Math.max(1, Math.round(cost(parts, period) * (double) alone)));

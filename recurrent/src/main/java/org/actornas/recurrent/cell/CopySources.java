@@ -1,6 +1,7 @@
 package org.actornas.recurrent.cell;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
@@ -36,7 +37,7 @@ record CopySources(
   }
 
   @Override
-  public void feed(Feeds feeds, Shard shard, Minibatch minibatch, int window, int vocabulary) {
+  public Consumer<Feeds> prepare(Shard shard, Minibatch minibatch, int window, int vocabulary) {
     Matches found = new Matches(minibatch, shard, window, vocabulary);
     int streams = shard.streams();
     Shape ofMatches = Shape.of(streams, minibatch.steps(), Copying.MATCHES);
@@ -44,11 +45,12 @@ record CopySources(
     for (int row = 0; row < streams; row++) {
       hidden[row] = minibatch.withoutWindow().get(shard.from() + row) ? 1 : 0;
     }
-    feeds
-        .array(withoutWindow.orElseThrow(), Shape.of(streams, 1, 1), hidden)
-        .array(recent, Shape.of(streams, found.recent.length / streams), found.recent)
-        .array(tokens, ofMatches, found.tokens)
-        .array(kinds, ofMatches, found.kinds);
+    return feeds ->
+        feeds
+            .array(withoutWindow.orElseThrow(), Shape.of(streams, 1, 1), hidden)
+            .array(recent, Shape.of(streams, found.recent.length / streams), found.recent)
+            .array(tokens, ofMatches, found.tokens)
+            .array(kinds, ofMatches, found.kinds);
   }
 
   @Override

@@ -29,6 +29,11 @@ final class CopyingPart extends PartModel {
   }
 
   @Override
+  public double launches(int window, int steps) {
+    return 93;
+  }
+
+  @Override
   PartInput fed(Ops tf) {
     return CopySources.create(tf);
   }

@@ -3,6 +3,7 @@ package org.actornas.recurrent.cell;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.tensorflow.Feeds;
@@ -38,6 +39,11 @@ final class InputGate extends PartModel {
   }
 
   @Override
+  public double launches(int size, int steps) {
+    return 3.3 * steps;
+  }
+
+  @Override
   PartInput fed(Ops tf) {
     return new Steepness(tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar())));
   }
@@ -62,8 +68,8 @@ final class InputGate extends PartModel {
    */
   private record Steepness(Operand<TFloat32> k) implements PartInput {
     @Override
-    public void feed(Feeds feeds, Shard shard, Minibatch minibatch, int size, int vocabulary) {
-      feeds.scalar(k, size * STEEPNESS);
+    public Consumer<Feeds> prepare(Shard shard, Minibatch minibatch, int size, int vocabulary) {
+      return feeds -> feeds.scalar(k, size * STEEPNESS);
     }
 
     @Override

@@ -15,7 +15,7 @@ import org.tensorflow.types.TInt32;
  */
 final class LayerPart extends PartModel {
   /** The layer reads no text, and a model without it has another graph. */
-  private static final PartInput NOTHING = (feeds, shard, minibatch, size, vocabulary) -> {};
+  private static final PartInput NOTHING = (shard, minibatch, size, vocabulary) -> feeds -> {};
 
   /** These include the matrices of all edges, of which a cell has only some. */
   @Override
@@ -37,6 +37,11 @@ final class LayerPart extends PartModel {
   @Override
   public double cost(int nodes) {
     return 10_000 + 6_000.0 * nodes;
+  }
+
+  @Override
+  public double launches(int nodes, int steps) {
+    return (21.7 + 16.7 * nodes) * steps;
   }
 
   @Override

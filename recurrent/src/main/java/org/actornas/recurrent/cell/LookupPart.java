@@ -41,6 +41,11 @@ final class LookupPart extends PartModel {
   }
 
   @Override
+  public double launches(int matches, int steps) {
+    return 59;
+  }
+
+  @Override
   PartInput fed(Ops tf) {
     return new LookupSources(tf.placeholder(TInt32.class), tf.placeholder(TFloat32.class));
   }

@@ -1,6 +1,7 @@
 package org.actornas.recurrent.cell;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
@@ -17,12 +18,13 @@ import org.tensorflow.types.TInt32;
  */
 record LookupSources(Operand<TInt32> tokens, Operand<TFloat32> features) implements PartInput {
   @Override
-  public void feed(Feeds feeds, Shard shard, Minibatch minibatch, int matches, int vocabulary) {
+  public Consumer<Feeds> prepare(Shard shard, Minibatch minibatch, int matches, int vocabulary) {
     Successors found = new Successors(minibatch, shard, matches, vocabulary);
     Shape shape = Shape.of((long) minibatch.steps() * shard.streams(), Successors.offered(matches));
-    feeds
-        .array(tokens, shape, found.tokens)
-        .array(features, shape.append(Successors.FEATURES), found.features);
+    return feeds ->
+        feeds
+            .array(tokens, shape, found.tokens)
+            .array(features, shape.append(Successors.FEATURES), found.features);
   }
 
   @Override

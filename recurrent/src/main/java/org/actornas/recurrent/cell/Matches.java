@@ -41,34 +41,20 @@ final class Matches {
    */
   final int[] kinds;
 
-  private final int window;
-  private final int[] text; // of one stream
-  private final int[] earlier; // the previous place of the same token in the text, or -1
-  private final int[] ranks = new int[MATCHES]; // of one input's matches, the highest first
-  private int found;
-
   /**
    * @param window 0 to find nothing
    */
   Matches(Minibatch minibatch, Shard shard, int window, int vocabulary) {
     int steps = minibatch.steps();
-    int before = before(window);
-    int length = RECENT - 1 + steps;
-    this.window = window;
-    this.recent = new int[shard.streams() * length];
+    this.recent = new int[shard.streams() * (RECENT - 1 + steps)];
     this.tokens = new int[shard.streams() * steps * MATCHES];
     this.kinds = new int[tokens.length];
-    this.text = new int[before + steps];
-    this.earlier = new int[text.length];
-    int[] latest = new int[vocabulary + 1];
-    for (int row = 0; window > 0 && row < shard.streams(); row++) {
-
-      read(minibatch, shard.from() + row, latest);
-      System.arraycopy(text, text.length - length, recent, row * length, length);
-      boolean hasWindow = !minibatch.withoutWindow().get(shard.from() + row);
-      for (int step = 0; hasWindow && step < steps; step++) {
-        match(before + step, (row * steps + step) * MATCHES);
-      }
+    if (window > 0) {
+      shard.inPieces(
+          rows -> {
+            Finder finder = new Finder(minibatch, window, vocabulary);
+            rows.forEach(row -> finder.find(shard.from() + row, row));
+          });
     }
   }
 
@@ -77,61 +63,91 @@ final class Matches {
     return Math.max(RECENT, window + CONTEXT) - 1;
   }
 
-  private void read(Minibatch minibatch, int stream, int[] latest) {
-    int before = text.length - minibatch.steps();
-    IntBuffer history = minibatch.history().of(stream);
-    int known = Math.min(before, history.limit());
-    history.get(history.limit() - known, text, before - known, known);
-    for (int step = 0; step < minibatch.steps(); step++) {
-      text[before + step] = minibatch.inputs()[step * minibatch.batch() + stream];
-    }
-    Arrays.fill(text, 0, before - known, 0);
-    Arrays.fill(earlier, 0, before - known, -1);
-    Arrays.fill(latest, -1);
-    for (int at = before - known; at < text.length; at++) {
-      int token = ++text[at];
-      earlier[at] = latest[token];
-      latest[token] = at;
-    }
-  }
+  /** Searches one stream after another, on one thread. */
+  private final class Finder {
+    private final Minibatch minibatch;
+    private final int window;
+    private final int[] text; // of one stream
+    private final int[] earlier; // the previous place of the same token in the text, or -1
+    private final int[] latest; // the last place of each token
+    private final int[] ranks = new int[MATCHES]; // of one input's matches, the highest first
+    private int found;
 
-  /** Writes the matches of the input at a place of the text. */
-  private void match(int now, int first) {
-    int oldest = now - window;
-    found = 0;
-    for (int at = earlier[now]; at >= oldest; at = earlier[at]) {
-      offer(now, at);
+    Finder(Minibatch minibatch, int window, int vocabulary) {
+      this.minibatch = minibatch;
+      this.window = window;
+      this.text = new int[before(window) + minibatch.steps()];
+      this.earlier = new int[text.length];
+      this.latest = new int[vocabulary + 1];
     }
-    // The contexts that differ in their last token have lower patterns.
-    int start = found < MATCHES ? earlier[now - 1] : -1;
-    for (int at = start; at + 1 >= oldest; at = earlier[at]) {
-      if (text[at + 1] != text[now]) {
-        offer(now, at + 1);
+
+    void find(int stream, int row) {
+      int steps = minibatch.steps();
+      int length = RECENT - 1 + steps;
+      read(stream);
+      System.arraycopy(text, text.length - length, recent, row * length, length);
+      boolean hasWindow = !minibatch.withoutWindow().get(stream);
+      for (int step = 0; hasWindow && step < steps; step++) {
+        match(before(window) + step, (row * steps + step) * MATCHES);
       }
     }
-    for (int i = 0; i < found; i++) {
-      int distance = SPAN - ranks[i] % SPAN;
-      tokens[first + i] = text[now - distance + 1];
-      kinds[first + i] = ranks[i] / SPAN * OCTAVES + 31 - Integer.numberOfLeadingZeros(distance);
-    }
-  }
 
-  /** Keeps the context that ends at an earlier place, if it is among the best. */
-  private void offer(int now, int at) {
-    int pattern = 0;
-    for (int back = 0; back < CONTEXT; back++) {
-      int token = text[at - back];
-      // 1 if the tokens are equal and not 0. A branch would often be predicted wrongly.
-      pattern = 2 * pattern + ((((token ^ text[now - back]) - 1) & -token) >>> 31);
+    private void read(int stream) {
+      int before = text.length - minibatch.steps();
+      IntBuffer history = minibatch.history().of(stream);
+      int known = Math.min(before, history.limit());
+      history.get(history.limit() - known, text, before - known, known);
+      for (int step = 0; step < minibatch.steps(); step++) {
+        text[before + step] = minibatch.inputs()[step * minibatch.batch() + stream];
+      }
+      Arrays.fill(text, 0, before - known, 0);
+      Arrays.fill(earlier, 0, before - known, -1);
+      Arrays.fill(latest, -1);
+      for (int at = before - known; at < text.length; at++) {
+        int token = ++text[at];
+        earlier[at] = latest[token];
+        latest[token] = at;
+      }
     }
-    int rank = pattern * SPAN + SPAN - (now - at);
-    if (found == MATCHES && rank < ranks[MATCHES - 1]) {
-      return;
+
+    /** Writes the matches of the input at a place of the text. */
+    private void match(int now, int first) {
+      int oldest = now - window;
+      found = 0;
+      for (int at = earlier[now]; at >= oldest; at = earlier[at]) {
+        offer(now, at);
+      }
+      // The contexts that differ in their last token have lower patterns.
+      int start = found < MATCHES ? earlier[now - 1] : -1;
+      for (int at = start; at + 1 >= oldest; at = earlier[at]) {
+        if (text[at + 1] != text[now]) {
+          offer(now, at + 1);
+        }
+      }
+      for (int i = 0; i < found; i++) {
+        int distance = SPAN - ranks[i] % SPAN;
+        tokens[first + i] = text[now - distance + 1];
+        kinds[first + i] = ranks[i] / SPAN * OCTAVES + 31 - Integer.numberOfLeadingZeros(distance);
+      }
     }
-    int place = found < MATCHES ? found++ : MATCHES - 1;
-    for (; place > 0 && ranks[place - 1] < rank; place--) {
-      ranks[place] = ranks[place - 1];
+
+    /** Keeps the context that ends at an earlier place, if it is among the best. */
+    private void offer(int now, int at) {
+      int pattern = 0;
+      for (int back = 0; back < CONTEXT; back++) {
+        int token = text[at - back];
+        // 1 if the tokens are equal and not 0. A branch would often be predicted wrongly.
+        pattern = 2 * pattern + ((((token ^ text[now - back]) - 1) & -token) >>> 31);
+      }
+      int rank = pattern * SPAN + SPAN - (now - at);
+      if (found == MATCHES && rank < ranks[MATCHES - 1]) {
+        return;
+      }
+      int place = found < MATCHES ? found++ : MATCHES - 1;
+      for (; place > 0 && ranks[place - 1] < rank; place--) {
+        ranks[place] = ranks[place - 1];
+      }
+      ranks[place] = rank;
     }
-    ranks[place] = rank;
   }
 }

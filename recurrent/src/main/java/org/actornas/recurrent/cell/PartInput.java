@@ -1,6 +1,7 @@
 package org.actornas.recurrent.cell;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.tensorflow.Feeds;
 import org.tensorflow.Operand;
@@ -11,11 +12,12 @@ import org.tensorflow.types.family.TFloating;
 /** The tensors that a part reads in one graph, and the layer that it builds from them. */
 interface PartInput {
   /**
-   * Feeds one shard of a minibatch.
+   * Computes the values for one shard of a minibatch, on any thread. Returns the action that feeds
+   * them.
    *
    * @param size the part's size in the model that is computed. With 0, the part must have no effect
    */
-  void feed(Feeds feeds, Shard shard, Minibatch minibatch, int size, int vocabulary);
+  Consumer<Feeds> prepare(Shard shard, Minibatch minibatch, int size, int vocabulary);
 
   /**
    * Builds the layer on the previous state, if the part has one.

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Minibatch;
@@ -52,9 +53,11 @@ public final class PartInputs {
         (part, size) -> PartModel.of(part).exported(tf, text.apply(part), steps, size, corpus));
   }
 
-  void feed(Feeds feeds, Shard shard, Minibatch minibatch, Parts used, int vocabulary) {
-    inputs.forEach(
-        (part, input) -> input.feed(feeds, shard, minibatch, used.size(part), vocabulary));
+  Consumer<Feeds> prepare(Shard shard, Minibatch minibatch, Parts used, int vocabulary) {
+    return inputs.entrySet().stream()
+        .map(
+            part -> part.getValue().prepare(shard, minibatch, used.size(part.getKey()), vocabulary))
+        .reduce(feeds -> {}, Consumer::andThen);
   }
 
   /** Builds the layers that the parts have at one place of the model. */

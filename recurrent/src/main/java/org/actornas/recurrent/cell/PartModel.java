@@ -87,6 +87,9 @@ public abstract class PartModel {
   /** The work of this part that needs no weights, as the number of parameters that take as long. */
   public abstract double cost(int size);
 
+  /** The kernels that this part adds to a GPU's training step of T time steps. */
+  public abstract double launches(int size, int steps);
+
   /** Adds the part to a graph that is fed minibatches, and may be fed another size each time. */
   abstract PartInput fed(Ops tf);
 

@@ -2,6 +2,7 @@ package org.actornas.recurrent.cell;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -11,8 +12,29 @@ import java.util.stream.IntStream;
  * @param from the first stream of the shard
  * @param to the stream after the last one
  * @param batch the number of streams in the whole minibatch, B
+ * @param usesAllCores whether the host's work on this shard may take all cores, as it may for a GPU
  */
-record Shard(int from, int to, int batch) {
+record Shard(int from, int to, int batch, boolean usesAllCores) {
+  private static final int STREAMS_OF_PIECE = 16;
+
+  Shard(int from, int to, int batch) {
+    this(from, to, batch, false);
+  }
+
+  Shard onAllCores() {
+    return new Shard(from, to, batch, true);
+  }
+
+  /** Passes ranges of this shard's rows, which begin at 0, to an action. They may run at once. */
+  void inPieces(Consumer<IntStream> action) {
+    if (usesAllCores) {
+      divide(streams(), 1 + (streams() - 1) / STREAMS_OF_PIECE).parallelStream()
+          .forEach(piece -> action.accept(IntStream.range(piece.from, piece.to)));
+    } else {
+      action.accept(IntStream.range(0, streams()));
+    }
+  }
+
   /**
    * Divides streams evenly into {@code count} shards. If there are fewer streams, each stream is a
    * shard.

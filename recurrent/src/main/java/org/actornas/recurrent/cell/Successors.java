@@ -37,22 +37,6 @@ final class Successors {
 
   private final int offered;
 
-  // of one input, by match:
-  private final int[] successors;
-  private final int[] lengths;
-
-  // by length:
-  private final int[] asLong = new int[TextIndex.CONTEXT + 2];
-  private final int[] voteOf = new int[TextIndex.CONTEXT + 1];
-
-  // by token:
-  private final int[] weights;
-  private final int[] votes;
-  private final int[] longest;
-
-  private final int[] different;
-  private final long[] best; // the weight and the id of each different token
-
   /**
    * @param matches 0 to find nothing
    */
@@ -60,25 +44,12 @@ final class Successors {
     this.offered = offered(matches);
     this.tokens = new int[minibatch.steps() * shard.streams() * offered];
     this.features = new float[tokens.length * FEATURES];
-    this.successors = new int[matches];
-    this.lengths = new int[matches];
-    this.different = new int[matches + 1];
-    this.best = new long[matches];
-    this.weights = new int[vocabulary];
-    this.votes = new int[vocabulary];
-    this.longest = new int[vocabulary];
-    for (int row = 0; matches > 0 && row < shard.streams(); row++) {
-      TextIndex index = minibatch.history().index();
-      int[] text = read(minibatch, shard.from() + row);
-      int[] ranks = index.ranks(text);
-      int first = minibatch.history().place(shard.from() + row);
-      for (int step = 0; step < minibatch.steps(); step++) {
-        int place = first == TextIndex.ELSEWHERE ? first : first + step;
-        int found =
-            index.match(
-                text, TextIndex.CONTEXT - 1 + step, ranks[step], place, successors, lengths);
-        offer(found, (step * shard.streams() + row) * offered);
-      }
+    if (matches > 0) {
+      shard.inPieces(
+          rows -> {
+            Finder finder = new Finder(matches, vocabulary);
+            rows.forEach(row -> finder.find(minibatch, shard, row));
+          });
     }
   }
 
@@ -101,104 +72,148 @@ final class Successors {
     return text;
   }
 
-  private void offer(int found, int first) {
-    int top = weighLengths(found);
-    int count = vote(found);
-    int kept = keepBest(count);
-    for (int i = 0; i < kept; i++) {
-      int token = (int) best[i];
-      int length = longest[token];
-      int at = (first + i) * FEATURES;
-      tokens[first + i] = token + 1;
-      features[at] = 1;
-      features[at + 1] = LOG[weights[token]] - LOG[WHOLE_VOTE / 8];
-      features[at + 2] = LOG[votes[token]];
-      features[at + 3] = LOG[length];
-      features[at + 4] = Math.min(1, length - 1);
-      features[at + 5] = LOG[top] - LOG[length];
-      features[at + 6] = LOG[asLong[length]] - 2;
-      features[at + 7] = Math.min(1, votes[token] - 1);
-      features[at + 8] = LOG[count] - LOG[found];
-      features[at + 9] = (float) weights[token] / WHOLE_VOTE;
-    }
-    for (int i = 0; i < count; i++) {
-      weights[different[i]] = 0;
-      votes[different[i]] = 0;
-      longest[different[i]] = 0;
-    }
-  }
+  /** Searches one stream after another, on one thread. */
+  private final class Finder {
+    // of one input, by match:
+    private final int[] successors;
+    private final int[] lengths;
 
-  /** Computes the weight of a vote for each length. Returns the greatest length. */
-  private int weighLengths(int found) {
-    Arrays.fill(asLong, 0);
-    int top = 0;
-    int end = 0;
-    while (end < found) { // equal lengths come in runs
-      int start = end;
-      while (end < found && lengths[end] == lengths[start]) {
-        end++;
-      }
-      asLong[lengths[start]] += end - start;
-      top = Math.max(top, lengths[start]);
-    }
-    for (int length = top; length > 0; length--) {
-      asLong[length] += asLong[length + 1];
-      voteOf[length] = WHOLE_VOTE / asLong[length];
-    }
-    return top;
-  }
+    // by length:
+    private final int[] asLong = new int[TextIndex.CONTEXT + 2];
+    private final int[] voteOf = new int[TextIndex.CONTEXT + 1];
 
-  /** Sums the votes by token. Returns the number of different tokens. */
-  private int vote(int found) {
-    int count = 0;
-    for (int i = 0; i < found; i++) {
-      int token = successors[i];
-      different[count] = token;
-      count += (votes[token]++ - 1) >>> 31; // a branch would often be predicted wrongly
-      weights[token] += voteOf[lengths[i]];
-      longest[token] = Math.max(longest[token], lengths[i]);
-    }
-    return count;
-  }
+    // by token:
+    private final int[] weights;
+    private final int[] votes;
+    private final int[] longest;
 
-  /**
-   * Moves the tokens with the most weight to the front, by quickselect, and returns their number.
-   * Of two with the same weight, the higher id wins, which is usually the rarer token.
-   */
-  private int keepBest(int count) {
-    for (int i = 0; i < count; i++) {
-      best[i] = (long) weights[different[i]] << Integer.SIZE | different[i];
+    private final int[] different;
+    private final long[] best; // the weight and the id of each different token
+
+    Finder(int matches, int vocabulary) {
+      this.successors = new int[matches];
+      this.lengths = new int[matches];
+      this.different = new int[matches + 1];
+      this.best = new long[matches];
+      this.weights = new int[vocabulary];
+      this.votes = new int[vocabulary];
+      this.longest = new int[vocabulary];
     }
-    int from = 0;
-    int to = count;
-    while (from < offered && offered < to) {
-      int pivot = partition(from, to);
-      if (pivot < offered) {
-        from = pivot + 1;
-      } else {
-        to = pivot;
+
+    void find(Minibatch minibatch, Shard shard, int row) {
+      TextIndex index = minibatch.history().index();
+      int[] text = read(minibatch, shard.from() + row);
+      int[] ranks = index.ranks(text);
+      different[0] = index.preload(ranks, successors.length); // overwritten before it is read
+      int first = minibatch.history().place(shard.from() + row);
+      for (int step = 0; step < minibatch.steps(); step++) {
+        int place = first == TextIndex.ELSEWHERE ? first : first + step;
+        int found =
+            index.match(
+                text, TextIndex.CONTEXT - 1 + step, ranks[step], place, successors, lengths);
+        offer(found, (step * shard.streams() + row) * offered);
       }
     }
-    return Math.min(count, offered);
-  }
 
-  /**
-   * Moves all of a range that are above its middle one before that one, without a branch. Returns
-   * its new place.
-   */
-  private int partition(int from, int to) {
-    int middle = (from + to) / 2;
-    long pivot = best[middle];
-    best[middle] = best[to - 1];
-    int place = from;
-    for (int i = from; i < to - 1; i++) {
-      long one = best[i];
-      best[i] = best[place];
-      best[place] = one;
-      place += (int) ((pivot - one) >>> 63);
+    private void offer(int found, int first) {
+      int top = weighLengths(found);
+      int count = vote(found);
+      int kept = keepBest(count);
+      for (int i = 0; i < kept; i++) {
+        int token = (int) best[i];
+        int length = longest[token];
+        int at = (first + i) * FEATURES;
+        tokens[first + i] = token + 1;
+        features[at] = 1;
+        features[at + 1] = LOG[weights[token]] - LOG[WHOLE_VOTE / 8];
+        features[at + 2] = LOG[votes[token]];
+        features[at + 3] = LOG[length];
+        features[at + 4] = Math.min(1, length - 1);
+        features[at + 5] = LOG[top] - LOG[length];
+        features[at + 6] = LOG[asLong[length]] - 2;
+        features[at + 7] = Math.min(1, votes[token] - 1);
+        features[at + 8] = LOG[count] - LOG[found];
+        features[at + 9] = (float) weights[token] / WHOLE_VOTE;
+      }
+      for (int i = 0; i < count; i++) {
+        weights[different[i]] = 0;
+        votes[different[i]] = 0;
+        longest[different[i]] = 0;
+      }
     }
-    best[to - 1] = best[place];
-    best[place] = pivot;
-    return place;
+
+    /** Computes the weight of a vote for each length. Returns the greatest length. */
+    private int weighLengths(int found) {
+      Arrays.fill(asLong, 0);
+      int top = 0;
+      int end = 0;
+      while (end < found) { // equal lengths come in runs
+        int start = end;
+        while (end < found && lengths[end] == lengths[start]) {
+          end++;
+        }
+        asLong[lengths[start]] += end - start;
+        top = Math.max(top, lengths[start]);
+      }
+      for (int length = top; length > 0; length--) {
+        asLong[length] += asLong[length + 1];
+        voteOf[length] = WHOLE_VOTE / asLong[length];
+      }
+      return top;
+    }
+
+    /** Sums the votes by token. Returns the number of different tokens. */
+    private int vote(int found) {
+      int count = 0;
+      for (int i = 0; i < found; i++) {
+        int token = successors[i];
+        different[count] = token;
+        count += (votes[token]++ - 1) >>> 31; // a branch would often be predicted wrongly
+        weights[token] += voteOf[lengths[i]];
+        longest[token] = Math.max(longest[token], lengths[i]);
+      }
+      return count;
+    }
+
+    /**
+     * Moves the tokens with the most weight to the front, by quickselect, and returns their number.
+     * Of two with the same weight, the higher id wins, which is usually the rarer token.
+     */
+    private int keepBest(int count) {
+      for (int i = 0; i < count; i++) {
+        best[i] = (long) weights[different[i]] << Integer.SIZE | different[i];
+      }
+      int from = 0;
+      int to = count;
+      while (from < offered && offered < to) {
+        int pivot = partition(from, to);
+        if (pivot < offered) {
+          from = pivot + 1;
+        } else {
+          to = pivot;
+        }
+      }
+      return Math.min(count, offered);
+    }
+
+    /**
+     * Moves all of a range that are above its middle one before that one, without a branch. Returns
+     * its new place.
+     */
+    private int partition(int from, int to) {
+      int middle = (from + to) / 2;
+      long pivot = best[middle];
+      best[middle] = best[to - 1];
+      int place = from;
+      for (int i = from; i < to - 1; i++) {
+        long one = best[i];
+        best[i] = best[place];
+        best[place] = one;
+        place += (int) ((pivot - one) >>> 63);
+      }
+      best[to - 1] = best[place];
+      best[place] = pivot;
+      return place;
+    }
   }
 }

@@ -1,6 +1,7 @@
 package org.actornas.recurrent.cell;
 
 import java.util.List;
+import java.util.function.Consumer;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.tensorflow.Feeds;
@@ -63,12 +64,24 @@ public record TextInput(
    * @param used the parts of the graph that are turned on
    */
   void feed(Feeds feeds, Shard shard, Minibatch minibatch, float[] state, Parts used) {
-    parts.feed(feeds, shard, minibatch, used, shape.vocabulary());
-    feeds
-        .scalar(steps, minibatch.steps())
-        .vector(tokens, shard.tokens(minibatch.inputs()))
-        .vector(targets, shard.tokens(minibatch.targets()))
-        .array(carry, Shape.of(shard.streams(), shape.state()), shard.rows(state));
+    prepare(shard, minibatch, used).accept(feeds);
+    feedState(feeds, shard, state);
+  }
+
+  /** Computes all that depends on the text alone. Returns the action that feeds it. */
+  Consumer<Feeds> prepare(Shard shard, Minibatch minibatch, Parts used) {
+    return parts
+        .prepare(shard, minibatch, used, shape.vocabulary())
+        .andThen(
+            feeds ->
+                feeds
+                    .scalar(steps, minibatch.steps())
+                    .vector(tokens, shard.tokens(minibatch.inputs()))
+                    .vector(targets, shard.tokens(minibatch.targets())));
+  }
+
+  void feedState(Feeds feeds, Shard shard, float[] state) {
+    feeds.array(carry, Shape.of(shard.streams(), shape.state()), shard.rows(state));
   }
 
   /** Reshapes [T*B, columns] to [T, B, columns]. */

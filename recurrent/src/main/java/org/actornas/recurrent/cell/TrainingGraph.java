@@ -2,7 +2,9 @@ package org.actornas.recurrent.cell;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.Parts;
@@ -29,6 +31,7 @@ public final class TrainingGraph {
   private final Operand<TFloat32> loss;
   private final Operand<TFloat32> carry;
   private final Optimizer.Step descent;
+  private final Prefetch<Consumer<Feeds>> texts = new Prefetch<>(this::prepare);
 
   /** The part of the graph that computes the gradients of one shard. */
   private record Replica(
@@ -85,7 +88,7 @@ public final class TrainingGraph {
     CellWeights weights = weightDropout.apply(tf, variables.weights());
     LanguageModel model = modelOf.apply(weights);
     for (Shard shard : Shard.divide(batch, scope.shardsFor(shape))) {
-      replicas.add(replica(tf, model, shard));
+      replicas.add(replica(tf, model, scope.isCpu() ? shard : shard.onAllCores()));
     }
     this.carry =
         replicas.stream()
@@ -199,8 +202,25 @@ public final class TrainingGraph {
       throw new IllegalArgumentException(
           "the minibatch has %d streams. Training takes %d.".formatted(minibatch.batch(), batch));
     }
-    replicas.forEach(replica -> replica.text().feed(run, replica.shard(), minibatch, state, used));
+    texts.take(minibatch, used).accept(run);
+    replicas.forEach(replica -> replica.text().feedState(run, replica.shard(), state));
     feedMasks(run, minibatch, counter);
+  }
+
+  /**
+   * Names the minibatch of the step after the next. On a GPU, the host then finds its matches while
+   * the device computes. On a CPU, the workers have all cores already.
+   */
+  public void announce(Supplier<Minibatch> minibatch, Parts used) {
+    if (graphMasks != null) {
+      texts.announce(minibatch.get(), used);
+    }
+  }
+
+  private Consumer<Feeds> prepare(Minibatch minibatch, Parts used) {
+    return replicas.stream()
+        .map(replica -> replica.text().prepare(replica.shard(), minibatch, used))
+        .reduce(feeds -> {}, Consumer::andThen);
   }
 
   private void feedMasks(Feeds run, Minibatch minibatch, long counter) {

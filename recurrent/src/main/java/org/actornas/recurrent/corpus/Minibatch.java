@@ -1,6 +1,7 @@
 package org.actornas.recurrent.corpus;
 
 import java.nio.IntBuffer;
+import java.util.Arrays;
 import java.util.BitSet;
 
 /**
@@ -52,6 +53,15 @@ public record Minibatch(
           "a minibatch of %d x %d has %d inputs and %d targets"
               .formatted(steps, batch, inputs.length, targets.length));
     }
+  }
+
+  /** Whether another minibatch has the same tokens, from the same place of the same text. */
+  public boolean isSame(Minibatch other) {
+    return history.equals(other.history)
+        && batch == other.batch
+        && withoutWindow.equals(other.withoutWindow)
+        && Arrays.equals(inputs, other.inputs)
+        && Arrays.equals(targets, other.targets);
   }
 
   /**

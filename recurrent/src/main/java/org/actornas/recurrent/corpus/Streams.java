@@ -134,30 +134,28 @@ public final class Streams {
         targets[step * batch + stream] = tokens[from + step + 1];
       }
     }
-    return new Minibatch(taken, batch, inputs, targets, new Before(position));
+    return new Minibatch(taken, batch, inputs, targets, new Before(this, position));
   }
 
-  private final class Before implements Minibatch.History {
-    private final int position;
-
-    Before(int position) {
-      this.position = position;
-    }
-
+  private record Before(Streams text, int position) implements Minibatch.History {
     @Override
     public IntBuffer of(int stream) {
-      int length = history.applyAsInt(stream, position);
-      return IntBuffer.wrap(tokens, stream * tokensPerStream + position - length, length).slice();
+      int length = text.history.applyAsInt(stream, position);
+      return IntBuffer.wrap(text.tokens, start(stream) - length, length).slice();
     }
 
     @Override
     public TextIndex index() {
-      return corpus == null ? Minibatch.History.super.index() : corpus.index();
+      return text.corpus == null ? Minibatch.History.super.index() : text.corpus.index();
     }
 
     @Override
     public int place(int stream) {
-      return isTraining ? stream * tokensPerStream + position : TextIndex.ELSEWHERE;
+      return text.isTraining ? start(stream) : TextIndex.ELSEWHERE;
+    }
+
+    private int start(int stream) {
+      return stream * text.tokensPerStream + position;
     }
   }
 

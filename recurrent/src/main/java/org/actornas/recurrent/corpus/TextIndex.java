@@ -19,6 +19,7 @@ public final class TextIndex {
   /** The place of a context that is not from the training text. */
   public static final int ELSEWHERE = -1;
 
+  private static final int INTS_OF_CACHE_LINE = 16;
   private static final int PASSAGES = 1000;
   private static final int PLACE_BITS = 25;
   private static final int LENGTH_BITS = 4;
@@ -243,6 +244,22 @@ public final class TextIndex {
       }
     }
     return low;
+  }
+
+  /**
+   * Reads the neighbours of some ranks into the processor's cache. These reads overlap, and those
+   * of {@link #match} would wait for each other. Store the result, or the compiler removes the
+   * reads.
+   */
+  public int preload(int[] ranks, int matches) {
+    int sum = 0;
+    for (int rank : ranks) {
+      int end = Math.min(order.length, rank + matches / 2);
+      for (int at = Math.max(0, rank - matches / 2); at < end; at += INTS_OF_CACHE_LINE) {
+        sum += order[at] + entries[at];
+      }
+    }
+    return sum;
   }
 
   private boolean isLower(int place, int[] tokens, int last) {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
@@ -45,14 +44,22 @@ public final class WorkerEngine implements Engine {
   private final Streams validation;
   private final Streams scoring;
   private final AtomicLong progress;
-  private final BiFunction<Work.TrainFromScratch, Listener, Outcome.Evaluated> scratch;
+  private final FromScratch scratch;
   private final Optional<TimeCost> time;
+
+  /** Does the leases that train a model from scratch. */
+  @FunctionalInterface
+  public interface FromScratch {
+    Outcome.Evaluated run(Work.TrainFromScratch work, Listener listener);
+
+    default void close() {}
+  }
 
   /**
    * @param corpus the corpus, which must be long enough for a minibatch
    * @param model the engine closes it
    * @param progress a counter of processed tokens, which shows that a long task is advancing
-   * @param scratch trains from scratch
+   * @param scratch the engine closes it
    * @param time empty if the time per token does not count
    */
   public WorkerEngine(
@@ -60,7 +67,7 @@ public final class WorkerEngine implements Engine {
       Corpus corpus,
       SharedNetwork model,
       AtomicLong progress,
-      BiFunction<Work.TrainFromScratch, Listener, Outcome.Evaluated> scratch,
+      FromScratch scratch,
       Optional<TimeCost> time) {
     this.time = time;
     this.scratch = scratch;
@@ -242,7 +249,7 @@ public final class WorkerEngine implements Engine {
 
   @Override
   public Outcome.Evaluated trainFromScratch(Work.TrainFromScratch work, Listener listener) {
-    Outcome.Evaluated done = scratch.apply(work, listener);
+    Outcome.Evaluated done = scratch.run(work, listener);
     if (!work.isRetraining()) {
       return done; // a finalist keeps the time per token that it had as a candidate
     }
@@ -256,6 +263,7 @@ public final class WorkerEngine implements Engine {
 
   @Override
   public void close() {
+    scratch.close();
     model.close();
   }
 }

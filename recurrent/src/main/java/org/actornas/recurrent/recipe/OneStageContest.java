@@ -23,7 +23,11 @@ import org.actornas.runs.plan.Variants;
  * @param timeWeight the percent of perplexity that one percent of time costs
  */
 record OneStageContest(
-    Cells cells, ScratchSettings training, float timeWeight, boolean hasYardstick)
+    Cells cells,
+    ScratchSettings training,
+    float timeWeight,
+    StepCost stepCost,
+    boolean hasYardstick)
     implements Contest {
   /**
    * A candidate must beat the default by this factor, because a small early lead often does not
@@ -63,7 +67,7 @@ record OneStageContest(
   @Override
   public TimeCharge cost(int vocabulary) {
     ToDoubleFunction<RecurrentCell> step =
-        model -> StepCost.of(training.shape(model, cells.nodeForm(), vocabulary));
+        model -> stepCost.of(training.shape(model, cells.nodeForm(), vocabulary), training.sizes());
     double plain = step.applyAsDouble(RecurrentCell.lstm(Parts.NONE));
     return model -> StrictMath.pow(step.applyAsDouble(model) / plain, timeWeight);
   }

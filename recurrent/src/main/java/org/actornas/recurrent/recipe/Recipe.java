@@ -29,6 +29,7 @@ public record Recipe(
    * @param named the name that the user has given; empty if the settings give it
    * @param choices what the finals decide besides the wiring
    * @param timeWeight how much a model is charged for the time of its parts
+   * @param stepCost the device that the recipe one-stage assumes
    */
   public static Recipe of(
       Optional<RecipeName> named,
@@ -36,7 +37,8 @@ public record Recipe(
       ScratchSettings training,
       LstmSize lstm,
       List<Choice> choices,
-      float timeWeight) {
+      float timeWeight,
+      StepCost stepCost) {
     if (named.equals(Optional.of(RecipeName.ONE_STAGE))) {
       Sizing keys = training.sizing();
       ScratchSettings common =
@@ -48,7 +50,7 @@ public record Recipe(
           cells,
           common,
           lstm,
-          new OneStageContest(cells, common, timeWeight, lstm != LstmSize.NONE));
+          new OneStageContest(cells, common, timeWeight, stepCost, lstm != LstmSize.NONE));
     }
     boolean hasParts = cells.layout() instanceof PartsLayout;
     return new Recipe(
@@ -73,6 +75,11 @@ public record Recipe(
    */
   public boolean keepsWeights() {
     return contest instanceof OneStageContest;
+  }
+
+  /** The kind of device whose speed the estimates assume. */
+  public StepCost stepCost() {
+    return contest instanceof OneStageContest oneStage ? oneStage.stepCost() : StepCost.CPU;
   }
 
   /** Returns the shape of shared weights that the winner {@linkplain #keepsWeights keeps}. */

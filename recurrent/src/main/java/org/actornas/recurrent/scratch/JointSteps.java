@@ -27,9 +27,6 @@ import org.actornas.worker.engine.JointWeights;
  */
 final class JointSteps {
 
-  /** The mean gradient of n workers allows a learning rate that is higher by this power of n. */
-  private static final double RATE_POWER = 0.35;
-
   private final Engine.Listener worker;
   private final Share share;
   private final CellModel model;
@@ -102,7 +99,7 @@ final class JointSteps {
         ? model.train(
             minibatch,
             carry,
-            rate * (float) StrictMath.pow(share.parts(), RATE_POWER),
+            rate * (float) Share.rateFactor(share.parts()),
             counter,
             this::average)
         : model.train(minibatch, carry, rate, counter);
@@ -132,8 +129,17 @@ final class JointSteps {
     return minibatches();
   }
 
+  /** The minibatches that will be done after the next step. */
+  long afterStep() {
+    return minibatchesAfter(done + 1);
+  }
+
   private long minibatches() {
-    return from + done * (until - from) / share.steps(until - from);
+    return minibatchesAfter(done);
+  }
+
+  private long minibatchesAfter(long steps) {
+    return from + steps * (until - from) / share.steps(until - from);
   }
 
   /** Gives the model the weights of all workers. */

@@ -43,6 +43,10 @@ public record ScratchSettings(
       this(new Sizing.Given(embedding, hidden), batch, steps, false);
     }
 
+    public Sizes withBatch(int streams) {
+      return new Sizes(sizing, streams, steps, memory);
+    }
+
     /** The number of tokens in a minibatch. */
     public long tokens() {
       return (long) batch * steps;

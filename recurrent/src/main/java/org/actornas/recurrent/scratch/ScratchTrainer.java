@@ -141,7 +141,7 @@ public final class ScratchTrainer implements AutoCloseable {
     this.carry = new float[settings.sizes().batch() * shape.sizes().state()];
     this.model =
         open.take(
-            shape,
+            new OpenModels.Kind(shape, settings.regularization(), settings.method()),
             () ->
                 new CellModel(
                     shape,
@@ -278,18 +278,20 @@ public final class ScratchTrainer implements AutoCloseable {
   private int trainStep(TrainingListener listener, DoubleSupplier spent) {
     int position = progress.pass().position();
     int steps = settings.sizes().steps();
-    Minibatch whole =
-        joint == null ? training.at(position, steps) : joint.minibatch(training, position, steps);
     long taken = progress.steps().taken();
-    long updates = joint == null ? taken : joint.updates(taken);
-    Minibatch minibatch = whole.droppingWindows(settings.regularization().windowDropout(), updates);
+    long updates = updates(taken);
+    Minibatch minibatch = minibatch(position, taken);
+    int positions = joint == null ? minibatch.steps() : joint.positions(steps);
+    if (position + positions < training.length()) {
+      model.announce(
+          () -> minibatch(position + positions, joint == null ? taken + 1 : joint.afterStep()));
+    }
     double warming = settings.method().warming(updates);
     float rate = progress.learningRate() * (float) (warming * cooling(taken, spent));
     TrainingStep step =
         joint == null
             ? model.train(minibatch, carry, rate, updates)
             : joint.train(minibatch, carry, rate, updates);
-    int positions = joint == null ? minibatch.steps() : joint.positions(steps);
     progress = progress.step(positions, minibatch.targets().length, step.loss(), step.applied());
     if (joint != null) {
       progress = progress.countedAs(joint.stepped(), step.applied());
@@ -304,6 +306,17 @@ public final class ScratchTrainer implements AutoCloseable {
       model.average(++previewed);
     }
     return minibatch.targets().length;
+  }
+
+  private long updates(long taken) {
+    return joint == null ? taken : joint.updates(taken);
+  }
+
+  private Minibatch minibatch(int position, long taken) {
+    int steps = settings.sizes().steps();
+    Minibatch whole =
+        joint == null ? training.at(position, steps) : joint.minibatch(training, position, steps);
+    return whole.droppingWindows(settings.regularization().windowDropout(), updates(taken));
   }
 
   private double cooling(long step, DoubleSupplier seconds) {
@@ -481,6 +494,7 @@ public final class ScratchTrainer implements AutoCloseable {
 
   @Override
   public void close() {
-    open.giveBack(model);
+    open.giveBack(
+        new OpenModels.Kind(shape(), settings.regularization(), settings.method()), model);
   }
 }

@@ -18,6 +18,7 @@ import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.corpus.Split;
+import org.actornas.recurrent.engine.WorkerEngine;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
@@ -65,7 +66,33 @@ public final class CellTrainee implements Trainee {
       Corpus corpus,
       Workload.Seat seat,
       Optional<OneStageModel> shared,
-      LongSupplier nanoTime) {
+      LongSupplier nanoTime,
+      OpenModels open)
+      implements WorkerEngine.FromScratch {
+    /** Keeps the winner and the yardstick open, where that saves much time. */
+    public Bench(
+        Recipe recipe,
+        Trainings trainings,
+        Corpus corpus,
+        Workload.Seat seat,
+        Optional<OneStageModel> shared,
+        LongSupplier nanoTime) {
+      this(
+          recipe,
+          trainings,
+          corpus,
+          seat,
+          shared,
+          nanoTime,
+          new OpenModels(shared.isPresent() || seat.session().device().isGpu() ? 2 : 0));
+    }
+
+    @Override
+    public void close() {
+      open.close();
+    }
+
+    @Override
     public Outcome.Evaluated run(Work.TrainFromScratch leased, Engine.Listener listener) {
       ScratchSettings.Sizes sizes = recipe.training().sizes();
       long epoch = corpus.streams(Split.TRAIN, sizes.batch()).minibatchCount(sizes.steps());
@@ -127,7 +154,7 @@ public final class CellTrainee implements Trainee {
             bench.corpus,
             bench.seat.session(),
             bench.nanoTime,
-            bench.shared.map(OneStageModel::finalists).orElseGet(() -> new OpenModels(0)));
+            bench.open);
   }
 
   private boolean hasSameTime(Work.TrainFromScratch leased) {
@@ -138,8 +165,10 @@ public final class CellTrainee implements Trainee {
    * The LSTM's minibatches for each of the winner's. They are cheaper, and also make up for the
    * search.
    */
-  private static double stretch(CellShape winner, CellShape lstm) {
-    return Math.max(1, StepCost.of(winner) / StepCost.of(lstm)) * WITH_SEARCH;
+  private double stretch(CellShape winner, CellShape lstm) {
+    StepCost cost = bench.recipe.stepCost();
+    return Math.max(1, cost.of(winner, settings.sizes()) / cost.of(lstm, settings.sizes()))
+        * WITH_SEARCH;
   }
 
   @Override

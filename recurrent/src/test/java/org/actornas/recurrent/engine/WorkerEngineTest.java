@@ -49,6 +49,7 @@ import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.SharedModel;
 import org.actornas.recurrent.recipe.PartsCost;
 import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.recipe.StepCost;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.recurrent.scratch.model.SgdMethod;
@@ -375,7 +376,7 @@ class WorkerEngineTest {
             easy,
             new SharedModel(MODEL, SessionSettings.singleThreaded(), RANDOM),
             progress,
-            bench(easy)::run,
+            bench(easy),
             Optional.empty())) {
       Outcome.Evaluated before = engine.trainFromScratch(work, nearlyDone::incrementAndGet);
       engine.install(initial(CHAIN));
@@ -427,7 +428,7 @@ class WorkerEngineTest {
             CORPUS,
             new SharedModel(MODEL, SessionSettings.singleThreaded(), RANDOM),
             progress,
-            bench(CORPUS)::run,
+            bench(CORPUS),
             Optional.of(cost))) {
       engine.install(initial(CHAIN, STAR));
 
@@ -469,7 +470,8 @@ class WorkerEngineTest {
                 11),
             LstmSize.SAME_PARAMETERS,
             List.of(),
-            0),
+            0,
+            StepCost.CPU),
         new Trainings(new FinalsPlan.Limits(1, 0, 1, 1), 2, hash -> new Identity(hash, Map.of())),
         corpus,
         new Workload.Seat(
@@ -492,7 +494,7 @@ class WorkerEngineTest {
         CORPUS,
         new SharedModel(settings.model(), new SessionSettings(device, 1, 1), RANDOM),
         progress,
-        bench(CORPUS)::run,
+        bench(CORPUS),
         Optional.empty());
   }
 

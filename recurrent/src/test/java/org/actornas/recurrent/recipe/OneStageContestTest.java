@@ -48,7 +48,8 @@ class OneStageContestTest {
             SmallTraining.bounded().with(new Sizing.Given(48, 128)),
             LstmSize.NONE,
             List.of(),
-            0.06f);
+            0.06f,
+            StepCost.CPU);
     List<Trial> both = List.of(candidate(model, perplexity), candidate(DEFAULT, 100));
 
     assertThat(recipe.contest().variants(1400, 1, 1, 1).lineup().finalists(both))

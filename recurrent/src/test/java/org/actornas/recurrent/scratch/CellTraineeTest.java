@@ -22,6 +22,7 @@ import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.recipe.ModelNumbers;
 import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.recipe.StepCost;
 import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.recurrent.training.CellTrainee;
 import org.actornas.recurrent.training.Trainings;
@@ -48,7 +49,8 @@ class CellTraineeTest {
             chosen.isEmpty() ? SmallTraining.settings(8, rate, 0) : SmallTraining.bounded(),
             LstmSize.SAME_PARAMETERS,
             List.of(),
-            0);
+            0,
+            StepCost.CPU);
     Workload.Seat seat =
         new Workload.Seat(SessionSettings.singleThreaded(), tokens, run, Optional.empty());
     return new CellTrainee.Bench(

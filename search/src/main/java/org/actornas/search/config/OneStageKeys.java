@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.recurrent.recipe.RecipeName;
+import org.actornas.recurrent.recipe.StepCost;
 import org.actornas.recurrent.scratch.model.LstmSize;
 
 /**
@@ -18,6 +19,8 @@ import org.actornas.recurrent.scratch.model.LstmSize;
  */
 final class OneStageKeys {
   static final String FILE = "one-stage-defaults.conf";
+
+  static final Key<StepCost> DEVICE = Key.choice("search.assumed-device", StepCost.class);
 
   static final List<UnusedKeys> UNUSED =
       List.of(
@@ -141,6 +144,11 @@ final class OneStageKeys {
           (Boolean isOn, Optional<RecipeName> name) -> !isOn || name.equals(NAME),
           "needs --recipe one-stage, but the recipe is %s");
     }
+    keys.compare(
+        DEVICE.path(),
+        NamedRecipe.KEY.path(),
+        (StepCost device, Optional<RecipeName> name) -> device == StepCost.CPU || name.equals(NAME),
+        "needs --recipe one-stage, but the recipe is %s");
     boolean isOneStage = keys.has(NamedRecipe.KEY.path(), NAME);
     keys.compare(
         SearchKeys.LSTM.path(),

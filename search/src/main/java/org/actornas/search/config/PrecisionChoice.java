@@ -1,6 +1,7 @@
 package org.actornas.search.config;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.GpuMath;
@@ -39,6 +40,18 @@ public enum PrecisionChoice {
             && devices.stream().allMatch(hasMatrixUnits)
         ? BFLOAT16
         : FLOAT32;
+  }
+
+  /** Says so if {@link #AUTO} gives float32 only because the shared model is small. */
+  public static Optional<String> note(SearchConfig config) {
+    return Optional.of(
+            "note: the precision follows the small shared model, so it is float32. On a device with matrix units, try --set tensorflow.precision=bfloat16")
+        .filter(
+            any ->
+                config.precision() == AUTO
+                    && config.finals().budget() > 0
+                    && config.trainedHidden() < LARGE
+                    && config.scratch().sizing().roughHidden() >= LARGE);
   }
 
   /**

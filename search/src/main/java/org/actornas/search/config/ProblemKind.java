@@ -62,10 +62,9 @@ public abstract class ProblemKind {
 
   /** The hidden size H of the model that is trained during the search. */
   protected int trainedHidden(SearchConfig config) {
-    int shared = config.model().hidden();
     return config.recipe().keepsWeights()
-        ? config.scratch().sizing().givenHidden().orElse(shared)
-        : shared;
+        ? config.scratch().sizing().roughHidden()
+        : config.model().hidden();
   }
 
   public final boolean reads(Keys group) {

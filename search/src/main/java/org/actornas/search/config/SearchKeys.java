@@ -45,6 +45,7 @@ import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.SharedOptimizer;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.RecipeName;
+import org.actornas.recurrent.recipe.StepCost;
 import org.actornas.recurrent.scratch.Choice;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.LstmSize;
@@ -153,7 +154,8 @@ final class SearchKeys {
               ScratchKeys.ALL,
               LSTM,
               ScratchKeys.CHOICES,
-              real("search.time-weight", Range.BELOW_ONE))
+              real("search.time-weight", Range.BELOW_ONE),
+              OneStageKeys.DEVICE)
           .as(RecipeKeys::recipe);
 
   private static final Setting<Regularization> REGULARIZATION =
@@ -404,9 +406,10 @@ final class SearchKeys {
       ScratchSettings training,
       LstmSize lstm,
       List<Choice> choices,
-      float timeWeight) {
+      float timeWeight,
+      StepCost stepCost) {
     Recipe recipe() {
-      return Recipe.of(named, cells, training, lstm, choices, timeWeight);
+      return Recipe.of(named, cells, training, lstm, choices, timeWeight, stepCost);
     }
   }
 

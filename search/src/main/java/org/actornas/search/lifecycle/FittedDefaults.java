@@ -1,15 +1,18 @@
 package org.actornas.search.lifecycle;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.TextFit;
 import org.actornas.recurrent.corpus.Reading;
 import org.actornas.runs.SearchFailedException;
+import org.actornas.search.config.PrecisionChoice;
 import org.actornas.search.config.RecipeLines;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.warmstart.WarmStart;
+import org.actornas.tensorflow.Device;
 
 /** Chooses the defaults of a new search that follow from its text, its time and its warm start. */
 public final class FittedDefaults implements TextFit.Keys {
@@ -30,16 +33,43 @@ public final class FittedDefaults implements TextFit.Keys {
    */
   public static ResolvedConfig of(ResolvedConfig written, int workers, Consumer<String> lines)
       throws SearchFailedException {
+    boolean onGpu = written.settings().workers().device(0).isGpu();
+    return of(written, new TextFit.Workers(workers, onGpu, false), lines);
+  }
+
+  /**
+   * Returns the configuration that is fitted to a cluster. Only the recipe one-stage follows its
+   * workers, and only its GPUs if it has any, because the CPUs beside them add little.
+   *
+   * @param devices the device of each worker that the cluster has now
+   */
+  public static ResolvedConfig onCluster(
+      ResolvedConfig written, List<Device> devices, Consumer<String> lines)
+      throws SearchFailedException {
+    SearchConfig settings = written.settings();
+    int gpus = (int) devices.stream().filter(Device::isGpu).count();
+    return of(
+        written,
+        settings.recipe().keepsWeights() && !devices.isEmpty()
+            ? new TextFit.Workers(gpus > 0 ? gpus : devices.size(), gpus > 0, true)
+            // a worker each for the winner and the LSTM
+            : new TextFit.Workers(2, settings.workers().device(0).isGpu(), true),
+        lines);
+  }
+
+  private static ResolvedConfig of(
+      ResolvedConfig written, TextFit.Workers workers, Consumer<String> lines)
+      throws SearchFailedException {
     SearchConfig settings = written.settings();
     FittedDefaults defaults = new FittedDefaults(written);
     WarmStart.earlier(settings).ifPresent(defaults::follow);
     Optional<String> fit =
         settings.problem() instanceof RecurrentProblem
-            ? new TextFit(defaults, System::nanoTime)
-                .apply(workers, settings.workers().device(0).isGpu())
+            ? new TextFit(defaults, System::nanoTime).apply(workers)
             : Optional.empty();
     RecipeLines.ofSearch(defaults.config.settings()).forEach(lines);
     fit.stream().flatMap(String::lines).forEach(lines);
+    fit.flatMap(any -> PrecisionChoice.note(defaults.config.settings())).ifPresent(lines);
     return defaults.config;
   }
 

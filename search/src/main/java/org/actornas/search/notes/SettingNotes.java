@@ -30,6 +30,7 @@ import org.actornas.search.config.SearchConfig;
 import org.actornas.search.config.TrialResources;
 import org.actornas.search.config.UnusedKeys;
 import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.Gpus;
 import org.actornas.tensorflow.MatrixUnits;
 
 /**
@@ -108,6 +109,11 @@ public final class SettingNotes {
 
   public static List<SettingNote> ofDevices(ResolvedConfig resolved) {
     return collect(resolved, SettingNotes::addDevices);
+  }
+
+  /** Returns the notes about the device of a single training. */
+  public static List<SettingNote> ofTraining(ResolvedConfig resolved) {
+    return collect(resolved, SettingNotes::addHardware);
   }
 
   private static List<SettingNote> collect(ResolvedConfig resolved, Consumer<SettingNotes> add) {
@@ -303,6 +309,10 @@ public final class SettingNotes {
                           ? "Check workers.count, evaluation.gpus and evaluation.cores"
                           : "Raise workers.count")));
     }
+    addHardware();
+  }
+
+  private void addHardware() {
     if (!isSetByUser("nas." + DEVICES) || isInRunFile("nas." + DEVICES)) {
       hiddenGpus(config).ifPresent(notes::add);
     }
@@ -397,20 +407,23 @@ public final class SettingNotes {
       SearchConfig config, Optional<String> visible, boolean hasGpu) {
     boolean isOffered = visible.map(ids -> !ids.isBlank() && !ids.startsWith("-")).orElse(hasGpu);
     if (!isOffered
-        || (!config.hasCommand() && (visible.isEmpty() || config.text().isEmpty()))
+        || (!config.hasCommand() && config.text().isEmpty())
         || config.workers().devices().stream().anyMatch(Device::isGpu)) {
       return Optional.empty();
     }
     return Optional.of(
         new SettingNote(
             DEVICES,
-            "%s, but all workers use the CPU%s. To use the first GPU, set workers.devices = gpu:0"
+            "%s, but all workers use the CPU%s. To use the first GPU, set workers.devices = gpu:0%s"
                 .formatted(
                     visible
                         .map(ids -> "CUDA_VISIBLE_DEVICES is " + ids)
                         .orElse("this machine has a GPU"),
                     config.delegatesComputing()
                         ? ", so the program gets an empty CUDA_VISIBLE_DEVICES and sees no GPU"
+                        : "",
+                    config.text().isPresent() && !Gpus.isCudaBuild()
+                        ? ", and use the build for CUDA, as in NAS_GPU=1 ./nas; see docs/gpu.md"
                         : "")));
   }
 

@@ -5,16 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Identity;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.RecipeName;
+import org.actornas.recurrent.recipe.StepCost;
+import org.actornas.recurrent.recipe.TimeCharge;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.search.lifecycle.FittedDefaults;
+import org.actornas.tensorflow.Device;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,5 +137,72 @@ class OneStageKeysTest {
     assertThat(longer.search().shared().minibatches())
         .isGreaterThan(brief.search().shared().minibatches());
     assertThat(longer.finals().lease()).isLessThan(brief.finals().lease());
+  }
+
+  @Test
+  void a_submitted_search_is_sized_for_the_gpus_of_its_cluster() throws Exception {
+    List<String> lines = new ArrayList<>();
+    SearchConfig cpus = onCluster("budget.time=10m", lines, "cpu cpu cpu");
+    SearchConfig gpus = onCluster("budget.time=10m", lines, "cpu gpu:0 gpu:1");
+
+    assertThat(lines.stream().filter(line -> line.startsWith("sized for")))
+        .satisfiesExactly(
+            line -> assertThat(line).contains("3 CPU cores", "32 x 20"),
+            line -> assertThat(line).contains("2 GPUs"));
+    assertThat(gpus.recipe().stepCost()).isEqualTo(StepCost.GPU);
+    assertThat(gpus.scratch().sizing().roughHidden())
+        .isGreaterThan(cpus.scratch().sizing().roughHidden());
+    assertThat(gpus.scratch().sizes().batch()).isGreaterThan(32);
+    assertThat(gpus.scratch().descent().learningRate())
+        .isGreaterThan(cpus.scratch().descent().learningRate());
+  }
+
+  @Test
+  void an_empty_cluster_is_taken_for_two_workers_of_the_assumed_device() throws Exception {
+    List<String> lines = new ArrayList<>();
+    SearchConfig config =
+        onCluster(
+            "budget.time=10m search.assumed-device=gpu from-scratch.batch-size=48", lines, "");
+
+    assertThat(lines).anyMatch(line -> line.matches("sized for 2 GPUs, .* 48 x 20"));
+    assertThat(config.scratch().descent().learningRate()).isEqualTo(0.007f);
+  }
+
+  @Test
+  void another_recipe_keeps_its_sizes_on_gpus_and_says_what_it_assumes() throws Exception {
+    List<String> lines = new ArrayList<>();
+    String keys = "run.recipe=parts budget.time=10m";
+
+    assertThat(onCluster(keys, lines, "gpu:0 gpu:1").values())
+        .isEqualTo(FittedDefaults.of(demo(keys), 2, line -> {}).settings().values());
+    assertThat(lines).anyMatch(line -> line.contains("the recipe parts assumes that one CPU core"));
+  }
+
+  @Test
+  void a_bound_gives_the_width_from_which_the_precision_follows() throws Exception {
+    SearchConfig parts = demo("run.recipe=parts from-scratch.parameters=5M").settings();
+    SearchConfig oneStage = demo("from-scratch.parameters=5M").settings();
+
+    assertThat(oneStage.trainedHidden()).isBetween(600, 750);
+    assertThat(PrecisionChoice.note(oneStage)).isEmpty();
+    assertThat(PrecisionChoice.note(parts)).isPresent();
+  }
+
+  @Test
+  void on_a_gpu_a_part_costs_its_launches() throws Exception {
+    RecurrentCell lookup = RecurrentCell.lstm(Parts.NONE.with(PartKind.LOOKUP, 1024));
+    RecurrentCell layer = RecurrentCell.lstm(Parts.NONE).withLayer(Architecture.of(0));
+    TimeCharge cpu = demo("search.assumed-device=cpu").settings().recipe().contest().cost(2000);
+    TimeCharge gpu = demo("search.assumed-device=gpu").settings().recipe().contest().cost(2000);
+
+    assertThat(cpu.handicap(lookup)).isGreaterThan(cpu.handicap(layer));
+    assertThat(gpu.handicap(lookup)).isLessThan(gpu.handicap(layer));
+  }
+
+  private static SearchConfig onCluster(String keys, List<String> lines, String devices)
+      throws Exception {
+    List<Device> workers =
+        Stream.of(devices.split(" ")).filter(one -> !one.isEmpty()).map(Device::new).toList();
+    return FittedDefaults.onCluster(demo(keys), workers, lines::add).settings();
   }
 }

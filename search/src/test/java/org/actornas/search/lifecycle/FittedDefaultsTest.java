@@ -19,7 +19,7 @@ class FittedDefaultsTest {
 
     var unused =
         new TextFit(defaults, () -> clock.getAndAdd(reading * 1_000_000_000 + 100_000_000))
-            .apply(2, false);
+            .apply(new TextFit.Workers(2, false, false));
 
     assertThat(defaults.problem().schedule().budget().time()).hasSeconds(left);
   }

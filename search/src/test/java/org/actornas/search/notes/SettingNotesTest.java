@@ -103,4 +103,13 @@ class SettingNotesTest {
     assertThat(SettingNotes.hiddenGpus(cpu, Optional.of("-1"), true)).isEmpty();
     assertThat(SettingNotes.hiddenGpus(gpu, Optional.of("5"), true)).isEmpty();
   }
+
+  @Test
+  void a_language_model_on_the_cpu_beside_a_gpu_names_the_key_and_the_build() throws Exception {
+    SearchConfig cpu = config("workers.devices=cpu").settings();
+
+    assertThat(SettingNotes.hiddenGpus(cpu, Optional.empty(), true).orElseThrow().reason())
+        .contains("this machine has a GPU", "workers.devices = gpu:0", "NAS_GPU=1");
+    assertThat(SettingNotes.hiddenGpus(cpu, Optional.empty(), false)).isEmpty();
+  }
 }

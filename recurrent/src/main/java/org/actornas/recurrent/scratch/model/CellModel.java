@@ -141,6 +141,11 @@ public final class CellModel implements AutoCloseable {
     }
   }
 
+  /** Names the minibatch that will follow the next one, so that a GPU need not wait for it. */
+  public void announce(Supplier<Minibatch> minibatch) {
+    training.announce(minibatch, shape.sizes().parts());
+  }
+
   /**
    * Trains as a member of a team.
    *

@@ -41,7 +41,6 @@ public final class OneStageModel implements SharedNetwork {
   private final ArchitectureInput layer;
   private final SharedGraphs withLayer;
   private final SharedGraphs withoutLayer;
-  private final OpenModels finalists = new OpenModels(2);
 
   private long stepsOfCursor;
 
@@ -105,11 +104,6 @@ public final class OneStageModel implements SharedNetwork {
     return model.collect(one -> all.get(one.name()).values());
   }
 
-  /** The models of the winner and the yardstick, which are closed with this one. */
-  public OpenModels finalists() {
-    return finalists;
-  }
-
   @Override
   public float[] resume(float[] carry) {
     FloatBuffer values = FloatBuffer.wrap(carry.length == 0 ? new float[net.carrySize()] : carry);
@@ -157,7 +151,7 @@ public final class OneStageModel implements SharedNetwork {
 
   @Override
   public void close() {
-    finalists.close();
+
     session.close();
     graph.close();
   }

@@ -5,29 +5,35 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import org.actornas.recurrent.cell.Regularization;
 
 /**
- * Keeps a worker's latest models open between leases, because building a graph takes long. Not
- * thread-safe.
+ * Keeps a worker's latest models open between leases. Building a graph takes long, and on a GPU
+ * each session loads its kernels again. Not thread-safe.
  */
 public final class OpenModels implements AutoCloseable {
   private final int most;
-  private final Map<CellShape, CellModel> idle = new LinkedHashMap<>();
+  private final Map<Kind, CellModel> idle = new LinkedHashMap<>();
+
+  /** The settings in which the graphs of one search differ. */
+  public record Kind(CellShape shape, Regularization regularization, TrainingMethod method) {}
 
   /**
-   * @param most the number of models to keep. They may differ only in their shapes
+   * @param most the number of models to keep, including the one that is lent
    */
   public OpenModels(int most) {
     this.most = most;
   }
 
   /** Lends a model, whose weights and moments are undefined. */
-  public CellModel take(CellShape shape, Supplier<CellModel> builder) {
-    return Objects.requireNonNullElseGet(idle.remove(shape), builder);
+  public CellModel take(Kind kind, Supplier<CellModel> builder) {
+    CellModel open = idle.remove(kind);
+    closeAllBut(Math.max(0, most - 1));
+    return Objects.requireNonNullElseGet(open, builder);
   }
 
-  public void giveBack(CellModel model) {
-    idle.put(model.shape(), model);
+  public void giveBack(Kind kind, CellModel model) {
+    idle.put(kind, model);
     closeAllBut(most);
   }
 

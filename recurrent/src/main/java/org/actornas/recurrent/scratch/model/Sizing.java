@@ -14,6 +14,11 @@ public sealed interface Sizing {
   /** H; empty if each model gets the most units that its parts leave room for. */
   OptionalInt givenHidden();
 
+  /** H, or about the H of an LSTM that fills the bound. */
+  default int roughHidden() {
+    return givenHidden().orElseGet(() -> (int) Math.sqrt(bound().orElse(0) / 11.0));
+  }
+
   /** E for a vocabulary of V tokens. */
   default int embeddingFor(int vocabulary) {
     return embedding();

@@ -23,6 +23,7 @@ import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.RecipeName;
+import org.actornas.recurrent.recipe.StepCost;
 import org.actornas.recurrent.scratch.SmallTraining;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
@@ -41,7 +42,8 @@ class OneStageModelTest {
           SmallTraining.bounded().with(new Sizing.Filling(0, 1500)),
           LstmSize.NONE,
           List.of(),
-          0.06f);
+          0.06f,
+          StepCost.CPU);
   private static final CellShape ALL = RECIPE.sharedShape(SmallTraining.WORDS);
   private static final Regularization PLAIN = RECIPE.training().regularization();
 

@@ -1,0 +1,101 @@
+package org.actornas.benchmarks.steps;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.actornas.benchmarks.harness.Result;
+import org.actornas.benchmarks.harness.Rounds;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.PartKind;
+import org.actornas.recurrent.form.Parts;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.recipe.StepCost;
+import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.scratch.ScratchTrainer;
+import org.actornas.recurrent.scratch.TrainingListener;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.Gpus;
+
+/**
+ * Measures the speed that the host's work allows the models of the recipe one-stage, with about 4
+ * million parameters. {@code .ci/gpu} starts it on the stand-in for CUDA. The argument is the text.
+ */
+final class GpuOneStageProcess {
+  private static final Device GPU = Device.gpu(0);
+  private static final int ROUNDS = 15;
+  private static final int WARM_UPS = 8;
+  private static final int STEPS = 20;
+
+  private GpuOneStageProcess() {}
+
+  public static void main(String[] arguments) throws Exception {
+    SearchConfig small = config(arguments[0], 32);
+    SearchConfig large = config(arguments[0], 256);
+    var unused = Gpus.open(large.session(GPU), large.gpuMath());
+    Corpus corpus = large.corpus().load();
+    RecurrentCell usual = large.model().cells().layout().standard().orElseThrow();
+    RecurrentCell plain = RecurrentCell.lstm(Parts.NONE);
+    List<Result> results = new ArrayList<>(List.of(measure(small, usual, corpus)));
+    for (RecurrentCell model :
+        List.of(
+            usual,
+            plain,
+            RecurrentCell.lstm(Parts.NONE.with(PartKind.GATE, 1)),
+            RecurrentCell.lstm(Parts.NONE.with(PartKind.COPYING, 6400)),
+            RecurrentCell.lstm(Parts.NONE.with(PartKind.LOOKUP, 256)),
+            RecurrentCell.lstm(Parts.NONE.with(PartKind.LOOKUP, 1024)),
+            plain.withLayer(Architecture.of(0)),
+            plain.withLayer(Architecture.of(0, 0, 0, 1, 0, 2, 0)))) {
+      results.add(measure(large, model, corpus));
+    }
+    System.out.print(Result.markdown(results));
+  }
+
+  private static SearchConfig config(String text, int batch) throws Exception {
+    return new ConfigSources()
+        .assignment("run.recipe=one-stage")
+        .assignment("corpus.tokens=subwords")
+        .assignment("corpus.path=" + text)
+        .assignment("corpus.vocabulary.max-size=6500")
+        .assignment("from-scratch.hidden-size=624")
+        .assignment("from-scratch.embedding-size=240")
+        .assignment("from-scratch.batch-size=" + batch)
+        .assignment("workers.devices=" + GPU)
+        .resolve()
+        .on(Runtime.getRuntime().availableProcessors())
+        .settings();
+  }
+
+  private static Result measure(SearchConfig config, RecurrentCell model, Corpus corpus)
+      throws Exception {
+    ScratchSettings settings = config.scratch();
+    try (ScratchTrainer trainer =
+        new ScratchTrainer(
+            settings, model, NodeForm.HIGHWAY, corpus, config.session(GPU), System::nanoTime)) {
+      Rounds.Action train =
+          () -> {
+            long until = trainer.progress().steps().taken() + STEPS;
+            trainer.train(
+                TrainingListener.NONE, null, () -> trainer.progress().steps().taken() >= until);
+          };
+      for (int i = 0; i < WARM_UPS; i++) {
+        train.run();
+      }
+      double launches = GpuHostProcess.counter("launches");
+      Rounds times =
+          Rounds.time(ROUNDS, List.of(new Rounds.Timed("steps", () -> Rounds.seconds(train))));
+      long tokens = STEPS * settings.sizes().tokens();
+      return Result.of(
+              "The recipe one-stage on a stand-in for CUDA",
+              "%s, %d streams".formatted(model, settings.sizes().batch()))
+          .with("parameters", (double) trainer.shape().parameters())
+          .with("launches", (GpuHostProcess.counter("launches") - launches) / ROUNDS / STEPS)
+          .with("estimated launches", StepCost.launches(trainer.shape(), settings.sizes().steps()))
+          .with("tokens/s", Arrays.stream(times.seconds()[0]).map(time -> tokens / time).toArray());
+    }
+  }
+}
