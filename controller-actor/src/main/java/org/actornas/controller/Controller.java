@@ -18,6 +18,7 @@ import java.util.function.LongSupplier;
 import org.actornas.controller.core.ControllerAction;
 import org.actornas.controller.core.ControllerCore;
 import org.actornas.controller.core.ControllerSettings;
+import org.actornas.controller.core.ModelNames;
 import org.actornas.controller.core.SearchLog;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.schedule.SearchEnd;
@@ -38,7 +39,6 @@ import org.actornas.protocol.ControllerProtocol.WorkDone;
 import org.actornas.protocol.ControllerProtocol.WorkFailed;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WorkerProtocol;
-import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease;
@@ -57,7 +57,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
    * The actors that the controller works with.
    *
    * @param strategy the search strategy, which the controller closes when it stops
-   * @param space the search space that names the choices in the log; empty to omit them
+   * @param names empty to omit the names of choices and models from the log
    * @param mixesCells whether each lease gets the strategy's {@link SearchStrategy#mixture}
    */
   public record Partners(
@@ -66,7 +66,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
       ActorRef<BufferProtocol> buffer,
       ActorRef<RunRecorder.Command> recorder,
       ActorRef<News> listener,
-      Optional<SearchSpace> space,
+      Optional<ModelNames> names,
       boolean mixesCells) {}
 
   /** An event that the controller reports to its listener. */
@@ -147,7 +147,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             term,
             saved,
             history,
-            new SearchLog(context::getLog, partners.space()),
+            new SearchLog(context::getLog, partners.names()),
             now());
     timers.startTimerWithFixedDelay(new Tick(), settings.tick());
     timers.startTimerWithFixedDelay(new ShowProgress(), PROGRESS_INTERVAL);

@@ -1,13 +1,16 @@
 package org.actornas.programs;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -24,6 +27,7 @@ import org.actornas.programs.trial.EvaluationMethod;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.transfer.DaemonThreads;
 import org.actornas.protocol.transfer.FolderCopier;
+import org.actornas.protocol.transfer.LeaderFolder.Receipt;
 import org.actornas.protocol.work.Report;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +42,7 @@ public final class PortableProgram implements EvaluationMethod {
   private static final Logger LOG = LoggerFactory.getLogger(PortableProgram.class);
 
   private static final long OUTPUT_SECONDS = 3;
+  private static final long OFFER_SECONDS = 1;
 
   /** A transfer that moves no byte for this long is given up. */
   private static final long SILENT_SECONDS = 30;
@@ -46,7 +51,10 @@ public final class PortableProgram implements EvaluationMethod {
   private final TrialFiles files;
 
   /** The evaluations whose files are all on the leader's node, and still on this one. */
-  private final Set<String> delivered = new HashSet<>();
+  private final Set<String> delivered = ConcurrentHashMap.newKeySet();
+
+  /** The evaluations whose files the leader's node could not take. */
+  private final Queue<String> waiting = new ConcurrentLinkedQueue<>();
 
   private final FolderCopier copier;
   private final Duration interval;
@@ -73,6 +81,9 @@ public final class PortableProgram implements EvaluationMethod {
     this.interval = interval;
     this.progress = progress;
     this.nanoTime = nanoTime;
+    var unused =
+        thread.scheduleWithFixedDelay(
+            this::offerWaiting, OFFER_SECONDS, OFFER_SECONDS, TimeUnit.SECONDS);
   }
 
   @Override
@@ -80,6 +91,7 @@ public final class PortableProgram implements EvaluationMethod {
     if (Thread.currentThread().isInterrupted()) {
       throw Supervisor.cancelled(); // the task was stopped between two of its evaluations
     }
+    waiting.remove(name);
     load(name);
     delivered.remove(name);
     Path folder = program.folder(name);
@@ -125,7 +137,7 @@ public final class PortableProgram implements EvaluationMethod {
   private boolean deliver(String name) {
     Path folder = program.folder(name);
     try {
-      if (!await(thread.submit(() -> files.sendAll(name, folder, moved::incrementAndGet)))) {
+      if (!await(thread.submit(() -> send(name)))) {
         return false;
       }
     } catch (ExecutionException | TimeoutException e) {
@@ -139,6 +151,39 @@ public final class PortableProgram implements EvaluationMethod {
     return true;
   }
 
+  /** Also sends earlier files, because the search may end with this result. */
+  private boolean send(String name) throws IOException {
+    Receipt receipt = files.sendAll(name, program.folder(name), moved::incrementAndGet);
+    offerWaiting();
+    if (receipt == Receipt.NO_ROOM) {
+      waiting.add(name);
+    }
+    return receipt != Receipt.NOT_LEASED;
+  }
+
+  /** Stops at the first refusal, and begins with another evaluation the next time. */
+  private void offerWaiting() {
+    for (String name = waiting.poll(); name != null; name = waiting.poll()) {
+      Path folder = program.folder(name);
+      Receipt receipt;
+      try {
+        receipt = files.sendAgain(name, folder, moved::incrementAndGet);
+      } catch (IOException | UncheckedIOException e) {
+        receipt = Receipt.NO_ROOM; // files-left has named the first failure
+      }
+      if (receipt == Receipt.NO_ROOM) {
+        waiting.add(name);
+        return;
+      }
+      if (receipt == Receipt.TAKEN) {
+        LogEvent.FILES_DELIVERED.log(LOG, name);
+        if (Files.notExists(folder.resolve(TrialFiles.LEFT))) {
+          delivered.add(name);
+        }
+      }
+    }
+  }
+
   /** Marks files that did not arrive, unless their search is ending and cannot take them. */
   private void keep(String name, Exception cause) {
     Path folder = program.folder(name);
@@ -148,6 +193,7 @@ public final class PortableProgram implements EvaluationMethod {
       } else {
         LogEvent.FILES_LEFT.log(LOG, folder, cause.toString());
         files.leave(folder, List.of(), "the transfer failed");
+        waiting.add(name);
       }
     } catch (IOException e) {
       LogEvent.FOLDER_NOT_TIDIED.log(LOG, folder, e.toString());

@@ -194,4 +194,23 @@ class PortableProgramTest {
     }
     assertThat(dir.resolve("home/model")).exists();
   }
+
+  @Test
+  void files_that_found_no_room_arrive_when_there_is_room_again() throws Exception {
+    script = "echo weights > model; echo '{\"loss\": 1}'";
+    room = 0;
+    try (PortableProgram program = on("node", Duration.ofMinutes(1))) {
+      assertThat(program.run("7", "{}", (step, report) -> {}).isComplete()).isTrue();
+      assertThat(dir.resolve("home")).doesNotExist();
+
+      room = Long.MAX_VALUE;
+      kit.createTestProbe()
+          .awaitAssert(
+              Duration.ofSeconds(30),
+              () -> assertThat(dir.resolve("node/7/left-on-node.txt")).doesNotExist());
+    }
+
+    assertThat(dir.resolve("home/model")).hasContent("weights");
+    assertThat(dir.resolve("home/left-on-node.txt")).doesNotExist();
+  }
 }

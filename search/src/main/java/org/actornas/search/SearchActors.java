@@ -21,6 +21,7 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.Controller;
 import org.actornas.controller.RunRecorder;
+import org.actornas.controller.core.ModelNames;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.controller.recorder.SavedSearch;
@@ -213,7 +214,8 @@ public record SearchActors(
             spawn(parent, MemoryBuffer.create(buffer.with(resources.buffer())), "buffer", run),
             recorder,
             listener,
-            Optional.of(parts.config().space()),
+            Optional.of(
+                new ModelNames(parts.config().space(), parts.problem().presentation().notation())),
             parts.config().run().strategy().mixesCells());
     ActorRef<ControllerProtocol> controller =
         spawn(

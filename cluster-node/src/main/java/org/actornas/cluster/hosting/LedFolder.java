@@ -5,6 +5,9 @@ import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,20 +15,44 @@ import java.util.function.Supplier;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.ControllerProtocol;
+import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.transfer.LeaderFolder;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.FailedAttempt;
+import org.actornas.runs.KeptFiles;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Gives worker nodes the code and the text of a run, and stores the files of their trials. */
-record LedFolder(
-    Path run,
-    CodeVersion version,
-    CodeVersion sentText,
-    Supplier<Future<ControllerProtocol.Status>> controller)
-    implements LeaderFolder {
+final class LedFolder implements LeaderFolder {
+  private static final Logger LOG = LoggerFactory.getLogger(LedFolder.class);
   private static final AtomicLong ARRIVALS = new AtomicLong();
+
+  private final Path run;
+  private final CodeVersion version;
+  private final CodeVersion sentText;
+  private final Supplier<Future<ControllerProtocol.Status>> controller;
+
+  /**
+   * The node whose files this one could not take, by evaluation. It may send them after its lease.
+   */
+  private final Map<String, String> refused = new ConcurrentHashMap<>();
+
+  /** The evaluations whose latest delivery has failed. */
+  private final Set<String> missing = ConcurrentHashMap.newKeySet();
+
+  LedFolder(
+      Path run,
+      CodeVersion version,
+      CodeVersion sentText,
+      Supplier<Future<ControllerProtocol.Status>> controller) {
+    this.run = run;
+    this.version = version;
+    this.sentText = sentText;
+    this.controller = controller;
+  }
 
   @Override
   public Path copies() {
@@ -56,6 +83,44 @@ record LedFolder(
     if (!isLeased(delivery)) {
       return Receipt.NOT_LEASED;
     }
+    String evaluation = delivery.evaluation();
+    refused.computeIfPresent(evaluation, (any, node) -> node.equals(delivery.node()) ? node : null);
+    Receipt receipt = Receipt.NO_ROOM;
+    try {
+      receipt = store(delivery, files);
+      return receipt;
+    } finally {
+      if (receipt == Receipt.NO_ROOM && delivery.isOfTrial()) {
+        refused.put(evaluation, delivery.node());
+        missing.add(evaluation);
+      } else if (receipt == Receipt.TAKEN) {
+        missing.remove(evaluation);
+      }
+    }
+  }
+
+  /**
+   * Leaves a note for the files that have not arrived, so that no reader takes a folder for whole.
+   */
+  @Override
+  public void close() {
+    for (String evaluation : missing) {
+      Path note = RunFile.EVALUATIONS.in(run).resolve(evaluation).resolve(KeptFiles.LEFT);
+      try {
+        if (Files.notExists(note) && Files.isDirectory(run)) {
+          Files.createDirectories(note.resolveSibling(""));
+          Files.writeString(
+              note,
+              "The files of this trial stay on the node %s, below runs/.work, because the core node could not store them.%n"
+                  .formatted(refused.get(evaluation)));
+        }
+      } catch (IOException e) {
+        LogEvent.FOLDER_NOT_TIDIED.log(LOG, note, e.toString());
+      }
+    }
+  }
+
+  private Receipt store(Delivery delivery, Arrival files) throws IOException {
     if (delivery.bytes() > run.toFile().getUsableSpace() / 10) {
       return Receipt.NO_ROOM; // checkpoints need the rest
     }
@@ -85,7 +150,7 @@ record LedFolder(
 
   /** A program's search has only controller steps, so a task has the number of its step. */
   private boolean isLeased(Delivery delivery) throws IOException {
-    if (!delivery.isOfTrial()) {
+    if (!delivery.isOfTrial() || delivery.node().equals(refused.get(delivery.evaluation()))) {
       return true;
     }
     long task = Long.parseLong(delivery.evaluation().replaceFirst("/.*", ""));

@@ -18,26 +18,33 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Lease;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.FailedAttempt;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LedFolderTest {
   @TempDir private Path run;
   private String holder = "gpu-1-2";
+  private LedFolder folder;
 
-  private LeaderFolder.Receipt deliver(String node, long bytes, String holderAfterwards)
-      throws IOException {
-    return new LedFolder(
+  @BeforeEach
+  void lead() {
+    folder =
+        new LedFolder(
             run,
             CodeVersion.of(""),
             CodeVersion.of(""),
-            () -> CompletableFuture.completedFuture(status()))
-        .receive(
-            new LeaderFolder.Delivery(node, "7/0", bytes),
-            into -> {
-              Files.createFile(into.resolve("of-" + node));
-              holder = holderAfterwards;
-            });
+            () -> CompletableFuture.completedFuture(status()));
+  }
+
+  private LeaderFolder.Receipt deliver(String node, long bytes, String holderAfterwards)
+      throws IOException {
+    return folder.receive(
+        new LeaderFolder.Delivery(node, "7/0", bytes),
+        into -> {
+          Files.createFile(into.resolve("of-" + node));
+          holder = holderAfterwards;
+        });
   }
 
   private ControllerProtocol.Status status() {
@@ -66,22 +73,48 @@ class LedFolderTest {
   void the_next_node_gets_no_checkpoint_of_a_failed_attempt_whose_output_stays()
       throws IOException {
     Files.createFile(Files.createDirectories(RunFile.copies(run)).resolve("7-0.zip"));
-    new LedFolder(
-            run,
-            CodeVersion.of(""),
-            CodeVersion.of(""),
-            () -> CompletableFuture.completedFuture(status()))
-        .receive(
-            new LeaderFolder.Delivery("gpu-1", "7/0", 0),
-            into -> {
-              for (String name : List.of(FailedAttempt.MARK, "stderr.txt", "checkpoint")) {
-                Files.createFile(into.resolve(name));
-              }
-            });
+    folder.receive(
+        new LeaderFolder.Delivery("gpu-1", "7/0", 0),
+        into -> {
+          for (String name : List.of(FailedAttempt.MARK, "stderr.txt", "checkpoint")) {
+            Files.createFile(into.resolve(name));
+          }
+        });
     holder = "b-1";
     deliver("b", 1, holder);
     assertThat(FolderArchive.files(run))
         .containsExactlyInAnyOrder(
             run.resolve("evaluations/7/0/of-b"), run.resolve("evaluations/failed/7/0/stderr.txt"));
+  }
+
+  @Test
+  void a_node_that_found_no_room_may_deliver_after_its_lease() throws IOException {
+    assertThat(deliver("gpu-1", Long.MAX_VALUE, holder)).isEqualTo(LeaderFolder.Receipt.NO_ROOM);
+    holder = "nobody-1";
+
+    assertThat(deliver("b", 1, holder)).isEqualTo(LeaderFolder.Receipt.NOT_LEASED);
+    assertThat(deliver("gpu-1", 1, holder)).isEqualTo(LeaderFolder.Receipt.TAKEN);
+    folder.close();
+    assertThat(FolderArchive.files(run)).containsExactly(run.resolve("evaluations/7/0/of-gpu-1"));
+  }
+
+  @Test
+  void late_files_do_not_replace_those_of_the_next_holder() throws IOException {
+    assertThat(deliver("gpu-1", Long.MAX_VALUE, holder)).isEqualTo(LeaderFolder.Receipt.NO_ROOM);
+    holder = "b-1";
+
+    assertThat(deliver("b", 1, holder)).isEqualTo(LeaderFolder.Receipt.TAKEN);
+    assertThat(deliver("gpu-1", 1, holder)).isEqualTo(LeaderFolder.Receipt.NOT_LEASED);
+  }
+
+  @Test
+  void files_that_never_arrive_leave_a_note_that_names_their_node() throws IOException {
+    assertThat(deliver("gpu-1", Long.MAX_VALUE, holder)).isEqualTo(LeaderFolder.Receipt.NO_ROOM);
+
+    folder.close();
+
+    assertThat(run.resolve("evaluations/7/0/left-on-node.txt"))
+        .content()
+        .contains("the node gpu-1");
   }
 }

@@ -89,10 +89,11 @@ public final class MetricCatalogue {
         event.log(log, Collections.nCopies(event.keys().size(), 1).toArray());
       }
     }
-    LogEvent.SEARCH_FINISHED.log(log, 1, "1", 1, 1, "{}");
+    LogEvent.SEARCH_FINISHED.log(log, 1, "1", 1, 1, "{}", Optional.empty());
     registry.scrape().forEach(metrics::add);
     // a result has either a reward or a perplexity
-    LogEvent.SEARCH_FINISHED.log(log, 1, "1", 1, Optional.empty(), Optional.empty());
+    LogEvent.SEARCH_FINISHED.log(
+        log, 1, "1", 1, Optional.empty(), Optional.empty(), Optional.empty());
     registry.scrape().forEach(metrics::add);
     logging.stop();
     return metrics;

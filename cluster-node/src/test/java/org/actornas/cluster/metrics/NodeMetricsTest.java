@@ -172,20 +172,26 @@ class NodeMetricsTest {
 
   @Test
   void only_the_last_search_has_a_result() {
-    LogEvent.SEARCH_FINISHED.log(log, 41.5, "0 0 1", 60.0, "none", "none");
-    LogEvent.SEARCH_FINISHED.log(log, 40.5, "1 0 1", 60.0, "none", "none");
+    LogEvent.SEARCH_FINISHED.log(log, 41.5, "0 0 1", 60.0, "none", "none", Optional.empty());
+    LogEvent.SEARCH_FINISHED.log(log, 40.5, "1 0 1", 60.0, "none", "none", Optional.empty());
 
     assertThat(text(Optional.empty(), ""))
         .contains("actornas_result_perplexity{architecture=\"1 0 1\"} 40.5")
         .doesNotContain("0 0 1");
 
-    LogEvent.SEARCH_FINISHED.log(log, "none", "1 2", 60.0, 0.75, "{}");
+    LogEvent.SEARCH_FINISHED.log(log, "none", "1 2", 60.0, 0.75, "{}", Optional.empty());
     assertThat(text(Optional.empty(), ""))
         .contains("actornas_result_reward{architecture=\"1 2\"} 0.75")
         .doesNotContain("1 0 1");
 
     LogEvent.SEARCH_FINISHED.log(
-        log, new Report.NamedNumber("error", 0.125), "2 2", 60.0, Optional.empty(), "{}");
+        log,
+        new Report.NamedNumber("error", 0.125),
+        "2 2",
+        60.0,
+        Optional.empty(),
+        "{}",
+        Optional.empty());
 
     assertThat(text(Optional.empty(), ""))
         .contains("actornas_result_error{architecture=\"2 2\"} 0.125")

@@ -41,16 +41,20 @@ import org.slf4j.Logger;
 /** Logs the events of a search. */
 public final class SearchLog {
   private final Supplier<Logger> logger;
+  private final Optional<ModelNames> names;
   private final Optional<SearchSpace> space;
+  private final Optional<Favourite.Tally> ofEpoch;
 
   /**
    * @param logger a supplier of the logger. It is called for each line, because the logger of an
    *     actor adds the context of the current message
-   * @param space the search space that names the choices; empty to omit them
+   * @param names empty to omit the names of choices and models
    */
-  public SearchLog(Supplier<Logger> logger, Optional<SearchSpace> space) {
+  public SearchLog(Supplier<Logger> logger, Optional<ModelNames> names) {
     this.logger = logger;
-    this.space = space;
+    this.names = names;
+    this.space = names.map(ModelNames::space);
+    this.ofEpoch = space.map(Favourite.Tally::new);
   }
 
   private void log(LogEvent event, Object... values) {
@@ -66,7 +70,7 @@ public final class SearchLog {
   }
 
   ScheduleLog ofSchedule() {
-    return new ScheduleLog(logger);
+    return new ScheduleLog(logger, model -> names.map(all -> all.of(model)));
   }
 
   void searchResumed(long term, SearchSchedule state) {
@@ -149,6 +153,7 @@ public final class SearchLog {
   }
 
   void rewardAccepted(long task, Trial trial, Objective objective) {
+    ofEpoch.ifPresent(tally -> tally.add(trial.architecture()));
     log(
         LogEvent.REWARD_ACCEPTED,
         task,
@@ -236,6 +241,7 @@ public final class SearchLog {
     if (2 * training.dropped() > training.minibatches()) {
       log(LogEvent.TRAINING_UNSTABLE, epoch.epoch(), training.dropped(), training.minibatches());
     }
+    Optional<Favourite> favourite = ofEpoch.flatMap(Favourite.Tally::take);
     log(
         LogEvent.EPOCH_FINISHED,
         epoch.epoch(),
@@ -249,7 +255,9 @@ public final class SearchLog {
             ? roundedToFourDigits(Metric.RECONSTRUCTION_LOSS.of(epoch))
             : "none",
         Metric.BUFFER_SIZE.of(epoch),
-        roundedToFourDigits(took.toMillis() / 1000.0));
+        roundedToFourDigits(took.toMillis() / 1000.0),
+        favourite.flatMap(one -> names.map(all -> all.binned().of(one.architecture()))),
+        favourite.map(one -> Math.round(100 * one.agreement()) / 100.0));
   }
 
   /** A value with its own key, which is left out if the value is NaN. */

@@ -2,12 +2,14 @@ package org.actornas.controller.schedule;
 
 import java.math.BigDecimal;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.actornas.controller.finals.Finals;
 import org.actornas.controller.task.Finalist;
 import org.actornas.controller.task.SearchEvent;
 import org.actornas.controller.task.Task;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Phase;
@@ -16,10 +18,15 @@ import org.actornas.protocol.work.Report;
 import org.slf4j.Logger;
 import org.slf4j.helpers.NOPLogger;
 
-/** Logs the events that only one of the schedules has. */
-public record ScheduleLog(Supplier<Logger> logger) {
+/**
+ * Logs the events that only one of the schedules has.
+ *
+ * @param names names a model as people do, if the log has such names
+ */
+public record ScheduleLog(Supplier<Logger> logger, Function<Architecture, Optional<String>> names) {
   /** Logs nothing. */
-  public static final ScheduleLog NONE = new ScheduleLog(() -> NOPLogger.NOP_LOGGER);
+  public static final ScheduleLog NONE =
+      new ScheduleLog(() -> NOPLogger.NOP_LOGGER, any -> Optional.empty());
 
   private void log(LogEvent event, Object... values) {
     event.log(logger.get(), values);
@@ -37,7 +44,8 @@ public record ScheduleLog(Supplier<Logger> logger) {
         trial.step(),
         trial.origin().worker(),
         new Report.NamedNumber(objective.name(), objective.of(trial.result())),
-        trial.architecture().text());
+        trial.architecture().text(),
+        names.apply(trial.architecture()));
   }
 
   void finalist(
@@ -48,6 +56,9 @@ public record ScheduleLog(Supplier<Logger> logger) {
     Task.ScratchTraining task = event.task();
     long number = task.finalist().number();
     double value = objective.of(event.report());
+    Optional<Architecture> own =
+        Optional.of(task.finalist().trial().architecture())
+            .filter(any -> !task.finalist().yardstick());
     log(
         LogEvent.FINALIST_TRAINED,
         task.id(),
@@ -60,8 +71,8 @@ public record ScheduleLog(Supplier<Logger> logger) {
         position.goal(),
         task.finalist().variant().map(any -> settings(task.finalist())),
         task.finalist().name(),
-        Optional.of(task.finalist().trial().architecture().text())
-            .filter(any -> !task.finalist().yardstick()));
+        own.map(Architecture::text),
+        own.flatMap(names));
     if (!Double.isFinite(value) && (failsIfDiverged || !event.report().hasFailed())) {
       log(LogEvent.FINALIST_DIVERGED, task.id(), number, task.until(), task.finalist().restarts());
     }

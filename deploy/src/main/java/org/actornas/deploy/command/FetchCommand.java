@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
     description =
         "Download the result of a search from a cluster: its folder best/, and the files that the best trial wrote.")
 final class FetchCommand implements Callable<Integer> {
-  /** The file in a trial's folder that says what was too large to leave the worker's node. */
+
   private static final int MOST_LEFT_LINES = 10;
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -105,7 +105,11 @@ final class FetchCommand implements Callable<Integer> {
             "To train it further, download the run: " + cluster.suggest("fetch", run, "--as-run"));
       }
     }
-    warnOfLeftFiles(target);
+    if (warnOfLeftFiles(target)) {
+      throw new CommandException(
+          ExitCode.UNREADABLE_RUN,
+          "the download is incomplete, because the core node lacks files of a trial. While the search runs, they arrive as soon as its disk has room");
+    }
     return ExitCode.OK;
   }
 
@@ -129,7 +133,9 @@ final class FetchCommand implements Callable<Integer> {
     }
   }
 
-  private void warnOfLeftFiles(Path target) throws IOException {
+  /** Returns whether files are missing for another reason than the user's own limit. */
+  private boolean warnOfLeftFiles(Path target) throws IOException {
+    boolean isIncomplete = false;
     PrintWriter err = spec.commandLine().getErr();
     try (Stream<Path> files = Files.walk(target, FileVisitOption.FOLLOW_LINKS)) {
       for (Path note :
@@ -139,6 +145,7 @@ final class FetchCommand implements Callable<Integer> {
               .toList()) {
         List<String> lines =
             new String(Files.readAllBytes(note), StandardCharsets.UTF_8).lines().toList();
+        isIncomplete |= lines.stream().limit(1).noneMatch(TrialFiles::namesLimit);
         err.println("warning: " + Printable.of(note.toString()) + " says:");
         lines.stream()
             .limit(MOST_LEFT_LINES)
@@ -148,6 +155,7 @@ final class FetchCommand implements Callable<Integer> {
         }
       }
     }
+    return isIncomplete;
   }
 
   private static void describeBest(String run, Path target, PrintWriter printed) {

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code nas fetch} against the real web server, and against a faulty one. */
 class FetchCommandTest {
@@ -78,6 +80,20 @@ class FetchCommandTest {
           .hasSameBinaryContentAs(runs.resolve("done/best/model/weights"));
     }
     assertThat(Disk.list(home)).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"limit, evaluation.max-files is 5, OK", "room, the disk was full, UNREADABLE_RUN"})
+  void missing_files_are_a_failure_unless_the_user_has_limited_them(
+      String run, String reason, ExitCode code) throws IOException {
+    Path best = SmallRuns.copy(runs.resolve("resumed/best"), best(run, SearchStage.FINISHED));
+    Files.writeString(best.resolve("left-on-node.txt"), reason + "\nmodel.pt\n");
+
+    Ended ended = fetch(run, home);
+
+    assertThat(ended.code()).isEqualTo(code.code());
+    assertThat(ended.err()).contains(reason, "model.pt");
+    assertThat(home.resolve("model/weights")).exists();
   }
 
   @Test

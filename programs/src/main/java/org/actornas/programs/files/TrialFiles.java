@@ -23,6 +23,7 @@ public final class TrialFiles {
   /** The list of the files that an evaluation's folder on the core node lacks. */
   public static final String LEFT = KeptFiles.LEFT;
 
+  private static final String LIMIT = "evaluation.max-files";
   private static final Logger LOG = LoggerFactory.getLogger(TrialFiles.class);
 
   private final FolderCopier copier;
@@ -57,62 +58,90 @@ public final class TrialFiles {
     }
   }
 
-  /** Sends the smallest files, up to the limit. Returns false if the node has lost the lease. */
-  public boolean sendAll(String name, Path folder, Runnable sent) throws IOException {
-    boolean isLeased;
+  /**
+   * Sends the smallest files, up to the limit. If the core node cannot take them, sends only the
+   * output, and returns {@code NO_ROOM}.
+   */
+  public Receipt sendAll(String name, Path folder, Runnable sent) throws IOException {
+    Receipt receipt;
     try {
-      isLeased = sendOrLeave(name, folder, sent);
+      receipt = sendOrLeave(name, folder, sent);
     } catch (ConnectException e) {
-      isLeased = false; // the search has ended, or has another leader
+      receipt = Receipt.NOT_LEASED; // the search has ended, or has another leader
     }
     Path left = folder.resolve(LEFT);
-    if (!isLeased) {
+    if (receipt == Receipt.NOT_LEASED) {
       Files.deleteIfExists(left);
     } else if (maxBytes > 0 && Files.exists(left)) {
       LogEvent.FILES_LEFT.log(LOG, folder, Files.readAllLines(left).get(0));
     }
-    return isLeased;
+    return receipt;
   }
 
-  private boolean sendOrLeave(String name, Path folder, Runnable sent) throws IOException {
-    List<Path> files = new ArrayList<>();
+  private Receipt sendOrLeave(String name, Path folder, Runnable sent) throws IOException {
+    List<Path> files = List.of();
     String reason = "the files need more than a tenth of the core node's free disk space";
     try {
-      files.addAll(FolderArchive.files(folder));
-      files.removeAll(output(folder));
-      files.remove(folder.resolve(KeptFiles.IN_USE));
-      files.sort(Comparator.comparingLong(file -> file.toFile().length()));
-      int count = 0;
-      for (long room = maxBytes; count < files.size(); count++) {
-        room -= Files.size(files.get(count));
-        if (room < 0) {
-          break;
-        }
-      }
-      if (count < files.size()) {
-        leave(
-            folder,
-            files.subList(count, files.size()),
-            String.format(
-                Locale.ROOT,
-                "the trial's files have %,d bytes, and evaluation.max-files is %,d",
-                bytes(files),
-                maxBytes));
-      }
-      Receipt receipt =
-          send(
-              name,
-              folder,
-              Stream.concat(output(folder).stream(), files.stream().limit(count)).toList(),
-              sent);
+      files = written(folder);
+      Receipt receipt = sendWithinLimit(name, folder, files, sent);
       if (receipt != Receipt.NO_ROOM) {
-        return receipt == Receipt.TAKEN;
+        return receipt;
       }
     } catch (IOException e) {
       reason = "the transfer failed with " + e;
     }
     leave(folder, files, reason);
-    return send(name, folder, output(folder), sent) != Receipt.NOT_LEASED;
+    Receipt ofOutput = send(name, folder, output(folder), sent);
+    return ofOutput == Receipt.TAKEN ? Receipt.NO_ROOM : ofOutput;
+  }
+
+  /** Offers the files again that the core node could not take. */
+  public Receipt sendAgain(String name, Path folder, Runnable sent) throws IOException {
+    return sendWithinLimit(name, folder, written(folder), sent);
+  }
+
+  /** Lists the files that the program has written, the smallest first. */
+  private static List<Path> written(Path folder) throws IOException {
+    List<Path> files = new ArrayList<>(FolderArchive.files(folder));
+    files.removeAll(output(folder));
+    files.remove(folder.resolve(KeptFiles.IN_USE));
+    files.sort(Comparator.comparingLong(file -> file.toFile().length()));
+    return files;
+  }
+
+  private Receipt sendWithinLimit(String name, Path folder, List<Path> files, Runnable sent)
+      throws IOException {
+    int count = 0;
+    for (long room = maxBytes; count < files.size(); count++) {
+      room -= Files.size(files.get(count));
+      if (room < 0) {
+        break;
+      }
+    }
+    boolean isWhole = count == files.size();
+    if (!isWhole) {
+      leave(
+          folder,
+          files.subList(count, files.size()),
+          String.format(
+              Locale.ROOT,
+              "the trial's files have %,d bytes, and %s is %,d",
+              bytes(files),
+              LIMIT,
+              maxBytes));
+    }
+    Stream<Path> output = output(folder).stream().filter(file -> !isWhole || !file.endsWith(LEFT));
+    Receipt receipt =
+        send(name, folder, Stream.concat(output, files.stream().limit(count)).toList(), sent);
+    if (isWhole && receipt == Receipt.TAKEN) {
+      Files.deleteIfExists(folder.resolve(LEFT));
+    }
+    return receipt;
+  }
+
+  /** Whether the first line of {@link #LEFT} says that the user's own limit has kept the files. */
+  public static boolean namesLimit(String line) {
+    return line.contains(LIMIT);
   }
 
   public void leave(Path folder, List<Path> files, String reason) throws IOException {

@@ -62,10 +62,10 @@ public enum LogEvent implements Labelled {
           + " at least once a minute. `percent` is that of the budget, or else of the phase. Another worker helps if `useful_workers` is above `workers`."),
   SEARCH_FINISHED(
       Level.INFO,
-      List.of("perplexity", "architecture", "seconds", "reward", "choices"),
+      List.of("perplexity", "architecture", "seconds", "reward", "choices", "model"),
       "All epochs are done, the candidates are scored and the best cell is written."
           + " `perplexity` is the perplexity of the best candidate on the whole validation split,"
-          + " and `architecture` lists that candidate's decisions. If a program evaluates the"
+          + " `architecture` lists that candidate's decisions, and `model` names it. If a program evaluates the"
           + " architectures, there is no `perplexity`, `reward` is the reward of the best, and"
           + " `choices` has the names and values of its choices as JSON text. A named objective has a field of its own."),
   SPACE_EXHAUSTED(
@@ -189,10 +189,13 @@ public enum LogEvent implements Labelled {
           "entropy",
           "reconstruction_loss",
           "buffer",
-          "seconds"),
+          "seconds",
+          "favourite",
+          "agreement"),
       "An epoch is over. The values are those of its row in epochs.csv, with four digits."
           + " Empty columns are omitted. `perplexity` is the mean over the cells evaluated in the"
-          + " controller phase. `reconstruction_loss` is `none` if no update used that loss."),
+          + " controller phase. `reconstruction_loss` is `none` if no update used that loss."
+          + " `favourite` has the choice of each decision that the controller has sampled most often in this epoch, and `agreement` is the mean share of the samples that have these choices."),
   EPOCH_LIMITED(
       Level.DEBUG,
       List.of("epoch", "cause", "computing"),
@@ -278,8 +281,12 @@ public enum LogEvent implements Labelled {
   FILES_LEFT(
       Level.WARN,
       List.of("folder", "reason"),
-      "Files that a program has written are not on the core node. They stay in `folder` until the"
-          + " run is deleted. The worker's node logs it."),
+      "Files that a program has written are not on the core node. They stay in `folder` until that"
+          + " node has room, or the run is deleted. The worker's node logs it."),
+  FILES_DELIVERED(
+      Level.INFO,
+      List.of("evaluation"),
+      "The core node has taken files for which it had no room before. The worker's node logs it."),
   FILES_KEPT(
       Level.INFO,
       List.of("folder"),
@@ -321,11 +328,11 @@ public enum LogEvent implements Labelled {
           + " architectures, `choices` has the names and values of the choices as JSON text."),
   CANDIDATE_SCORED(
       Level.DEBUG,
-      List.of("task", "candidate", "worker", "perplexity", "architecture"),
-      "A final candidate was scored on the validation split. `candidate` counts from 0."),
+      List.of("task", "candidate", "worker", "perplexity", "architecture", "model"),
+      "A final candidate was scored on the validation split. `candidate` counts from 0. `model` names it, as in `lstm + copying 6400`, or has its choices as JSON text."),
   CANDIDATE_RETRAINED(
       Level.INFO,
-      List.of("task", "candidate", "worker", "perplexity", "architecture"),
+      List.of("task", "candidate", "worker", "perplexity", "architecture", "model"),
       "A worker trained a final candidate from scratch for a short time."),
   TEAMS_RESIZED(
       Level.INFO,
@@ -344,7 +351,8 @@ public enum LogEvent implements Labelled {
           "round_minibatches",
           "settings",
           "finalist",
-          "architecture"),
+          "architecture",
+          "model"),
       "A lease of the finals is done. `candidate` is -1 for the LSTM. `minibatches` counts from the"
           + " start of its training, and the `round` ends at `round_minibatches`. `settings` appears if the finals try several."
           + " `finalist` is a name that no other model of the finals has."),

@@ -48,4 +48,7 @@ public interface LeaderFolder {
   default Receipt receive(Delivery delivery, Arrival files) throws IOException {
     return Receipt.NOT_LEASED;
   }
+
+  /** The server takes no more deliveries. */
+  default void close() {}
 }

@@ -155,6 +155,7 @@ public final class WeightsServer implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    run.close();
   }
 
   private void acceptAll() {

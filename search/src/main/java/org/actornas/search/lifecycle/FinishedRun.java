@@ -121,7 +121,8 @@ public final class FinishedRun {
         best.text(),
         summary.elapsed().toMillis() / 1000.0,
         isReward || summary.result().ranksAllTrials() ? reward : Optional.empty(),
-        Optional.of(problem.space().json(best)).filter(json -> presentation.notation().isEmpty()));
+        Optional.of(problem.space().json(best)).filter(json -> presentation.notation().isEmpty()),
+        presentation.notation().map(notation -> notation.apply(best)));
   }
 
   /** The trials that the result rests on. Only the history has all trials of a search. */
