@@ -15,6 +15,7 @@ import org.actornas.cluster.log.LogOutbox;
 import org.actornas.cluster.metrics.NodeMetrics;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.transfer.DaemonThreads;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.Version;
 import org.actornas.search.config.ClusterConfig;
@@ -73,9 +74,7 @@ final class NodeCommand implements Callable<Integer> {
     }
     String name = name(cluster);
     TerminalProbe probe = TerminalProbe.ofThisProcess();
-    try (Interruption interruption =
-            Interruption.listen(
-                () -> out.println("leaving the cluster ... (repeat to end at once)"));
+    try (Interruption interruption = Interruption.listen(this::announceEnd);
         RunLogging logging =
             RunLogging.open(
                 settings.log(),
@@ -100,6 +99,13 @@ final class NodeCommand implements Callable<Integer> {
       logging.forward(outbox::add);
       return runNode(resolved, name, new NodeParts(metrics, outbox, trials), interruption);
     }
+  }
+
+  /** A stalled console must not keep the node from leaving. */
+  private void announceEnd() {
+    DaemonThreads.named("last-words")
+        .newThread(() -> out.println("leaving the cluster ... (repeat to end at once)"))
+        .start();
   }
 
   private ConfigSources sources() {

@@ -81,7 +81,9 @@ class ClusterLogTest {
         .allSatisfy(row -> assertThat(Double.parseDouble(row.get(3))).isGreaterThan(10))
         .allSatisfy(row -> assertThat(Double.parseDouble(row.get(4))).isBetween(0.0, 1.0));
     assertThat(answer(queries.get(3))).hasSize(2 * SmallRuns.CANDIDATES);
-    assertThat(answer(queries.get(4))).isEmpty();
+    assertThat(answer(queries.get(4)))
+        .as("the only warning is that the text repeats itself")
+        .allMatch(row -> row.contains("text-doubtful"));
   }
 
   /** Runs the example of the HTTP API, which submits a search and waits for its end. */

@@ -69,6 +69,9 @@ final class TextFolder {
     this.root = root;
     this.reading = reading;
     this.ignores = ignores;
+    if (ignores && reading.listing() == Listing.GIT) {
+      doubt = GitView.refusal(root);
+    }
     visit(
         root,
         reading.listing() == Listing.GIT

@@ -39,18 +39,15 @@ final class LogCursor {
   static LogCursor atEnd(List<Path> files) throws IOException {
     LogCursor cursor = new LogCursor();
     for (Path file : files) {
-      try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "r")) {
-        Optional<String> first = firstLine(log);
-        if (first.isPresent()) {
-          long end = log.length();
-          do {
-            log.seek(--end);
-          } while (log.read() != '\n' && end > 0);
-          cursor.ends.put(first.get().hashCode(), end + 1);
-        }
-      } catch (FileNotFoundException e) {
-        // It has just been rotated.
-      }
+      open(
+          file,
+          (log, first) -> {
+            long end = log.length();
+            do {
+              log.seek(--end);
+            } while (log.read() != '\n' && end > 0);
+            cursor.ends.put(first.hashCode(), end + 1);
+          });
     }
     return cursor;
   }
@@ -98,41 +95,49 @@ final class LogCursor {
    * @param reader takes a line, and returns whether it wants another one
    */
   void advance(Path file, Predicate<String> reader) throws IOException {
-    try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "r")) {
-      Optional<Integer> id = firstLine(log).map(String::hashCode);
-      if (id.isEmpty()) {
-        return;
-      }
-      long end = ends.getOrDefault(id.get(), 0L);
-      log.seek(end);
-      InputStream rest = new BufferedInputStream(new FileInputStream(log.getFD()));
-      ByteArrayOutputStream line = new ByteArrayOutputStream();
-      boolean wantsMore = true;
-      for (int next = rest.read(); next >= 0 && wantsMore; next = rest.read()) {
-        line.write(next);
-        if (next == '\n') {
-          end += line.size();
-          wantsMore = reader.test(line.toString(StandardCharsets.UTF_8));
-          line.reset();
-        }
-      }
-      ends.put(id.get(), end);
-    } catch (FileNotFoundException e) {
-      // It has just been rotated, and the next call finds it under its new name.
-    }
+    open(
+        file,
+        (log, first) -> {
+          long end = ends.getOrDefault(first.hashCode(), 0L);
+          log.seek(end);
+          InputStream rest = new BufferedInputStream(new FileInputStream(log.getFD()));
+          ByteArrayOutputStream line = new ByteArrayOutputStream();
+          boolean wantsMore = true;
+          for (int next = rest.read(); next >= 0 && wantsMore; next = rest.read()) {
+            line.write(next);
+            if (next == '\n') {
+              end += line.size();
+              wantsMore = reader.test(line.toString(StandardCharsets.UTF_8));
+              line.reset();
+            }
+          }
+          ends.put(first.hashCode(), end);
+        });
   }
 
   /** The first line of each file that has one. A very long line is cut. */
   static List<String> firstLines(List<Path> files) throws IOException {
     List<String> lines = new ArrayList<>();
     for (Path file : files) {
-      try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "r")) {
-        firstLine(log).ifPresent(lines::add);
-      } catch (FileNotFoundException e) {
-        // It has just been rotated.
-      }
+      open(file, (log, first) -> lines.add(first));
     }
     return lines;
+  }
+
+  private interface LogAction {
+    void read(RandomAccessFile log, String firstLine) throws IOException;
+  }
+
+  /** Reads a file, unless it has no whole line yet. */
+  private static void open(Path file, LogAction reading) throws IOException {
+    try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "r")) {
+      Optional<String> first = firstLine(log);
+      if (first.isPresent()) {
+        reading.read(log, first.get());
+      }
+    } catch (FileNotFoundException e) {
+      // It has just been rotated, and the next call finds it under its new name.
+    }
   }
 
   private static Optional<String> firstLine(RandomAccessFile log) throws IOException {

@@ -5,7 +5,6 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,10 +14,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
@@ -38,9 +35,6 @@ public final class RecordedLog {
 
   /** How long after a search's start or end its first or last line may be logged. */
   private static final Duration SLACK = Duration.ofMinutes(1);
-
-  /** Of the lines that cannot match, only every so many are parsed, to learn their time. */
-  private static final int SAMPLED = 64;
 
   private final List<Path> own;
 
@@ -80,7 +74,7 @@ public final class RecordedLog {
    */
   public record Filter(Level least, String event, String worker, String run, String text) {
     /** Rules most lines out without parsing them. */
-    private boolean maySelect(String line) {
+    boolean maySelect(String line) {
       return line.contains(event)
           && line.contains(text)
           && (run.isEmpty() || line.contains('"' + run + '"'))
@@ -98,7 +92,7 @@ public final class RecordedLog {
       return Math.max(lowest.toInt(), least.toInt()) < Level.INFO.toInt();
     }
 
-    private boolean selects(JsonNode line) {
+    boolean selects(JsonNode line) {
       return isAtLeast(line.path("level").asText())
           && is(event, line.path("event"))
           && is(worker, line.path("worker"))
@@ -182,8 +176,9 @@ public final class RecordedLog {
    * @param after the exclusive lower bound on the time
    */
   public List<Line> newest(Filter filter, int limit, Instant after) throws IOException {
-    List<Line> lines = newest(own, filter, limit, after);
-    return last(lines, ofNodes(filter, limit, bound(lines, limit, after)), limit);
+    List<Line> lines = NewestLines.of(own, filter, limit, after);
+    return NewestLines.last(
+        lines, ofNodes(filter, limit, NewestLines.bound(lines, limit, after)), limit);
   }
 
   /**
@@ -200,7 +195,7 @@ public final class RecordedLog {
       return new Lines(newest(filter, limit, after), end.text(), !cursor.isEmpty());
     }
     List<Line> lines = new ArrayList<>();
-    for (Path file : byChange(own, Comparator.naturalOrder())) {
+    for (Path file : NewestLines.byChange(own, Comparator.naturalOrder())) {
       if (lines.size() < limit) {
         position.advance(
             file,
@@ -214,7 +209,9 @@ public final class RecordedLog {
     }
     List<Line> ofNodes = ofNodes(filter, limit, after);
     return new Lines(
-        last(lines, ofNodes, Integer.MAX_VALUE), position.text(), ofNodes.size() >= limit);
+        NewestLines.last(lines, ofNodes, Integer.MAX_VALUE),
+        position.text(),
+        ofNodes.size() >= limit);
   }
 
   private List<Line> ofNodes(Filter filter, int limit, Instant after) throws IOException {
@@ -227,7 +224,7 @@ public final class RecordedLog {
         files.add(file);
       }
     }
-    return newest(files, filter, limit, Collections.max(List.of(after, from)));
+    return NewestLines.of(files, filter, limit, Collections.max(List.of(after, from)));
   }
 
   /** The folder lacks the beginning after rotation, or if a release has not sent it any lines. */
@@ -239,62 +236,6 @@ public final class RecordedLog {
     return LogCursor.firstLines(files).stream()
         .flatMap(text -> parse(text).stream())
         .map(Line::time);
-  }
-
-  private static List<Path> byChange(List<Path> files, Comparator<Long> order) {
-    Map<Path, Long> changed = new HashMap<>();
-    files.forEach(file -> changed.put(file, file.toFile().lastModified()));
-    return files.stream().sorted(Comparator.comparing(changed::get, order)).toList();
-  }
-
-  private static List<Line> newest(List<Path> files, Filter filter, int limit, Instant after)
-      throws IOException {
-    List<Line> lines = List.of();
-    for (Path file : byChange(files, Comparator.reverseOrder())) {
-      lines = last(lines, newest(file, filter, limit, bound(lines, limit, after)), limit);
-    }
-    return lines;
-  }
-
-  /** Once there are enough lines, only later ones can replace them. */
-  private static Instant bound(List<Line> lines, int limit, Instant after) {
-    return lines.isEmpty() || lines.size() < limit ? after : lines.get(0).time();
-  }
-
-  private static List<Line> last(List<Line> some, List<Line> others, int limit) {
-    // a line may be in the log of its node, and in that of its run
-    List<Line> sorted =
-        Stream.concat(some.stream(), others.stream())
-            .distinct()
-            .sorted(Comparator.comparing(Line::time))
-            .toList();
-    return sorted.subList(Math.max(0, sorted.size() - limit), sorted.size());
-  }
-
-  private static List<Line> newest(Path file, Filter filter, int limit, Instant after)
-      throws IOException {
-    List<Line> lines = new ArrayList<>();
-    try (LinesFromEnd log = new LinesFromEnd(file)) {
-      long unparsed = 0;
-      for (Optional<String> text = log.next();
-          text.isPresent() && lines.size() < limit;
-          text = log.next()) {
-        boolean mayMatch = filter.maySelect(text.get());
-        if (mayMatch || unparsed++ % SAMPLED == 0) {
-          Optional<Line> line = parse(text.get());
-          if (line.isPresent() && !line.get().time().isAfter(after)) {
-            break;
-          }
-          line.filter(found -> mayMatch && filter.selects(found.event())).ifPresent(lines::add);
-        }
-      }
-    } catch (FileNotFoundException e) {
-      if (Files.exists(file)) {
-        throw e;
-      }
-    }
-    Collections.reverse(lines);
-    return lines;
   }
 
   /** Parses a line. Empty if the process is still writing it. */
