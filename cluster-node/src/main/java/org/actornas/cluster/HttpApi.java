@@ -443,6 +443,7 @@ final class HttpApi extends AllDirectives {
                 rejection(
                     StatusCodes.SERVICE_UNAVAILABLE,
                     disk.stall()
+                        .map(stall -> stall + ". A command may still take effect when it does")
                         .orElse(
                             "the host of searches does not answer; it may be moving to another node"))));
   }

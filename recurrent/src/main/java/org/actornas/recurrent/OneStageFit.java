@@ -7,7 +7,6 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.actornas.protocol.work.Share;
 import org.actornas.recurrent.form.Cells;
-import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.recipe.StepCost;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.AdamWMethod;
@@ -119,7 +118,7 @@ final class OneStageFit {
       minibatch = training.sizes().withBatch(times * usual);
       CellShape model = choose();
       if (trained(model) / minibatch.tokens() >= FEWEST_STEPS
-          && tokens(model) / minibatch.batch() >= model.sizes().parts().size(PartKind.COPYING)) {
+          && TextRules.streams(tokens(model), minibatch.batch()) == minibatch.batch()) {
         break;
       }
     }
@@ -148,7 +147,7 @@ final class OneStageFit {
   String assumption(CellShape model) {
     return String.format(
         Locale.ROOT,
-        "sized for %d %s%s, at about %,.0f tokens/s each, in minibatches of %d x %d",
+        "sized for %d %s%s, at an assumed %,.0f tokens/s each, in minibatches of %d x %d",
         workers,
         cost == StepCost.GPU ? "GPU" : "CPU core",
         workers == 1 ? "" : "s",

@@ -42,6 +42,8 @@ public record TextRules(int tokens, double work) {
   private static final int FEWEST_SCORED = 20_000;
 
   private static final int SHORTEST_STREAM = 7_000;
+  private static final int USUAL_STREAMS = 32;
+  private static final int LONGEST_WINDOW = 6_400;
 
   /**
    * The rules for a budget of time.
@@ -106,6 +108,15 @@ public record TextRules(int tokens, double work) {
   /** The streams for scoring a split. Each begins with nothing to copy from, so it must be long. */
   public static int scoreStreams(int tokens, int most) {
     return Math.max(1, Math.min(most, tokens / SHORTEST_STREAM));
+  }
+
+  /** Halves the streams of a large minibatch until each fills the window of copying. */
+  public static int streams(int tokens, int most) {
+    int streams = most;
+    while (streams >= 2 * USUAL_STREAMS && tokens / streams < LONGEST_WINDOW) {
+      streams /= 2;
+    }
+    return streams;
   }
 
   public double passes(int parameters) {

@@ -101,7 +101,8 @@ public final class KeptFiles {
     Path folder = isOnly ? step : step.resolve(Integer.toString(place.index()));
     if (!Stream.of(step, folder)
         .allMatch(path -> Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))) {
-      return true;
+      return Files.exists(
+          folder, LinkOption.NOFOLLOW_LINKS); // after a full disk, it may come later
     }
     if (!isOver && Files.exists(folder.resolve(IN_USE))) {
       return false;
@@ -115,6 +116,6 @@ public final class KeptFiles {
     } catch (IOException e) {
       LogEvent.FOLDER_NOT_TIDIED.log(LOG, folder, e.toString());
     }
-    return true;
+    return Files.notExists(folder.resolve(LEFT));
   }
 }

@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.actornas.cluster.client.CommandBody.Answer;
 import org.actornas.runs.json.JsonText;
@@ -63,6 +64,7 @@ public final class ClusterClient {
 
   private final URI node;
   private final Token token;
+  private final Consumer<String> waits;
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT).build();
 
@@ -71,6 +73,14 @@ public final class ClusterClient {
    * @param token the token to send with requests that change something
    */
   public ClusterClient(URI node, Token token) {
+    this(node, token, reason -> {});
+  }
+
+  /**
+   * @param waits receives the reason why a command takes long, once for each command
+   */
+  public ClusterClient(URI node, Token token, Consumer<String> waits) {
+    this.waits = waits;
     this.node = node;
     this.token = token;
   }
@@ -298,10 +308,13 @@ public final class ClusterClient {
     HttpRequest.Builder request =
         posting(path, "application/json", json)
             .header(CommandBody.KEY, UUID.randomUUID().toString());
-    HttpResponse<String> response;
-    do {
+    HttpResponse<String> response = exchange(request, ANSWER);
+    if (response.statusCode() == UNFINISHED) {
+      waits.accept(read(response.body(), Answer.class).message());
+    }
+    while (response.statusCode() == UNFINISHED) {
       response = exchange(request, ANSWER);
-    } while (response.statusCode() == UNFINISHED);
+    }
     return read(accepted(response), Answer.class).message();
   }
 

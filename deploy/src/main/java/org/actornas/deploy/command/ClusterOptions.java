@@ -53,7 +53,8 @@ final class ClusterOptions {
       throw new CommandException(
           ExitCode.USAGE, "--core %s: expected http://HOST:PORT".formatted(core));
     }
-    return new ClusterClient(core, token());
+    return new ClusterClient(
+        core, token(), reason -> spec.commandLine().getErr().println("still waiting: " + reason));
   }
 
   /** Whether the command line has the address or the token of a cluster. */

@@ -108,7 +108,7 @@ final class FetchCommand implements Callable<Integer> {
     if (warnOfLeftFiles(target)) {
       throw new CommandException(
           ExitCode.UNREADABLE_RUN,
-          "the download is incomplete, because the core node lacks files of a trial. While the search runs, they arrive as soon as its disk has room");
+          "the download is incomplete, because the core node lacks files of a trial. Copy them from the node that is named above");
     }
     return ExitCode.OK;
   }

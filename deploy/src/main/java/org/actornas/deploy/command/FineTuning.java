@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.SuggestedCommand;
+import org.actornas.protocol.work.Share;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.TextRules;
 import org.actornas.recurrent.cell.Dropouts;
@@ -18,6 +19,7 @@ import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.ArchitectureJson;
+import org.actornas.recurrent.recipe.StepCost;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.TrainingCheckpoints;
 import org.actornas.recurrent.scratch.export.BaseModel;
@@ -121,7 +123,20 @@ record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus, TextFile
             config,
             SCRATCH + "score-streams",
             TextRules.scoreStreams(shortest, training.testStreams()));
-    return new FineTuning(base, config, corpus, seen(run, base, corpus));
+    return new FineTuning(base, withMinibatch(config, corpus), corpus, seen(run, base, corpus));
+  }
+
+  /** A short text cannot fill the large minibatch that a search has chosen for GPUs. */
+  private static ResolvedConfig withMinibatch(ResolvedConfig config, Corpus corpus) {
+    ScratchSettings training = config.settings().scratch();
+    int before = training.sizes().batch();
+    int batch = TextRules.streams(corpus.tokens(Split.TRAIN).length, before);
+    if (config.settings().recipe().stepCost() != StepCost.GPU
+        || isGiven(config, SCRATCH + "batch-size")) {
+      return config;
+    }
+    ResolvedConfig smaller = config.with(SCRATCH + "batch-size", batch);
+    return withChoices(smaller, training.slowed((float) (1 / Share.rateFactor(before / batch))));
   }
 
   /**

@@ -191,15 +191,14 @@ final class SubmitCommand implements Callable<Integer> {
   }
 
   /** Returns the device of each worker that can take a new search, if its recipe asks for them. */
-  private static List<Device> devices(ClusterClient client, ResolvedConfig search)
+  private static List<List<Device>> devices(ClusterClient client, ResolvedConfig search)
       throws ClusterException, InterruptedException {
     if (!search.settings().recipe().keepsWeights()) {
       return List.of();
     }
     return client.status("").nodes().stream()
         .filter(node -> node.reachable() && !node.draining())
-        .flatMap(node -> node.devices().stream())
-        .map(Device::new)
+        .map(node -> node.devices().stream().map(Device::new).toList())
         .toList();
   }
 

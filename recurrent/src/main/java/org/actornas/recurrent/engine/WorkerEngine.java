@@ -122,6 +122,11 @@ public final class WorkerEngine implements Engine {
       model.limitDepth(settings.depthAt(step));
       RecurrentCell cell = settings.cells().cell(architecture);
       Minibatch minibatch = training.at(position, steps);
+      int next = position + steps;
+      if (begun < minibatches && next + steps <= training.length()) {
+        model.announce(
+            settings.cells().cell(work.architectures().get(begun)), () -> training.at(next, steps));
+      }
       TrainingStep done =
           work.mixture().isEmpty()
               ? model.train(cell, minibatch, carry, work.learningRate(), step++)

@@ -3,6 +3,7 @@ package org.actornas.recurrent.model;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.recurrent.cell.ChoiceGraph;
@@ -42,6 +43,9 @@ public interface SharedNetwork extends AutoCloseable {
 
   /** Lets only the first nodes of each cell count from now on, if the depth is no decision. */
   default void limitDepth(int nodes) {}
+
+  /** Names the step that will follow the next one, so that a GPU need not wait for its matches. */
+  default void announce(RecurrentCell cell, Supplier<Minibatch> minibatch) {}
 
   TrainingStep train(
       RecurrentCell cell, Minibatch minibatch, float[] carry, float learningRate, long counter);

@@ -3,6 +3,7 @@ package org.actornas.search.lifecycle;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.TextFit;
 import org.actornas.recurrent.corpus.Reading;
@@ -33,28 +34,43 @@ public final class FittedDefaults implements TextFit.Keys {
    */
   public static ResolvedConfig of(ResolvedConfig written, int workers, Consumer<String> lines)
       throws SearchFailedException {
-    boolean onGpu = written.settings().workers().device(0).isGpu();
-    return of(written, new TextFit.Workers(workers, onGpu, false), lines);
+    SearchConfig settings = written.settings();
+    List<Device> devices =
+        IntStream.range(0, workers).mapToObj(settings.workers()::device).toList();
+    return of(
+        written,
+        settings.recipe().keepsWeights()
+            ? counted(List.of(devices), false)
+            : new TextFit.Workers(workers, devices.get(0).isGpu(), false),
+        lines);
   }
 
   /**
    * Returns the configuration that is fitted to a cluster. Only the recipe one-stage follows its
-   * workers, and only its GPUs if it has any, because the CPUs beside them add little.
+   * workers. The others assume a worker each for the winner and the LSTM.
    *
-   * @param devices the device of each worker that the cluster has now
+   * @param nodes the device of each worker that the cluster has now, by node
    */
   public static ResolvedConfig onCluster(
-      ResolvedConfig written, List<Device> devices, Consumer<String> lines)
+      ResolvedConfig written, List<List<Device>> nodes, Consumer<String> lines)
       throws SearchFailedException {
     SearchConfig settings = written.settings();
-    int gpus = (int) devices.stream().filter(Device::isGpu).count();
     return of(
         written,
-        settings.recipe().keepsWeights() && !devices.isEmpty()
-            ? new TextFit.Workers(gpus > 0 ? gpus : devices.size(), gpus > 0, true)
-            // a worker each for the winner and the LSTM
+        settings.recipe().keepsWeights() && !nodes.stream().allMatch(List::isEmpty)
+            ? counted(nodes, true)
             : new TextFit.Workers(2, settings.workers().device(0).isGpu(), true),
         lines);
+  }
+
+  /** Counts each GPU once, and the CPUs only if there is no GPU, beside which they add little. */
+  private static TextFit.Workers counted(List<List<Device>> nodes, boolean areRemote) {
+    int gpus =
+        nodes.stream()
+            .mapToInt(node -> (int) node.stream().filter(Device::isGpu).distinct().count())
+            .sum();
+    return new TextFit.Workers(
+        gpus > 0 ? gpus : nodes.stream().mapToInt(List::size).sum(), gpus > 0, areRemote);
   }
 
   private static ResolvedConfig of(

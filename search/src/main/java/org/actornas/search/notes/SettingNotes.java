@@ -125,7 +125,14 @@ public final class SettingNotes {
   /** Returns the notes about the program of a search on a worker node. */
   public static List<SettingNote> onNode(SearchConfig config) {
     return Stream.of(
-            hiddenGpus(config).stream(),
+            hiddenGpus(config)
+                .map(
+                    note ->
+                        new SettingNote(
+                            DEVICES,
+                            note.reason()
+                                + ". A node with conf/worker.conf takes them from NAS_DEVICES when it starts"))
+                .stream(),
             withoutMatrixUnits(config, MatrixUnits::existOn).stream(),
             paths(config, config.evaluation().program().folders().start()).stream())
         .flatMap(some -> some)
@@ -396,7 +403,8 @@ public final class SettingNotes {
     return hiddenGpus(
         config,
         Optional.ofNullable(System.getenv("CUDA_VISIBLE_DEVICES")),
-        Files.exists(Path.of("/dev/nvidiactl")));
+        Files.exists(Path.of("/dev/nvidiactl"))
+            || (Gpus.isCudaBuild() && Gpus.andCpu().size() > 1));
   }
 
   /**
@@ -414,7 +422,7 @@ public final class SettingNotes {
     return Optional.of(
         new SettingNote(
             DEVICES,
-            "%s, but all workers use the CPU%s. To use the first GPU, set workers.devices = gpu:0%s"
+            "%s, but all workers use the CPU%s. To use the first GPU, set workers.devices = gpu:0, and for all GPUs auto%s"
                 .formatted(
                     visible
                         .map(ids -> "CUDA_VISIBLE_DEVICES is " + ids)
@@ -423,7 +431,7 @@ public final class SettingNotes {
                         ? ", so the program gets an empty CUDA_VISIBLE_DEVICES and sees no GPU"
                         : "",
                     config.text().isPresent() && !Gpus.isCudaBuild()
-                        ? ", and use the build for CUDA, as in NAS_GPU=1 ./nas; see docs/gpu.md"
+                        ? ". Also use the build for CUDA, as in NAS_GPU=1 ./nas; see docs/gpu.md"
                         : "")));
   }
 

@@ -143,7 +143,7 @@ class OneStageKeysTest {
   void a_submitted_search_is_sized_for_the_gpus_of_its_cluster() throws Exception {
     List<String> lines = new ArrayList<>();
     SearchConfig cpus = onCluster("budget.time=10m", lines, "cpu cpu cpu");
-    SearchConfig gpus = onCluster("budget.time=10m", lines, "cpu gpu:0 gpu:1");
+    SearchConfig gpus = onCluster("budget.time=10m", lines, "cpu gpu:0 gpu:1 gpu:1");
 
     assertThat(lines.stream().filter(line -> line.startsWith("sized for")))
         .satisfiesExactly(
@@ -203,6 +203,6 @@ class OneStageKeysTest {
       throws Exception {
     List<Device> workers =
         Stream.of(devices.split(" ")).filter(one -> !one.isEmpty()).map(Device::new).toList();
-    return FittedDefaults.onCluster(demo(keys), workers, lines::add).settings();
+    return FittedDefaults.onCluster(demo(keys), List.of(workers), lines::add).settings();
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
@@ -121,6 +122,11 @@ public final class OneStageModel implements SharedNetwork {
         .skip(1)
         .forEach(second -> FactoredMoments.write(shape, second, values));
     return values.array();
+  }
+
+  @Override
+  public void announce(RecurrentCell cell, Supplier<Minibatch> minibatch) {
+    graphsOf(cell).training().announce(minibatch, cell.parts());
   }
 
   /** Trains at the learning rate of the method, times a factor. */
