@@ -8,6 +8,7 @@ import warnings
 import actornas
 import shrink_models
 import torch
+import transformers
 from actornas._shrink.channel_sorting import outputs
 from actornas._shrink.network import Network
 from shrink_case import Custom, custom, prepare
@@ -188,6 +189,55 @@ class TransformersTest(ModuleCase):
                         loaded.generate(prompt, use_cache=False, **options).tolist(),
                     )
 
+    def test_a_width_on_which_an_unsaved_tensor_depends_stays_whole(self):
+        for build in gemma, marian:
+            with self.subTest(build.__name__):
+                model, loss, data = build()
+                prepared = prepare(model, loss, data, bounds=[0.6])
+                space = prepared.job.space
+                prepared.job.write(Network(space.elastic.program), space.uniform(0.6), self.folder)
+                small = actornas.restore(self.folder, model)
+
+                small.save_pretrained(self.folder + "/saved")
+                loaded = type(small).from_pretrained(self.folder + "/saved")
+
+                self.assertLess(small.num_parameters(), model.num_parameters())
+                torch.testing.assert_close(loaded(**data).logits, small(**data).logits)
+
+    def test_a_difference_is_named_if_the_bound_needs_that_width(self):
+        prepared = prepare(*gemma(), bounds=[0.1])
+
+        self.assertIsNone(prepared.obstacle)
+        self.assertRegex(prepared.change_on_reload, "does not save model.embed_tokens.embed_scale.* has a share of 0")
+
+    def test_a_table_that_is_not_saved_does_not_train(self):
+        network = Network(prepare(*marian()).job.space.elastic.program)
+
+        frozen = {name for name, one in network.named_parameters() if not one.requires_grad}
+
+        self.assertEqual(frozen, {f"model.{side}coder.embed_positions.weight" for side in ("en", "de")})
+
+
+def language_model(model):
+    tokens = torch.randint(4, 40, (32, 8))
+    return model.eval(), lambda model, batch: model(**batch).loss, {"input_ids": tokens, "labels": tokens}
+
+
+def gemma():
+    torch.manual_seed(0)
+    sizes = {"hidden_size": 32, "intermediate_size": 64, "num_attention_heads": 4, "num_key_value_heads": 2}
+    config = transformers.GemmaConfig(vocab_size=40, num_hidden_layers=1, head_dim=8, initializer_range=0.1, **sizes)
+    return language_model(transformers.GemmaForCausalLM(config))
+
+
+def marian():
+    torch.manual_seed(0)
+    sizes = {"layers": 1, "attention_heads": 2, "ffn_dim": 128}
+    both = {f"{side}coder_{name}": size for side in ("en", "de") for name, size in sizes.items()}
+    tokens = {"pad_token_id": 1, "decoder_start_token_id": 1, "vocab_size": 40, "decoder_vocab_size": 40}
+    config = transformers.MarianConfig(d_model=16, max_position_embeddings=24, init_std=0.2, **tokens, **both)
+    return language_model(transformers.MarianMTModel(config))
+
 
 class TwoModes(nn.Sequential):
     def __init__(self):
@@ -223,9 +273,10 @@ class ModesTest(ModuleCase):
         from torchvision.ops import StochasticDepth
 
         warnings.simplefilter("error", UserWarning)
-        layers = nn.Linear(8, 16), StochasticDepth(0.5, "row"), nn.Dropout(), nn.Linear(16, 3)
+        for rate in 0.5, 0.001:
+            layers = nn.Linear(8, 16), StochasticDepth(rate, "row"), nn.Dropout(), nn.Linear(16, 3)
 
-        self.assertEqual(custom(lambda x, *layers: nn.Sequential(*layers)(x), *layers).distinctions, [])
+            self.assertEqual(custom(lambda x, *layers: nn.Sequential(*layers)(x), *layers).distinctions, [])
 
 
 class EarlyTrialTest(unittest.TestCase):

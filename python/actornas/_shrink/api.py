@@ -107,10 +107,11 @@ def shrink(
     find()
     _require_pytorch()
 
+    from .copies import own_generators
     from .distillation import Task
     from .job import Data
     from .preparation import Preparation, Wishes
-    from .search import Shrinking, own_generators, stored_decisions
+    from .search import Shrinking, stored_decisions
 
     given = {"workers.count": workers, "run.strategy": strategy, "run.seed": seed, "run.id": name}
     keys = {} if deadline else {"finals.minibatches": minibatches}
@@ -124,8 +125,8 @@ def shrink(
     with own_generators():
         prepared = prepare(wishes)
         if stored and stored != set(prepared.job.space.decisions(bounds)):
-            basic = prepare(dataclasses.replace(wishes, basic=True))
-            prepared = basic if stored == set(basic.job.space.decisions(bounds)) else prepared
+            earlier = (prepare(dataclasses.replace(wishes, reloads=False, basic=basic)) for basic in (False, True))
+            prepared = next((one for one in earlier if stored == set(one.job.space.decisions(bounds))), prepared)
         return Shrinking(prepared, bounds, learning_rate, quiet).run(keys, deadline, cluster)
 
 

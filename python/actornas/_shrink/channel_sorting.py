@@ -92,7 +92,7 @@ def _importance(
     """Estimates to first order how the loss changes without each channel (Molchanov et al., 2019)."""
     network = Network(elastic.program).eval().to(device)
     variant = elastic.variant(elastic.full())
-    weights = {name: network.tensor(name) for name in variant.cuts if name in elastic.program.parameters}
+    weights = {name: network.tensor(name) for name in variant.cuts if network.tensor(name).requires_grad}
     scores = {group: torch.zeros(size, device=device) for group, size in elastic.groups.items()}
     for batch in batches:
         value = loss(Part(network, variant), batch)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import contextlib
 import copy
+import random
+import sys
 from collections.abc import Callable, Collection, Iterator
 from typing import Any
 
@@ -108,3 +110,18 @@ def without_fast_path() -> Iterator[None]:
         yield
     finally:
         torch.backends.mha.set_fastpath_enabled(before)
+
+
+@contextlib.contextmanager
+def own_generators() -> Iterator[None]:
+    """Restores the caller's random generators afterwards, and turns gradients on."""
+    numpy = sys.modules.get("numpy")
+    plain, arrays = random.getstate(), numpy and numpy.random.get_state()
+    gpus = range(torch.cuda.device_count() if torch.cuda.is_initialized() else 0)  # type: ignore[no-untyped-call]
+    try:
+        with torch.random.fork_rng(gpus), torch.enable_grad():
+            yield
+    finally:
+        random.setstate(plain)
+        if numpy:
+            numpy.random.set_state(arrays)

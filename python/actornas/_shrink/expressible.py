@@ -22,7 +22,7 @@ from torch import nn
 from torch.utils import _pytree as pytree
 
 from .._supernet.flop_counter import flops
-from . import blueprints
+from . import blueprints, reloading
 from .blueprints import Blueprint, Slot
 from .channel_sorting import agree, failing, outputs
 from .copies import copy_of
@@ -69,26 +69,34 @@ class Subject:
     as_used: Callable[[Any], Any]
 
 
-def restrict(space: Space, subject: Subject) -> tuple[Space, Blueprint] | str:
-    """Returns a part of a space with the blueprint of its modules, or else the reason why no copy works."""
+def restrict(space: Space, subject: Subject, reloads: bool = False) -> tuple[Space, Blueprint, str | None] | str:
+    """Returns a part of a space, the blueprint of its modules, and what from_pretrained changes in a small one.
+
+    If no copy works, it returns the reason instead.
+
+    Args:
+        reloads: whether each copy must also survive from_pretrained, which takes longer.
+    """
     with torch.no_grad(), warnings.catch_warnings():
         warnings.simplefilter("ignore")
         experiments = _Experiments(dataclasses.replace(space, elastic=space.elastic.copy()), subject)
         if fault := experiments.choose_way():
             return f"a copy of it {fault}"
+        experiments.reloads = reloads
         experiments.fit_widths()
         experiments.fit_blocks()
-    return experiments.space, experiments.blueprint
+        return experiments.space, experiments.blueprint, experiments.change_on_reload()
 
 
 class _Experiments:
     def __init__(self, space: Space, subject: Subject) -> None:
         self.space, self._elastic, self._subject = space, space.elastic, subject
         self.blueprint = blueprints.empty()
+        self.reloads = False
         self._network = Network(self._elastic.program).eval()
         # Small or zero weights would hide a wrong size, such as that of the heads in a nearly uniform attention.
         generator = torch.Generator().manual_seed(0)
-        for matrix in (one for one in self._network.parameters() if one.dim() == 2):
+        for matrix in (one for one in self._network.parameters() if one.dim() == 2 and one.requires_grad):
             matrix.add_(torch.randn(matrix.shape, generator=generator) / math.sqrt(matrix.shape[1]))
         self._usual_uses = self._uses()
         self._expected: tuple[Shape, list[Any]] | None = None
@@ -117,8 +125,7 @@ class _Experiments:
         """Builds an architecture by a changed blueprint. Returns what is wrong with the module, if anything."""
         subject, variant = self._subject, self._elastic.variant(shape)
         try:
-            tensors = {name: tensor.contiguous() for name, tensor in self._network.cut(variant)}
-            module = rebuild(subject.model, tensors, blueprints.recipe({**self.blueprint, **changes}, shape))
+            module = self._build(shape, **changes)
             found = outputs(subject.as_traced(module), subject.call)
             if self._expected is None or self._expected[0] != shape:
                 self._expected = (
@@ -133,7 +140,19 @@ class _Experiments:
                 return "still computes a skipped block"
         except Exception as error:  # noqa: BLE001 - a wrong size may raise anything
             return f"fails with {error!r:.200}"
-        return None
+        return reloading.difference(module, subject.call, subject.as_traced) if self.reloads else None
+
+    def _build(self, shape: Shape, **changes: Any) -> Any:
+        tensors = {name: tensor.contiguous() for name, tensor in self._network.cut(self._elastic.variant(shape))}
+        return rebuild(self._subject.model, tensors, blueprints.recipe({**self.blueprint, **changes}, shape))
+
+    def change_on_reload(self) -> str | None:
+        """Saves and loads a model that is narrower everywhere, and lacks its last block."""
+        if not self.blueprint["by_config"]:
+            return None
+        shape = Shape(self._narrowed(self.space.units().values()).widths, frozenset(self._elastic.blocks[-1:]))
+        self.reloads = True
+        return self._fault(shape)
 
     def _surplus(self, module: Any, shape: Shape) -> float:
         """Returns the FLOPs and parameters that a module has beyond those of its graph."""
@@ -183,6 +202,7 @@ class _Experiments:
         units = [*([group] for group in groups if group not in stuck and group not in tied), *ties]
         units = _most(units, lambda some: not any(self._fault(self._narrowed(some, n)) for n in range(_MIXTURES)))
         reason = "a config that has one size for many layers" if self.blueprint["by_config"] else _WRITTEN
+        reason += " or a tensor that save_pretrained leaves out" if self.reloads else ""
         reason += " or an unused layer" if untraced(self._subject.model, self._elastic.program.tensors) else ""
         for group in groups:
             if not any(group in unit for unit in units):

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import math
+import random
+import sys
 from collections.abc import Callable
 from typing import Any
 
@@ -11,7 +13,7 @@ import torch
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
 from .._supernet.recipe import as_number
-from .copies import working_copy
+from .copies import own_generators, working_copy
 
 _ROUNDING = 1e-4
 
@@ -32,6 +34,15 @@ def training_classes(model: Any, loss: Callable[[Any], Any], device: Any, mode: 
         except Exception as error:  # noqa: BLE001 - the user's code may raise anything in the wrong mode
             return error
 
+    def draws(classes: frozenset[type]) -> Any:
+        copy = working_copy(model, classes, device)
+        with own_generators(), torch.no_grad():
+            try:
+                loss(copy)
+            except Exception:  # noqa: BLE001 - as above
+                return None
+            return _generators(device)
+
     def is_unsteady(found: list[float] | Exception) -> bool:
         return isinstance(found, list) and _differ(*found)
 
@@ -43,6 +54,15 @@ def training_classes(model: Any, loss: Callable[[Any], Any], device: Any, mode: 
     if is_unsteady(trained):  # as with stochastic depth
         classes = frozenset(one for one in classes if not is_unsteady(losses(frozenset([one]))))
         trained = losses(classes)
+    # At a low rate, two calls often drop nothing. They still draw random numbers.
+    if (usual := draws(frozenset())) is not None and draws(classes) not in (None, usual):
+        classes = frozenset(one for one in classes if draws(frozenset([one])) in (None, usual))
+        trained = losses(classes)
+    if mode == "train" and _is_users(model) and type(model) not in classes:
+        warn(
+            f"{type(model).__name__}.forward is random in training mode, so shrink runs it in evaluation mode. "
+            "If loss needs training mode, move the random part into a module of its own."
+        )
     if isinstance(trained, Exception):
         if mode == "train":
             raise ConfigurationError(f"loss fails in training mode, with {trained!r:.300}.") from trained
@@ -56,6 +76,14 @@ def training_classes(model: Any, loss: Callable[[Any], Any], device: Any, mode: 
             'If loss is that of your training loop, pass mode="train". Otherwise pass mode="eval".'
         )
     return frozenset()
+
+
+def _generators(device: Any) -> Any:
+    """Returns the states of the random generators."""
+    numpy = sys.modules.get("numpy")
+    states = [torch.get_rng_state(), *([torch.cuda.get_rng_state(device)] if device.type == "cuda" else [])]
+    arrays = numpy and numpy.random.get_state()
+    return [one.tolist() for one in states], random.getstate(), arrays and (arrays[1].tolist(), arrays[2])
 
 
 def _is_users(module: Any) -> bool:

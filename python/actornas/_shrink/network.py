@@ -55,7 +55,7 @@ class Network(torch.nn.Module):
                 owner = owner._modules[part]
             copy = tensor.detach().clone(memory_format=torch.contiguous_format)
             if name in program.parameters:
-                owner.register_parameter(last, torch.nn.Parameter(copy))
+                owner.register_parameter(last, torch.nn.Parameter(copy, name not in program.frozen))
             else:
                 owner.register_buffer(last, copy, persistent=name in statistics)
             # Not the module, because a cycle of references would keep the tensors alive.

@@ -26,6 +26,7 @@ from . import (
     expressible,
     layers,
     modes,
+    reloading,
 )
 from .blueprints import Blueprint
 from .channel_sorting import outputs
@@ -63,6 +64,7 @@ class Wishes:
 
     Attributes:
         basic: whether the space must be the first one, which a stored run has.
+        reloads: whether the space may be restricted to what from_pretrained loads. A stored run's may be wider.
     """
 
     bounds: Sequence[float] = ()
@@ -70,6 +72,7 @@ class Wishes:
     multiple_of: int | None = None
     mode: str | None = None
     basic: bool = False
+    reloads: bool = True
 
 
 class Preparation:
@@ -82,6 +85,7 @@ class Preparation:
         timed: the call with which latency is measured.
         distinctions: what else tells this call from others that have the same decisions.
         obstacle: why the results are only graphs, if they are.
+        change_on_reload: what from_pretrained does to a smaller model, if it does not load the same one.
     """
 
     def __init__(
@@ -178,6 +182,9 @@ class Preparation:
         began, copy = monotonic(), self.as_traced(self.pristine)
         with contextlib.nullcontext() if self._wishes.basic else attention.traceable(copy), without_fast_path():
             program = trace(copy, [example, *calls])
+        if self._wishes.reloads and (frozen := reloading.unsaved(self.pristine) & program.parameters):
+            program = dataclasses.replace(program, frozen=frozenset(frozen))
+            self.distinctions.append("frozen")
         elastic = Elastic(program, example, self._wishes.basic)
         self.tracing_seconds = monotonic() - began
         return elastic
@@ -200,20 +207,35 @@ class Preparation:
 
     def _restricted(self, free: Space, call: Call) -> tuple[Space, Blueprint | None]:
         """Returns the space of the user's own modules if they can meet the bounds, and otherwise that of graphs."""
-        self.obstacle = None
+        self.obstacle: str | None = None
+        self.change_on_reload: str | None = None
         if self._wishes.basic:
             return free, None
-        found = expressible.restrict(free, Subject(self.pristine, call, self.as_traced, self._as_used))
+        subject = Subject(self.pristine, call, self.as_traced, self._as_used)
+        found = expressible.restrict(free, subject)
         if isinstance(found, str):
             self.obstacle = found
             return free, None
-        space, blueprint = found
-        # A module keeps the layers that loss does not use.
-        space.fixed = space.total - free.elastic.cost(free.measure, free.elastic.full())
-        least, least_graph = (one.share(one.narrowest(one.elastic.blocks)) for one in (space, free))
-        if least > min(self._wishes.bounds, default=1) >= least_graph:
-            self.obstacle = f"the smallest such module has a share of {least:.3g}. {_whole(space.elastic)}".rstrip(". ")
+        space, blueprint, change = found
+        bound = min(self._wishes.bounds, default=1)
+
+        def least(one: Space) -> float:
+            if one is not free:  # a module keeps the layers that loss does not use
+                one.fixed = one.total - free.elastic.cost(free.measure, free.elastic.full())
+            return one.share(one.narrowest(one.elastic.blocks))
+
+        if least(space) > bound >= least(free):
+            share = f"{least(space):.3g}"
+            self.obstacle = f"the smallest such module has a share of {share}. {_whole(space.elastic)}".rstrip(". ")
             return free, None
+        if change and self._wishes.reloads:
+            safe = expressible.restrict(free, subject, reloads=True)
+            if not isinstance(safe, str) and not safe[2]:
+                if least(safe[0]) <= bound and least(safe[0]) < 1:
+                    self.distinctions.append("reloads")
+                    return safe[:2]
+                change += f". The smallest model that it loads unchanged has a share of {least(safe[0]):.3g}"
+        self.change_on_reload = change
         return space, blueprint
 
     def _describe(self) -> None:

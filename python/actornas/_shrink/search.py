@@ -7,7 +7,6 @@ import dataclasses
 import functools
 import hashlib
 import json
-import random
 import sys
 import textwrap
 import threading
@@ -16,8 +15,6 @@ from datetime import timedelta
 from pathlib import Path
 from time import monotonic
 from typing import Any
-
-import torch
 
 from .. import _search
 from .._client import configuration, submitting
@@ -30,7 +27,7 @@ from .._function import pickling
 from .._function.server import COMMAND
 from .._supernet.flop_counter import flops
 from .._supernet.torch_tensors import bytes_of
-from . import blueprints, export
+from . import blueprints, export, reloading
 from .channel_sorting import agree, outputs
 from .elastic import Shape
 from .job import BOUND, JobCalls
@@ -48,21 +45,6 @@ _TRIALS_PER_EPOCH = 20
 # More trials would fit the one batch that all of them read, and leave less time for distillation.
 _TRIALS_PER_DECISION = 10
 _MOST_EPOCHS = 30
-
-
-@contextlib.contextmanager
-def own_generators() -> Iterator[None]:
-    """Restores the caller's random generators afterwards, and turns gradients on."""
-    numpy = sys.modules.get("numpy")
-    plain, arrays = random.getstate(), numpy and numpy.random.get_state()
-    gpus = range(torch.cuda.device_count() if torch.cuda.is_initialized() else 0)  # type: ignore[no-untyped-call]
-    try:
-        with torch.random.fork_rng(gpus), torch.enable_grad():
-            yield
-    finally:
-        random.setstate(plain)
-        if numpy:
-            numpy.random.set_state(arrays)
 
 
 def stored_decisions(keys: Mapping[str, Any], cluster: str | None) -> set[str] | None:
@@ -98,11 +80,17 @@ class Shrinking:
                 "The model differs from what its config builds, as after a layer was replaced. So the config of a "
                 "smaller model stays as it is, and from_pretrained cannot load it. Use actornas.restore or torch.save."
             )
+        if self._prepared.change_on_reload:
+            self._warn_of_reload("a smaller model", self._prepared.change_on_reload)
         if layers := list(dict.fromkeys(name.rpartition(".")[0] or name for name in unused)):
             warn(
                 f"loss does not use {', '.join(layers[:4])}{' and others' * (len(layers) > 4)}. Such a layer does not "
                 "follow the channels that feed it. If you need it, name the layer before it in keep."
             )
+
+    @staticmethod
+    def _warn_of_reload(model: str, change: str) -> None:
+        warn(f"After save_pretrained and from_pretrained, {model} {change}. Use actornas.restore or torch.save.")
 
     def _warn_of_graph(self, reason: str) -> None:
         warn(
@@ -300,6 +288,9 @@ class Shrinking:
         call = self._job.example.each(lambda one: one.to(prepared.device))
         try:
             if agree(outputs(prepared.as_traced(build("cpu"), prepared.device), call), outputs(graph, call)):
+                checks = recipe["by_config"] and not prepared.change_on_reload
+                if checks and (change := reloading.difference(build("cpu"), self._job.example, prepared.as_traced)):
+                    self._warn_of_reload(f"the model in {folder}", change)
                 return build
             fault = "computes something else"
         except Exception as error:  # noqa: BLE001 - a wrong size may raise anything in the user's code

@@ -86,6 +86,7 @@ class Program:
         outputs: the leaves of its result.
         dynamic: for each input, the dimensions whose size may vary.
         attributes: the model's plain attributes, such as `config`.
+        frozen: the parameters that do not train.
     """
 
     form: str
@@ -97,6 +98,7 @@ class Program:
     outputs: list[Any]
     output_form: Any
     attributes: dict[str, Any]
+    frozen: frozenset[str] = frozenset()
 
 
 def names_in(value: Any) -> Iterator[str]:
