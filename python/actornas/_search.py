@@ -25,7 +25,7 @@ from ._client.launcher import (
     wrong_argument,
 )
 from ._client.nas_warnings import NasWarnings
-from ._client.progress import Progress
+from ._client.progress import Progress, in_notebook
 from ._client.results import (
     Trials,
     concluded,
@@ -190,9 +190,11 @@ def run(
         reason.touch()
         variables = {"NAS_REASON_FILE": str(reason), **(server.variables if server else {})}
         raised = NasWarnings(folder / "logs/local.jsonl")
-        nas = NasProcess(["run", which, f"--config={file}"], variables, scratch, quiet, raised)
+        has_progress = not quiet and keys["evaluation.kind"] == "command"
+        hides_log = quiet or (has_progress and in_notebook())
+        nas = NasProcess(["run", which, f"--config={file}"], variables, scratch, hides_log, raised)
         stack.callback(nas.close)
-        if not quiet and keys["evaluation.kind"] == "command":
+        if has_progress:
             nas.show_progress(Progress(history, keys))
         if server:
             server.serve(nas)

@@ -130,6 +130,24 @@ class OptunaTest(SearchCase):
         self.assertEqual(len(search(lambda _: 1, target=0.6)), 12)
         self.assertRaisesRegex(actornas.SearchError, "each of the first 10 ", search, lambda _: 1 / 0, evaluations=30)
 
+    def test_optunas_exception_stops_a_trial_and_a_distribution_has_a_condition(self):
+        def objective(choices):
+            if choices["kind"] == "invalid":
+                raise optuna.TrialPruned
+            actornas.report(loss=-1 if choices["kind"] == "poor" else choices["x"], step=1)
+            if choices["kind"] == "poor":
+                raise optuna.TrialPruned
+
+        space = {"x": {"distribution": SPACE["x"], "when": {"kind": "good"}}, "kind": ["good", "poor", "invalid"]}
+        first = {"start-with": [{"kind": "poor"}, {"kind": "invalid"}]}
+        with warnings.catch_warnings(record=True) as raised:
+            warnings.simplefilter("always")
+            trials = actornas.search(objective, space, evaluations=15, settings=first, quiet=True)
+
+        self.assertEqual([(row["state"], row["invalid"]) for row in trials[:2]], [("stopped", False), ("failed", True)])
+        self.assertEqual(trials.best.choices["kind"], "good")
+        self.assertNotIn("Traceback", " ".join(str(one.message) for one in raised))
+
 
 class TranslationTest(SearchCase):
     def test_the_distributions_of_scipy_become_decisions(self):
@@ -181,7 +199,8 @@ class TranslationTest(SearchCase):
         rows = ["größe,optimizer,hidden,loss", '8,adam,"64,32",1.234', '16,adam,"32,16",0.95']
         Path("runs.csv").write_text("\n".join(rows), encoding="utf-8")
 
-        self.assertEqual([one["nas"]["result"]["loss"] for one in self.entries("runs.csv")], [1.234, 0.95])
+        with self.assertWarnsRegex(UserWarning, "hidden"):
+            self.assertEqual([one["nas"]["result"]["loss"] for one in self.entries("runs.csv")], [1.234, 0.95])
 
     def test_a_wrong_decision_is_named(self):
         for wrong in {"low": 1, "high": 9}, {"min": 9, "max": 1}, 8:
@@ -217,3 +236,41 @@ class TranslationTest(SearchCase):
         ):
             self.entries("runs.csv")
         self.assertRaisesRegex(actornas.ConfigurationError, "No number for loss", self.entries, [{"accuracy": 1}])
+
+    def test_a_decision_may_come_before_its_condition(self):
+        space = {"momentum": {"min": 0.0, "max": 1.0, "when": {"optimizer": "sgd"}}, "optimizer": ["sgd", "adam"]}
+        rows = [{"momentum": 0.5, "optimizer": "sgd", "loss": 1}]
+
+        [entry] = earlier_results.entries(rows, {"search-space.decisions": configuration.decisions(space)})
+
+        self.assertEqual(entry["momentum"], 0.5)
+
+    def warnings_of(self, results, **keys):
+        keys = {"search-space.decisions": configuration.decisions({"x": range(9)}), **keys}
+        with warnings.catch_warnings(record=True) as raised:
+            warnings.simplefilter("always")
+            entries = earlier_results.entries(results, keys | {"objectives": configuration.goals({"loss": "min"})})
+        return [one["x"] for one in entries], " ".join(str(one.message) for one in raised)
+
+    def test_a_setting_that_the_space_lacks_is_named(self):
+        study = optuna.create_study()
+        study.optimize(lambda trial: trial.suggest_int("x", 0, 8) + trial.suggest_int("depth", 1, 1), 2)
+        rows = [{"x": 1, "depth": 1, "data": "a", "loss": 1}, {"x": 2, "depth": 2, "data": "a", "loss": 2}]
+
+        for results in study, study.trials_dataframe(), rows:
+            self.assertIn("results has ['depth'], which the space lacks", self.warnings_of(results)[1])
+        self.assertEqual(self.warnings_of([{"x": x, "trial": x, "loss": x} for x in (1, 2)])[1], "")
+
+    def test_a_trial_that_optuna_has_found_infeasible_cannot_be_the_best(self):
+        study = optuna.create_study()
+        for x in 1, 5:
+            given = {"params": {"x": x}, "distributions": {"x": IntDistribution(0, 8)}, "user_attrs": {"size": x}}
+            study.add_trial(optuna.trial.create_trial(value=-x, system_attrs={"constraints": (x - 3.0,)}, **given))
+        frame = study.trials_dataframe()
+        frame.to_csv("runs.csv")
+
+        for results in study, frame, "runs.csv":
+            kept, text = self.warnings_of(results)
+            self.assertEqual(kept, [1])
+            self.assertRegex(text, "Infeasible by Optuna's constraints.* this search has none")
+        self.assertEqual(self.warnings_of(study, constraints=[{"name": "size", "max": 3}]), ([1, 5], ""))

@@ -14,6 +14,8 @@ from .launcher import ConfigurationError
 
 
 def decisions(space: Mapping[str, object] | Sequence[Mapping[str, object]]) -> object:
+    if isinstance(space, (list, tuple)):
+        return [_decision(str(one.get("name")), one) if isinstance(one, Mapping) else one for one in space]
     if not isinstance(space, Mapping):
         return space
     return [{"name": name, **_decision(name, values)} for name, values in space.items()]
@@ -21,6 +23,13 @@ def decisions(space: Mapping[str, object] | Sequence[Mapping[str, object]]) -> o
 
 def _decision(name: str, values: object) -> Mapping[str, object]:
     if isinstance(values, Mapping):
+        key = "distribution" if "distribution" in values else "choices"
+        if declared := distributions.decision(name, values.get(key)):
+            return {**{other: one for other, one in values.items() if other != key}, **declared}
+        if key == "distribution":
+            raise ConfigurationError(
+                f"The distribution of {name} is {values[key]!r:.80}. It must be one of Optuna's or SciPy's."
+            )
         return values
     if declared := distributions.decision(name, values):
         return declared

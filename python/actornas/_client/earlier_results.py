@@ -6,8 +6,9 @@ import json
 import math
 import numbers
 import os
+import re
 import statistics
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -19,6 +20,9 @@ Row = Mapping[str, Any]
 
 _NAMED_ROWS, _NAMED_REASONS = 5, 8
 _INCOMPLETE = ("pruned", "fail", "running", "waiting", "stopped", "failed")
+_PARAMETERS = ("params_", "param_")
+_OPTUNAS_CONSTRAINTS = "system_attrs_constraints"
+_COLUMNS_OF_NAS = "trial state feasible pareto started duration_seconds worker failure confirms invalid code"
 
 
 class _Misfit(Exception):
@@ -53,6 +57,8 @@ def entries(results: Any, keys: Mapping[str, Any]) -> list[dict[str, Any]]:
         )
     if misfits:
         warn(f"{sum(map(len, misfits.values()))} of {len(rows)} earlier results are left out. {reasons}")
+    for doubt in reader.doubts(results, list(rows.values())):
+        warn(doubt)
     return [
         {**choices, "nas": {"result": {name: statistics.fmean(one[name] for one in own) for name in reader.wanted}}}
         for choices, own in found.values()
@@ -65,6 +71,7 @@ class _Reader:
         self._has_goals = bool(keys.get("objectives"))
         self.goals = [one.get("goal", "min") for one in objectives]
         self.wanted = list(dict.fromkeys(str(one["name"]) for one in [*objectives, *keys.get("constraints", ())]))
+        self._limits: Sequence[Row] = keys.get("constraints", ())
         self._decisions: Sequence[Row] = keys["search-space.decisions"]
         for one in self._decisions:
             is_range = all(isinstance(one.get(end), numbers.Real) for end in ("min", "max"))
@@ -109,6 +116,7 @@ class _Reader:
                 **{f"params_{name}": value for name, value in one.params.items()},
                 **dict(zip(names, one.values or ())),
                 "state": one.state.name,
+                _OPTUNAS_CONSTRAINTS: one.system_attrs.get("constraints"),
             }
             for one in study.get_trials(deepcopy=False)
         }
@@ -139,17 +147,65 @@ class _Reader:
             if (number := _number(value)) is None:
                 raise _Misfit(f"No number for {name}", *[value] * (not _is_empty(value)))
             found[name] = number
+        if _violates(row.get(_OPTUNAS_CONSTRAINTS)) and all(
+            one.get("min", -math.inf) <= found[one["name"]] <= one.get("max", math.inf) for one in self._limits
+        ):
+            raise _Misfit("Infeasible by Optuna's constraints")
         return found
+
+    def doubts(self, results: Any, rows: Sequence[Row]) -> Iterator[str]:
+        """Names what the results had, and the search lacks."""
+        if others := self._other_settings(results, rows):
+            yield (
+                f"results has {others!r:.300}, which the space lacks. If your function sets one of them differently, "
+                "the best result may be one that it cannot give. Then pass only the rows that have its values."
+            )
+        marks = (_OPTUNAS_CONSTRAINTS, "feasible")
+        if not self._limits and any(not _is_empty(row.get(mark)) for row in rows for mark in marks):
+            yield (
+                "results comes from a search with constraints, and this search has none. To keep them, let the "
+                'function return their numbers, and pass them as in constraints={"params": {"max": 1e6}}.'
+            )
+
+    def _other_settings(self, results: Any, rows: Sequence[Row]) -> list[str]:
+        """Without a prefix, a setting looks like a further number. So each column that varies is named."""
+        own = {column for one in self._decisions for column in _columns(one["name"])}
+        if decisions := getattr(results, "_shown", {}).get("decisions") if isinstance(results, list) else None:
+            return list(dict.fromkeys(one["name"] for one in decisions if one["name"] not in own))
+        columns = list(dict.fromkeys(str(column) for row in rows for column in row))
+        if marked := [column for column in columns if column.startswith(_PARAMETERS)]:
+            return [column.partition("_")[2] for column in marked if column not in own]
+        own.update([*_COLUMNS_OF_NAS.split(), _OPTUNAS_CONSTRAINTS], *map(self._numbers, self.wanted))
+        return [one for one in columns if one not in own and len({repr(row.get(one)) for row in rows}) > 1]
 
     def choices(self, row: Row) -> dict[str, Any]:
         chosen: dict[str, Any] = {}
-        for decision in self._decisions:
+        for decision in _conditions_first(self._decisions):
             name = decision["name"]
             if _holds(decision.get("when", {}), chosen):
                 if not any(column in row for column in _columns(name)):
                     raise _Misfit(f"No value for {name}")
                 chosen[name] = _choice(decision, _first(row, _columns(name)))
         return chosen
+
+
+def _conditions_first(decisions: Sequence[Row]) -> Iterator[Row]:
+    """Yields each decision after those that its condition names. nas rejects a cycle."""
+
+    def named(when: Any) -> set[str]:
+        return set(when) if isinstance(when, Mapping) else set().union(*map(named, when))
+
+    waiting = list(decisions)
+    while waiting:
+        names = {one["name"] for one in waiting}
+        yield waiting.pop(next((n for n, one in enumerate(waiting) if not named(one.get("when", {})) & names), 0))
+
+
+def _violates(constraints: Any) -> bool:
+    """Optuna's constraints are violated above 0. A file has them as a text."""
+    if isinstance(constraints, str):
+        constraints = re.findall(r"[-+]?(?:[\d.]+(?:e[-+]?\d+)?|inf)", constraints)
+    return isinstance(constraints, Iterable) and any(float(one) > 0 for one in constraints)
 
 
 def _columns(name: str) -> list[str]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import json
 import math
+import os
 import statistics
 import sys
 from collections.abc import Mapping
@@ -14,8 +15,13 @@ from typing import Any
 _WIDTH = 20
 
 
+def in_notebook() -> bool:
+    ipython = sys.modules.get("IPython")
+    return bool(ipython and hasattr(ipython.get_ipython(), "kernel"))
+
+
 class Progress:
-    """Follows the history of a run. In a notebook, it owns one line of the cell's output."""
+    """Follows the history of a run. In a notebook, it owns a few lines of the cell's output."""
 
     def __init__(self, history: Path, keys: Mapping[str, Any]) -> None:
         self._history = history
@@ -26,9 +32,8 @@ class Progress:
         self._confirmed: dict[str, list[float]] = {}
         self._name, self._sign = "reward", 1
         self._display = None
-        ipython = sys.modules.get("IPython")
-        if ipython and hasattr(ipython.get_ipython(), "kernel"):
-            self._display = ipython.display.display({"text/plain": self.line()}, raw=True, display_id=True)
+        if in_notebook():
+            self._display = sys.modules["IPython"].display.display(self._shown(), raw=True, display_id=True)
 
     @property
     def in_notebook(self) -> bool:
@@ -46,7 +51,7 @@ class Progress:
                 with contextlib.suppress(ValueError, KeyError, TypeError):
                     self._add(json.loads(line))
         if self._display and self._position != before:
-            self._display.update({"text/plain": self.line()}, raw=True)
+            self._display.update(self._shown(), raw=True)
         return self._position != before
 
     def _add(self, trial: Mapping[str, Any]) -> None:
@@ -65,6 +70,12 @@ class Progress:
         rewards.setdefault(str(trial["choices"]), []).append(trial["reward"])
         if trial.get("confirms"):  # earlier results no longer count
             self._rewards = dict(self._confirmed)
+
+    def _shown(self) -> dict[str, str]:
+        lines = [self.line()]
+        if self._rewards:
+            lines.append(f"best choices: {max(self._rewards, key=lambda one: statistics.fmean(self._rewards[one]))}")
+        return {"text/plain": "\n".join([*lines, f"folder: {os.path.relpath(self._history.parent)}"])}
 
     def line(self) -> str:
         count, total = len(self._steps), self._keys.get("budget.evaluations")

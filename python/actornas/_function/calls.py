@@ -66,7 +66,13 @@ class Calls:
     def _call(self, choices: dict[str, Any], out: TextIO, err: TextIO) -> None:
         Current.reported = {}
         _tell("hold" if Current.holds else "read", out, err)
-        result = self._named(self.function(choices))
+        try:
+            result = self._named(self.function(choices))
+        except Exception as error:
+            if not isinstance(error, getattr(sys.modules.get("optuna"), "TrialPruned", ())):
+                raise
+            _tell("prune", out)
+            return
         given = {**Current.reported, **result}
         for name in self._needed & given.keys():
             if isinstance(given[name], str):

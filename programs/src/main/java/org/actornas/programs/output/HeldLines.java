@@ -14,11 +14,12 @@ public final class HeldLines implements Consumer<String> {
   private static final String HOLD = "\0nas:hold";
   private static final String READ = "\0nas:read";
   private static final String RELEASE = "\0nas:release";
+  private static final String PRUNE = "\0nas:prune";
 
   /** Also begins each line that is passed on only for the patterns. */
   static final String MATCH = "\0nas:match";
 
-  public static final List<String> CONTROLS = List.of(LOAD, HOLD, READ, RELEASE, MATCH);
+  public static final List<String> CONTROLS = List.of(LOAD, HOLD, READ, RELEASE, MATCH, PRUNE);
 
   private static final int MOST_CHARACTERS = 4 << 20;
 
@@ -44,7 +45,7 @@ public final class HeldLines implements Consumer<String> {
       while (characters > MOST_CHARACTERS) {
         removeOldest();
       }
-    } else if (!isLoading()) {
+    } else if (!isLoading() && !isPruned()) {
       reader.accept(line);
     }
   }
@@ -52,6 +53,11 @@ public final class HeldLines implements Consumer<String> {
   /** Whether the program has said that its trial has not begun yet. */
   public boolean isLoading() {
     return control.equals(LOAD);
+  }
+
+  /** Whether the program has given its trial up. */
+  public boolean isPruned() {
+    return control.equals(PRUNE);
   }
 
   private String removeOldest() {
