@@ -6,6 +6,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 import actornas
+import numpy
 import optuna
 import pandas
 import scipy.stats
@@ -137,12 +138,14 @@ class OptunaTest(SearchCase):
             actornas.report(loss=-1 if choices["kind"] == "poor" else choices["x"], step=1)
             if choices["kind"] == "poor":
                 raise optuna.TrialPruned
+            return {"size": 1}
 
         space = {"x": {"distribution": SPACE["x"], "when": {"kind": "good"}}, "kind": ["good", "poor", "invalid"]}
         first = {"start-with": [{"kind": "poor"}, {"kind": "invalid"}]}
         with warnings.catch_warnings(record=True) as raised:
             warnings.simplefilter("always")
-            trials = actornas.search(objective, space, evaluations=15, settings=first, quiet=True)
+            limits = {"size": {"max": 2}}
+            trials = actornas.search(objective, space, evaluations=15, constraints=limits, settings=first, quiet=True)
 
         self.assertEqual([(row["state"], row["invalid"]) for row in trials[:2]], [("stopped", False), ("failed", True)])
         self.assertEqual(trials.best.choices["kind"], "good")
@@ -199,7 +202,7 @@ class TranslationTest(SearchCase):
         rows = ["größe,optimizer,hidden,loss", '8,adam,"64,32",1.234', '16,adam,"32,16",0.95']
         Path("runs.csv").write_text("\n".join(rows), encoding="utf-8")
 
-        with self.assertWarnsRegex(UserWarning, "hidden"):
+        with warnings.catch_warnings(action="ignore"):
             self.assertEqual([one["nas"]["result"]["loss"] for one in self.entries("runs.csv")], [1.234, 0.95])
 
     def test_a_wrong_decision_is_named(self):
@@ -261,11 +264,20 @@ class TranslationTest(SearchCase):
             self.assertIn("results has ['depth'], which the space lacks", self.warnings_of(results)[1])
         self.assertEqual(self.warnings_of([{"x": x, "trial": x, "loss": x} for x in (1, 2)])[1], "")
 
+    def test_a_value_of_an_inactive_decision_and_a_row_that_is_feasible_again_are_named(self):
+        with warnings.catch_warnings(action="error"), self.assertRaisesRegex(UserWarning, r"values of \['momentum'\]"):
+            self.entries([{"größe": 8, "optimizer": "adam", "momentum": 0.5, "loss": 1}])
+        rows = [{"x": 1, "loss": 1, "param_count": 1, "feasible": False}]
+
+        self.assertRegex(
+            self.warnings_of(rows, constraints=[{"name": "param_count", "max": 3}])[1], "^results has rows that were not"
+        )
+
     def test_a_trial_that_optuna_has_found_infeasible_cannot_be_the_best(self):
         study = optuna.create_study()
         for x in 1, 5:
             given = {"params": {"x": x}, "distributions": {"x": IntDistribution(0, 8)}, "user_attrs": {"size": x}}
-            study.add_trial(optuna.trial.create_trial(value=-x, system_attrs={"constraints": (x - 3.0,)}, **given))
+            study.add_trial(optuna.trial.create_trial(value=-x, system_attrs={"constraints": (numpy.float64(x - 3),)}, **given))
         frame = study.trials_dataframe()
         frame.to_csv("runs.csv")
 

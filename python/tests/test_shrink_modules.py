@@ -208,7 +208,7 @@ class TransformersTest(ModuleCase):
         prepared = prepare(*gemma(), bounds=[0.1])
 
         self.assertIsNone(prepared.obstacle)
-        self.assertRegex(prepared.change_on_reload, "does not save model.embed_tokens.embed_scale.* has a share of 0")
+        self.assertRegex(prepared.change_on_reload, "does not save model.embed_tokens.embed_scale. With flops=0")
 
     def test_a_table_that_is_not_saved_does_not_train(self):
         network = Network(prepare(*marian()).job.space.elastic.program)
@@ -277,6 +277,17 @@ class ModesTest(ModuleCase):
             layers = nn.Linear(8, 16), StochasticDepth(rate, "row"), nn.Dropout(), nn.Linear(16, 3)
 
             self.assertEqual(custom(lambda x, *layers: nn.Sequential(*layers)(x), *layers).distinctions, [])
+
+    def test_a_forward_that_is_rarely_random_and_has_another_loss_in_training_mode_is_named(self):
+        class Dropping(nn.Sequential):
+            def forward(self, x):
+                logits = 9 * super().forward(x)
+                return logits * torch.empty_like(logits).bernoulli_(0.9999) if self.training else logits.softmax(1)
+
+        torch.manual_seed(0)
+        warnings.simplefilter("error", UserWarning)
+        with self.assertRaisesRegex(UserWarning, "The forward of Dropping is random"):
+            prepare(Dropping(nn.Linear(8, 16), nn.Linear(16, 3)), classify, self.DATA)
 
 
 class EarlyTrialTest(unittest.TestCase):

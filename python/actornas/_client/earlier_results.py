@@ -22,6 +22,7 @@ _NAMED_ROWS, _NAMED_REASONS = 5, 8
 _INCOMPLETE = ("pruned", "fail", "running", "waiting", "stopped", "failed")
 _PARAMETERS = ("params_", "param_")
 _OPTUNAS_CONSTRAINTS = "system_attrs_constraints"
+_INDICES = ("", "Unnamed: 0")
 _COLUMNS_OF_NAS = "trial state feasible pareto started duration_seconds worker failure confirms invalid code"
 
 
@@ -72,6 +73,8 @@ class _Reader:
         self.goals = [one.get("goal", "min") for one in objectives]
         self.wanted = list(dict.fromkeys(str(one["name"]) for one in [*objectives, *keys.get("constraints", ())]))
         self._limits: Sequence[Row] = keys.get("constraints", ())
+        self._inactive: set[str] = set()
+        self._readmitted = False
         self._decisions: Sequence[Row] = keys["search-space.decisions"]
         for one in self._decisions:
             is_range = all(isinstance(one.get(end), numbers.Real) for end in ("min", "max"))
@@ -147,11 +150,13 @@ class _Reader:
             if (number := _number(value)) is None:
                 raise _Misfit(f"No number for {name}", *[value] * (not _is_empty(value)))
             found[name] = number
-        if _violates(row.get(_OPTUNAS_CONSTRAINTS)) and all(
-            one.get("min", -math.inf) <= found[one["name"]] <= one.get("max", math.inf) for one in self._limits
-        ):
+        if _violates(row.get(_OPTUNAS_CONSTRAINTS)) and self._accepts(found):
             raise _Misfit("Infeasible by Optuna's constraints")
+        self._readmitted |= str(row.get("feasible")).lower() == "false" and self._accepts(found)
         return found
+
+    def _accepts(self, numbers: Mapping[str, float]) -> bool:
+        return all(one.get("min", -math.inf) <= numbers[one["name"]] <= one.get("max", math.inf) for one in self._limits)
 
     def doubts(self, results: Any, rows: Sequence[Row]) -> Iterator[str]:
         """Names what the results had, and the search lacks."""
@@ -160,6 +165,13 @@ class _Reader:
                 f"results has {others!r:.300}, which the space lacks. If your function sets one of them differently, "
                 "the best result may be one that it cannot give. Then pass only the rows that have its values."
             )
+        if self._inactive:
+            yield (
+                f"results has values of {sorted(self._inactive)} in rows where the space has no such decision. If they "
+                "have mattered, the best result may be one that your function cannot give. Then leave these rows out."
+            )
+        if self._limits and self._readmitted:
+            yield "results has rows that were not feasible, but meet these constraints. One of them may be the best."
         marks = (_OPTUNAS_CONSTRAINTS, "feasible")
         if not self._limits and any(not _is_empty(row.get(mark)) for row in rows for mark in marks):
             yield (
@@ -173,9 +185,11 @@ class _Reader:
         if decisions := getattr(results, "_shown", {}).get("decisions") if isinstance(results, list) else None:
             return list(dict.fromkeys(one["name"] for one in decisions if one["name"] not in own))
         columns = list(dict.fromkeys(str(column) for row in rows for column in row))
-        if marked := [column for column in columns if column.startswith(_PARAMETERS)]:
+        marked = [column for column in columns if column.startswith(_PARAMETERS)]
+        has_marks = not own.isdisjoint(marked)
+        own.update([*_COLUMNS_OF_NAS.split(), _OPTUNAS_CONSTRAINTS, *_INDICES], *map(self._numbers, self.wanted))
+        if has_marks:
             return [column.partition("_")[2] for column in marked if column not in own]
-        own.update([*_COLUMNS_OF_NAS.split(), _OPTUNAS_CONSTRAINTS], *map(self._numbers, self.wanted))
         return [one for one in columns if one not in own and len({repr(row.get(one)) for row in rows}) > 1]
 
     def choices(self, row: Row) -> dict[str, Any]:
@@ -186,6 +200,8 @@ class _Reader:
                 if not any(column in row for column in _columns(name)):
                     raise _Misfit(f"No value for {name}")
                 chosen[name] = _choice(decision, _first(row, _columns(name)))
+        names = {one["name"] for one in self._decisions} - chosen.keys()
+        self._inactive.update(name for name in names if not _is_empty(_first(row, _columns(name))))
         return chosen
 
 
@@ -204,7 +220,7 @@ def _conditions_first(decisions: Sequence[Row]) -> Iterator[Row]:
 def _violates(constraints: Any) -> bool:
     """Optuna's constraints are violated above 0. A file has them as a text."""
     if isinstance(constraints, str):
-        constraints = re.findall(r"[-+]?(?:[\d.]+(?:e[-+]?\d+)?|inf)", constraints)
+        constraints = re.findall(r"(?<![\w.])-?(?:\d+\.?\d*(?:e[-+]?\d+)?|inf)", constraints)
     return isinstance(constraints, Iterable) and any(float(one) > 0 for one in constraints)
 
 

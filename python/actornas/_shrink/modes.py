@@ -16,6 +16,8 @@ from .._supernet.recipe import as_number
 from .copies import own_generators, working_copy
 
 _ROUNDING = 1e-4
+# Rare stochastic depth scales its branch, which changes a loss by less than this share.
+_CLEAR = 0.1
 
 
 def training_classes(model: Any, loss: Callable[[Any], Any], device: Any, mode: str | None) -> frozenset[type]:
@@ -49,7 +51,8 @@ def training_classes(model: Any, loss: Callable[[Any], Any], device: Any, mode: 
     if mode == "eval":
         return frozenset()
     # The training mode of PyTorch's own layers adds only dropout and the statistics of a batch.
-    classes = frozenset(type(one) for one in model.modules() if _is_users(one))
+    classes = own = frozenset(type(one) for one in model.modules() if _is_users(one))
+    has_changed = False
     evaluated, trained = losses(frozenset()), losses(classes)
     if is_unsteady(trained):  # as with stochastic depth
         classes = frozenset(one for one in classes if not is_unsteady(losses(frozenset([one]))))
@@ -57,11 +60,12 @@ def training_classes(model: Any, loss: Callable[[Any], Any], device: Any, mode: 
     # At a low rate, two calls often drop nothing. They still draw random numbers.
     if (usual := draws(frozenset())) is not None and draws(classes) not in (None, usual):
         classes = frozenset(one for one in classes if draws(frozenset([one])) in (None, usual))
-        trained = losses(classes)
-    if mode == "train" and _is_users(model) and type(model) not in classes:
+        before, trained = trained, losses(classes)
+        has_changed = isinstance(before, list) and isinstance(trained, list) and _differ(before[0], trained[0], _CLEAR)
+    if has_changed or (mode == "train" and _is_users(model) and type(model) not in classes):
         warn(
-            f"{type(model).__name__}.forward is random in training mode, so shrink runs it in evaluation mode. "
-            "If loss needs training mode, move the random part into a module of its own."
+            f"The forward of {', '.join(sorted(one.__name__ for one in own - classes))} is random in training mode, so "
+            "shrink runs it in evaluation mode. If loss needs training mode, give the random part a module of its own."
         )
     if isinstance(trained, Exception):
         if mode == "train":
@@ -90,5 +94,5 @@ def _is_users(module: Any) -> bool:
     return not type(module).forward.__module__.startswith("torch.") and not hasattr(module, "running_mean")
 
 
-def _differ(one: float, other: float) -> bool:
-    return not math.isclose(one, other, rel_tol=_ROUNDING, abs_tol=1e-7) and not (math.isnan(one) and math.isnan(other))
+def _differ(one: float, other: float, share: float = _ROUNDING) -> bool:
+    return not math.isclose(one, other, rel_tol=share, abs_tol=1e-7) and not (math.isnan(one) and math.isnan(other))

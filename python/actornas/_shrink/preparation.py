@@ -56,6 +56,8 @@ _PROBE_STEPS = 25
 _RATES = [1e-5, 3e-5, 1e-4, 3e-4, 1e-3, 3e-3, 1e-2, 3e-2]
 # Measured times vary, so a yardstick aims below its bound.
 _LATENCY_MARGIN = 0.93
+# A space suits a bound if its smallest model has at most this share of it. Otherwise hardly a layer would be left.
+_ROOM = 0.75
 
 
 @dataclasses.dataclass(frozen=True)
@@ -136,7 +138,8 @@ class Preparation:
         elastic.keep([name for name in elastic.program.tensors if self._is_kept(name)])
         important = self._batches("train", range(_IMPORTANCE_BATCHES))
         orders = channel_sorting.orders(elastic, task.loss, important, examples[0])
-        self._space, blueprint = self._restricted(self._free_space(elastic, measure), calls[3].each(torch.Tensor.cpu))
+        free, call = self._free_space(elastic, measure), calls[3].each(torch.Tensor.cpu)
+        self._space, blueprint = self._restricted(free, call, measure == "latency")
         elastic = self._space.elastic
         elastic.program = elastic.reordered({group: orders[group] for group in elastic.groups})
         channel_sorting.require_same(elastic, examples[:1])
@@ -205,7 +208,7 @@ class Preparation:
                 elastic.leave_whole(group, "multiple_of")
         return space
 
-    def _restricted(self, free: Space, call: Call) -> tuple[Space, Blueprint | None]:
+    def _restricted(self, free: Space, call: Call, is_timed: bool) -> tuple[Space, Blueprint | None]:
         """Returns the space of the user's own modules if they can meet the bounds, and otherwise that of graphs."""
         self.obstacle: str | None = None
         self.change_on_reload: str | None = None
@@ -231,10 +234,11 @@ class Preparation:
         if change and self._wishes.reloads:
             safe = expressible.restrict(free, subject, reloads=True)
             if not isinstance(safe, str) and not safe[2]:
-                if least(safe[0]) <= bound and least(safe[0]) < 1:
+                if least(safe[0]) <= _ROOM * bound and not is_timed:
                     self.distinctions.append("reloads")
                     return safe[:2]
-                change += f". The smallest model that it loads unchanged has a share of {least(safe[0]):.3g}"
+                if least(safe[0]) < _ROOM:
+                    change += f". With {free.measure}={least(safe[0]) / _ROOM + 0.005:.2f} or more, it would not"
         self.change_on_reload = change
         return space, blueprint
 

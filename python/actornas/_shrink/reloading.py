@@ -31,7 +31,7 @@ def difference(module: Any, call: Call, as_traced: Callable[[Any], Any]) -> str 
     try:
         with tempfile.TemporaryDirectory(prefix="actornas-") as folder, _silence():
             copy_of(module).save_pretrained(folder)  # it changes the config
-            loaded = type(module).from_pretrained(folder)
+            loaded = type(module).from_pretrained(folder, attn_implementation=module.config._attn_implementation)
             if agree(outputs(as_traced(loaded), call), outputs(as_traced(module), call)):
                 return None
             ours, theirs = _tensors(module), _tensors(loaded)

@@ -22,7 +22,7 @@ class MemoryEstimateTest {
 
   @Test
   void the_estimate_for_the_demo_is_close_to_the_measured_memory() throws Exception {
-    // docs/benchmarks.md: the peak RSS is about 800 MiB
+    // benchmarks/run --only step: the peak RSS is about 800 MiB
     assertThat(MemoryEstimate.bytes(settings("demo"), 2000, 1_700_000) / MIB)
         .isCloseTo(800, within(160.0));
   }

@@ -79,6 +79,11 @@ public final class MetricAccumulator {
     }
   }
 
+  /** The result so far, which needs only the first objective; empty without a step. */
+  synchronized Optional<Report> lastStep() {
+    return hasSteps ? Optional.of(report(counted(), List.of())) : Optional.empty();
+  }
+
   synchronized void finishStep() {
     if (isPending) {
       isPending = false;

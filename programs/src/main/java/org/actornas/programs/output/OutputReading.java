@@ -1,5 +1,6 @@
 package org.actornas.programs.output;
 
+import java.util.stream.Stream;
 import org.actornas.programs.trial.EvaluationMethod.StepListener;
 import org.actornas.programs.trial.Scoring;
 import org.actornas.protocol.work.Report;
@@ -34,6 +35,18 @@ public record OutputReading(PrintedResult stdout, PrintedResult stderr) {
           }
         };
     return new OutputReading(stdout, new PrintedResult(scoring, logged, steps));
+  }
+
+  /**
+   * Returns the result of a trial that its program has given up, like one that is stopped early.
+   */
+  public Report pruned() {
+    return Stream.concat(Stream.of(result()), stdout.tally().lastStep().stream())
+        .filter(report -> !report.hasFailed())
+        .findFirst()
+        .map(Report::asLast)
+        .orElse(
+            Report.failed("The program has pruned the trial before it had a result.").asInvalid());
   }
 
   /** Returns the result after the last line. */

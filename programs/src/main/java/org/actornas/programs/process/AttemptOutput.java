@@ -101,10 +101,7 @@ public final class AttemptOutput {
   /** Returns the result of a program that has ended the attempt by itself. */
   public Report result(int exitCode, OutputReading reading, Launch launch) {
     if (exitCode == 0 && printed.isPruned()) {
-      Report last = reading.result();
-      return last.hasFailed()
-          ? Report.failed("The program has pruned the trial before it had a result.").asInvalid()
-          : last.asLast();
+      return reading.pruned();
     }
     Report result =
         exitCode == 0
