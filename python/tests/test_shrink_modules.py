@@ -210,6 +210,14 @@ class TransformersTest(ModuleCase):
         self.assertIsNone(prepared.obstacle)
         self.assertRegex(prepared.change_on_reload, "does not save model.embed_tokens.embed_scale. With flops=0")
 
+    def test_a_translator_without_cross_attention_has_lost_an_input(self):
+        model, loss, data = marian()
+        elastic = prepare(model, loss, data | {"labels": data["labels"].flip(0)}, basic=True).job.space.elastic
+
+        lost = [name for name in elastic.blocks if elastic.loses_input(frozenset([name]))]
+
+        self.assertEqual(lost, ["model.decoder.layers.0.encoder_attn"])
+
     def test_a_table_that_is_not_saved_does_not_train(self):
         network = Network(prepare(*marian()).job.space.elastic.program)
 

@@ -252,6 +252,17 @@ class Elastic:
             self._used[skipped] = needed(*self._without(self._blocks[name] for name in skipped))[1]
         return self._used[skipped]
 
+    def loses_input(self, skipped: frozenset[str]) -> bool:
+        """Whether the first output depends on fewer inputs without some blocks, such as those of cross-attention."""
+
+        def inputs(blocks: Iterable[str]) -> set[str]:
+            steps, outputs = self._without(self._blocks[name] for name in blocks if name in self._blocks)
+            # A size says nothing about an input's values.
+            steps = [step for step in steps if step.kind != "sym_size"]
+            return needed(steps, outputs[:1])[1] & set(self.program.inputs)
+
+        return inputs(skipped) != inputs(())
+
     def groups_in(self, skipped: frozenset[str]) -> list[str]:
         """Returns the groups that remain without some blocks."""
         used = self.used(skipped)

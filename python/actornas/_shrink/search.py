@@ -96,6 +96,7 @@ class Shrinking:
         warn(
             f"load() will return a graph and no {type(self._prepared.pristine).__name__}, because {reason}. "
             "A graph has no training mode and no other methods, and takes only the arguments that loss passes."
+            + " So it lacks generate and save_pretrained." * is_pretrained(self._prepared.pristine)
         )
 
     def _say(self, text: str) -> None:
@@ -300,6 +301,8 @@ class Shrinking:
 
     def _doubts(self, model: SmallerModel, early_loss: float | None) -> Iterator[str]:
         numbers = model.numbers
+        if self._elastic.loses_input(frozenset(model.skipped)):
+            yield f"ignores one of its inputs, because it skips {model.skipped}. Name one of these blocks in keep."
         if self._job.timed and numbers["latency_share"] > 1.05 * model.bound:
             yield f"takes {numbers['latency_share']:.0%} of the time when it is measured again. Was the machine busy?"
         elif numbers["latency_share"] > 1.2:

@@ -67,7 +67,7 @@ public final class ProgramEngine implements Engine {
       Report result = program.run(evaluation, choices, rungs);
       if (result.hasFailed()) {
         LogEvent.EVALUATION_FAILED.log(LOG, evaluation, result.failure(), choices);
-      } else {
+      } else if (!result.stopped()) { // a trial that prunes itself shows nothing about the steps
         watch.ignoredLoss(result).ifPresent(rungs::doubted);
         watch
             .succeeded(result)
