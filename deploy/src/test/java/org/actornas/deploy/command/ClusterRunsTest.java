@@ -174,7 +174,8 @@ class ClusterRunsTest {
   @Test
   void the_files_of_the_best_the_front_or_any_trial_are_fetched() throws IOException {
     Files.writeString(
-        runs.resolve("tuned/evaluations/1/left-on-node.txt"), "Too large.\nbig.bin\n");
+        runs.resolve("tuned/evaluations/1/left-on-node.txt"),
+        "Above evaluation.max-files.\nbig.bin\n");
 
     assertThat(remote("fetch", "tuned", "--out=" + home.resolve("best")).out())
         .contains("best/trial");
@@ -183,7 +184,7 @@ class ClusterRunsTest {
         .isZero();
     assertThat(home.resolve("front").toFile().list()).containsOnly("0", "1", "2", "pareto.csv");
     assertThat(remote("fetch", "tuned", "--trial=1", "--out=" + home.resolve("one")).err())
-        .contains("warning", "Too large.", "big.bin");
+        .contains("warning", "evaluation.max-files", "big.bin");
     assertThat(home.resolve("one/model"))
         .hasSameBinaryContentAs(runs.resolve("tuned/evaluations/1/model"));
   }
