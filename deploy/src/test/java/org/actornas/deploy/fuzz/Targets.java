@@ -325,7 +325,10 @@ final class Targets {
         "a search's checkpoint",
         samples,
         Set.of(
-            DamagedFileException.class, UnfitFilesException.class, Identity.ChangedException.class),
+            DamagedFileException.class,
+            UnfitFilesException.class,
+            Identity.ChangedException.class,
+            Identity.OtherTextException.class),
         (kind, bytes) -> {
           String hash = hash(bytes);
           Path part = checkpoints.resolve(hash + ".bin");
