@@ -82,10 +82,12 @@ final class GpuOneStageProcess {
             trainer.train(
                 TrainingListener.NONE, null, () -> trainer.progress().steps().taken() >= until);
           };
+      // The later rounds may include the validation after an epoch.
+      double before = GpuHostProcess.counter("launches");
       for (int i = 0; i < WARM_UPS; i++) {
         train.run();
       }
-      double launches = GpuHostProcess.counter("launches");
+      double launches = (GpuHostProcess.counter("launches") - before) / WARM_UPS / STEPS;
       Rounds times =
           Rounds.time(ROUNDS, List.of(new Rounds.Timed("steps", () -> Rounds.seconds(train))));
       long tokens = STEPS * settings.sizes().tokens();
@@ -93,7 +95,7 @@ final class GpuOneStageProcess {
               "The recipe one-stage on a stand-in for CUDA",
               "%s, %d streams".formatted(model, settings.sizes().batch()))
           .with("parameters", (double) trainer.shape().parameters())
-          .with("launches", (GpuHostProcess.counter("launches") - launches) / ROUNDS / STEPS)
+          .with("launches", launches)
           .with("estimated launches", StepCost.launches(trainer.shape(), settings.sizes().steps()))
           .with("tokens/s", Arrays.stream(times.seconds()[0]).map(time -> tokens / time).toArray());
     }
