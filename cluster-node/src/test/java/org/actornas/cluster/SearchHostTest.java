@@ -170,7 +170,7 @@ class SearchHostTest {
 
     host.tell(new HostProtocol.Prioritize("run", 2, answers.ref()));
     Awaitility.await().atMost(PATIENCE).until(() -> stages(host).contains("first queued"));
-    assertThat(SearchBook.stage(runs.resolve("first"))).contains(SearchStage.QUEUED);
+    awaitSaved("first", SearchStage.QUEUED);
 
     kit.stop(host, PATIENCE);
     ActorRef<HostProtocol> next = host();
@@ -187,7 +187,14 @@ class SearchHostTest {
             Optional.empty(),
             kit.<NodeProtocol>createTestProbe().ref()));
     assertThat(overview(next).searches().get(0).waiting()).isFalse();
-    assertThat(SearchBook.stage(runs.resolve("first"))).contains(SearchStage.RUNNING);
+    awaitSaved("first", SearchStage.RUNNING);
+  }
+
+  /** The host answers while it saves whose turn it is. */
+  private void awaitSaved(String run, SearchStage stage) {
+    Awaitility.await()
+        .atMost(PATIENCE)
+        .untilAsserted(() -> assertThat(SearchBook.stage(runs.resolve(run))).contains(stage));
   }
 
   @Test
