@@ -258,9 +258,9 @@ class TranslationTest(SearchCase):
     def test_a_setting_that_the_space_lacks_is_named(self):
         study = optuna.create_study()
         study.optimize(lambda trial: trial.suggest_int("x", 0, 8) + trial.suggest_int("depth", 1, 1), 2)
-        rows = [{"x": 1, "depth": 1, "data": "a", "loss": 1}, {"x": 2, "depth": 2, "data": "a", "loss": 2}]
+        rows = [{"x": 1, "depth": 1, "remark": "", "loss": 1}, {"x": 2, "depth": 2, "remark": None, "loss": 2}]
 
-        for results in study, study.trials_dataframe(), rows:
+        for results in study, study.trials_dataframe(), rows, rows[:1]:
             self.assertIn("results has ['depth'], which the space lacks", self.warnings_of(results)[1])
         self.assertEqual(self.warnings_of([{"x": x, "trial": x, "loss": x} for x in (1, 2)])[1], "")
 

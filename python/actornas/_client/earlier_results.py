@@ -180,7 +180,7 @@ class _Reader:
             )
 
     def _other_settings(self, results: Any, rows: Sequence[Row]) -> list[str]:
-        """Without a prefix, a setting looks like a further number. So each column that varies is named."""
+        """Without a prefix, a setting looks like a further number. So each other column with a value is named."""
         own = {column for one in self._decisions for column in _columns(one["name"])}
         if decisions := getattr(results, "_shown", {}).get("decisions") if isinstance(results, list) else None:
             return list(dict.fromkeys(one["name"] for one in decisions if one["name"] not in own))
@@ -190,7 +190,7 @@ class _Reader:
         own.update([*_COLUMNS_OF_NAS.split(), _OPTUNAS_CONSTRAINTS, *_INDICES], *map(self._numbers, self.wanted))
         if has_marks:
             return [column.partition("_")[2] for column in marked if column not in own]
-        return [one for one in columns if one not in own and len({repr(row.get(one)) for row in rows}) > 1]
+        return [one for one in columns if one not in own and not all(_is_empty(row.get(one)) for row in rows)]
 
     def choices(self, row: Row) -> dict[str, Any]:
         chosen: dict[str, Any] = {}
