@@ -256,7 +256,8 @@ class Shrinking:
             }
             for module, seconds in zip(modules, export.latencies(modules, call, _LATENCY_ROUNDS))
         ]
-        models, notes = [], [f"FLOPs are per row. Latency is for {prepared.timed_rows} rows on {prepared.device}."]
+        timed = f"{prepared.timed_rows} row{'s' * (prepared.timed_rows != 1)}"
+        models, notes = [], [f"FLOPs are per row. Latency is for {timed} on {prepared.device}."]
         for bound, winner, path, cost, build in zip(self._bounds, winners, paths, costs[1:], builders):
             numbers = with_shares({**winner["numbers"], **cost}, costs[0])
             models.append(SmallerModel(bound, path, winner.get("name") or "searched", numbers, read))
