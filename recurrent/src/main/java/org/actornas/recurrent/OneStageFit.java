@@ -67,9 +67,13 @@ final class OneStageFit {
   private final StepCost cost;
   private final Duration time;
   private final int mostPasses;
-  private ScratchSettings.Sizes minibatch;
+  private final ScratchSettings.Sizes minibatch;
 
-  OneStageFit(TextFit.Keys keys, TextSurvey text, boolean fitsVocabulary, int workers) {
+  /** How many of the recipe's usual minibatches make one of this fit. */
+  private final int times;
+
+  private OneStageFit(
+      TextFit.Keys keys, TextSurvey text, boolean fitsVocabulary, int workers, int times) {
     this.keys = keys;
     this.text = text;
     this.given = keys.problem();
@@ -77,17 +81,40 @@ final class OneStageFit {
     this.fitsVocabulary = fitsVocabulary;
     this.workers = workers;
     this.cost = given.recipe().stepCost();
-    this.minibatch = training.sizes();
+    this.times = times;
+    this.minibatch = training.sizes().withBatch(times * training.sizes().batch());
     this.mostPasses =
         keys.isDefault(SCRATCH + "epochs") ? MOST_PASSES : training.limits().maxEpochs();
     this.time = given.schedule().budget().time();
+  }
+
+  /** For GPUs, takes the largest minibatch that the text and the time allow. */
+  static OneStageFit of(TextFit.Keys keys, TextSurvey text, boolean fitsVocabulary, int workers) {
+    var usual = new OneStageFit(keys, text, fitsVocabulary, workers, 1);
+    if (usual.cost != StepCost.GPU || !keys.isDefault(SCRATCH + "batch-size")) {
+      return usual;
+    }
+    return IntStream.iterate(
+            MOST_STREAMS / usual.minibatch.batch(), times -> times > 1, times -> times / 2)
+        .mapToObj(times -> new OneStageFit(keys, text, fitsVocabulary, workers, times))
+        .filter(OneStageFit::fillsMinibatches)
+        .findFirst()
+        .orElse(usual);
+  }
+
+  private boolean fillsMinibatches() {
+    CellShape model = choose();
+    return trained(model) / minibatch.tokens() >= FEWEST_STEPS
+        && TextRules.streams(tokens(model), minibatch.batch()) == minibatch.batch();
   }
 
   /** Sets the widths, the vocabulary and the lengths of the phases. Returns the default model. */
   CellShape apply() {
     if (cost == StepCost.GPU) {
       keys.set("nas.finals.average-gradients", false);
-      fitMinibatch();
+    }
+    if (times > 1) {
+      setMinibatch();
     }
     CellShape model = choose();
     if (training.sizing().bound().isEmpty()) {
@@ -110,22 +137,8 @@ final class OneStageFit {
     return model;
   }
 
-  /** Takes the largest minibatch that the text and the time allow, at a rate that suits it. */
-  private void fitMinibatch() {
-    int usual = minibatch.batch();
-    int times = keys.isDefault(SCRATCH + "batch-size") ? MOST_STREAMS / usual : 1;
-    for (; times > 1; times /= 2) {
-      minibatch = training.sizes().withBatch(times * usual);
-      CellShape model = choose();
-      if (trained(model) / minibatch.tokens() >= FEWEST_STEPS
-          && TextRules.streams(tokens(model), minibatch.batch()) == minibatch.batch()) {
-        break;
-      }
-    }
-    minibatch = training.sizes().withBatch(times * usual);
-    if (times == 1) {
-      return;
-    }
+  /** Sets the larger minibatch, with the rate and the evaluations that suit it. */
+  private void setMinibatch() {
     keys.set(SCRATCH + "batch-size", minibatch.batch());
     if (training.method() instanceof AdamWMethod) {
       keys.set(
@@ -133,8 +146,7 @@ final class OneStageFit {
           TextRules.rounded(training.descent().learningRate() * Share.rateFactor(times)));
     }
     int most = text.facts().validTokens() / TOKENS_PER_EVALUATED;
-    IntUnaryOperator more =
-        streams -> Math.max(streams, Math.min(most, streams * minibatch.batch() / usual));
+    IntUnaryOperator more = streams -> Math.max(streams, Math.min(most, streams * times));
     keys.set("nas.evaluation.batch-size", more.applyAsInt(given.validation().batch()));
     keys.set("nas.evaluation.split-streams", more.applyAsInt(given.validation().splitStreams()));
   }

@@ -175,7 +175,7 @@ public final class TextFit {
   }
 
   private String fitOneStage(TextSurvey text, Workers workers) {
-    OneStageFit fit = new OneStageFit(keys, text, fitsVocabulary, workers.count());
+    OneStageFit fit = OneStageFit.of(keys, text, fitsVocabulary, workers.count());
     CellShape model = fit.apply();
     TextRules rules = fit.rules(model);
     int parameters = (int) TextRules.rounded((double) model.parameters());

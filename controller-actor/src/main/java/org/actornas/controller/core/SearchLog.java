@@ -15,7 +15,6 @@ import org.actornas.controller.schedule.ScheduleLog;
 import org.actornas.controller.schedule.SearchProgress;
 import org.actornas.controller.schedule.SearchSchedule;
 import org.actornas.controller.task.StaleStep;
-import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.status.Standing;
@@ -42,7 +41,6 @@ import org.slf4j.Logger;
 public final class SearchLog {
   private final Supplier<Logger> logger;
   private final Optional<ModelNames> names;
-  private final Optional<SearchSpace> space;
   private final Optional<Favourite.Tally> ofEpoch;
 
   /**
@@ -53,8 +51,7 @@ public final class SearchLog {
   public SearchLog(Supplier<Logger> logger, Optional<ModelNames> names) {
     this.logger = logger;
     this.names = names;
-    this.space = names.map(ModelNames::space);
-    this.ofEpoch = space.map(Favourite.Tally::new);
+    this.ofEpoch = names.map(ModelNames::space).map(Favourite.Tally::new);
   }
 
   private void log(LogEvent event, Object... values) {
@@ -161,17 +158,16 @@ public final class SearchLog {
         trial.origin().worker(),
         known(objective.name(), trial.result().number(objective.name())),
         trial.reward(),
-        space.filter(any -> !objective.ofPaper()).map(all -> all.json(trial.architecture())));
+        objective.ofPaper() ? Optional.empty() : choices(trial));
   }
 
   void bestImproved(Trial best, Objectives objectives) {
     Objectives shown = ShownObjectives.of(objectives, List.of(best));
-    log(
-        LogEvent.BEST_IMPROVED,
-        best.step(),
-        shown.main().name(),
-        shown.of(best),
-        space.map(all -> all.json(best.architecture())));
+    log(LogEvent.BEST_IMPROVED, best.step(), shown.main().name(), shown.of(best), choices(best));
+  }
+
+  private Optional<String> choices(Trial trial) {
+    return names.map(all -> all.space().json(trial.architecture()));
   }
 
   void numberRead(Trial trial, Remarks.NamedText quote) {

@@ -30,7 +30,6 @@ import picocli.CommandLine.Spec;
     description =
         "Download the result of a search from a cluster: its folder best/, and the files that the best trial wrote.")
 final class FetchCommand implements Callable<Integer> {
-
   private static final int MOST_LEFT_LINES = 10;
 
   @Spec private CommandSpec spec = CommandSpec.create();

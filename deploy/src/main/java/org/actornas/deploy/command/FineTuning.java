@@ -128,13 +128,13 @@ record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus, TextFile
 
   /** A short text cannot fill the large minibatch that a search has chosen for GPUs. */
   private static ResolvedConfig withMinibatch(ResolvedConfig config, Corpus corpus) {
-    ScratchSettings training = config.settings().scratch();
-    int before = training.sizes().batch();
-    int batch = TextRules.streams(corpus.tokens(Split.TRAIN).length, before);
     if (config.settings().recipe().stepCost() != StepCost.GPU
         || isGiven(config, SCRATCH + "batch-size")) {
       return config;
     }
+    ScratchSettings training = config.settings().scratch();
+    int before = training.sizes().batch();
+    int batch = TextRules.streams(corpus.tokens(Split.TRAIN).length, before);
     ResolvedConfig smaller = config.with(SCRATCH + "batch-size", batch);
     return withChoices(smaller, training.slowed((float) (1 / Share.rateFactor(before / batch))));
   }

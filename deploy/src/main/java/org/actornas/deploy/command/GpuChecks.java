@@ -78,7 +78,6 @@ final class GpuChecks {
 
   static Check step(String name, Precision precision, ProbeStep found, ProbeStep cpu) {
     double error = found.gradientError(cpu);
-
     double factor = precision == Precision.BFLOAT16 ? BFLOAT16_FACTOR : 1;
     String results =
         String.format(

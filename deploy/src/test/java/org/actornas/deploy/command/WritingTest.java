@@ -281,6 +281,30 @@ class WritingTest {
   }
 
   @Test
+  void a_short_text_gets_a_smaller_minibatch_than_that_of_a_gpu(@TempDir Path folder)
+      throws Exception {
+    Path text = Files.writeString(folder.resolve("long.txt"), story(7, 3000, "saw", "\n"));
+    Path sequel = Files.writeString(folder.resolve("sequel.txt"), story(8, 1000, "saw", "\n"));
+    nas(
+        "train",
+        "--architecture=lstm",
+        "--text",
+        text,
+        "--out",
+        folder,
+        "--run-id=wide",
+        "--epochs=1",
+        "--recipe=one-stage",
+        "--set=search.assumed-device=gpu",
+        "--set=from-scratch.hidden-size=16",
+        "--set=from-scratch.batch-size=128");
+
+    nas("train", folder.resolve("wide"), "--text", sequel, "--run-id=narrow", "--epochs=1");
+
+    assertThat(GivenRun.settings(folder.resolve("narrow")).scratch().sizes().batch()).isEqualTo(32);
+  }
+
+  @Test
   void a_time_ends_the_training_and_lowers_its_rate(@TempDir Path folder) throws IOException {
     Path sequel = Files.writeString(folder.resolve("sequel.txt"), story(7, 300, "saw", "\n"));
 
