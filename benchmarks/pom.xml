@@ -41,7 +41,7 @@
     </dependency>
     <dependency>
       <groupId>org.actornas</groupId>
-      <artifactId>cluster-node</artifactId>
+      <artifactId>search</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>

@@ -17,22 +17,18 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
-import org.actornas.benchmarks.demo.ReleaseProcess;
-import org.actornas.benchmarks.demo.SearchProcess;
 import org.actornas.benchmarks.harness.BenchmarkMachine;
 import org.actornas.benchmarks.harness.PyTorch;
 import org.actornas.benchmarks.harness.Result;
 import org.actornas.benchmarks.harness.SupernetJobs;
 import org.actornas.benchmarks.supernet.Shrinking;
 import org.actornas.benchmarks.supernet.SupernetMemory;
-import org.actornas.benchmarks.supernet.SupernetNodes;
 import org.actornas.benchmarks.supernet.SupernetOptuna;
 import org.actornas.benchmarks.supernet.SupernetOverhead;
 import org.actornas.benchmarks.tuning.ConditionsProcess;
 import org.actornas.benchmarks.tuning.Optuna;
 import org.actornas.benchmarks.tuning.OptunaProcess;
 import org.actornas.tensorflow.NativeCache;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -52,29 +48,19 @@ public final class Benchmarks implements Callable<Integer> {
       split = ",",
       paramLabel = "PART",
       description =
-          "Parts to measure: step, mixture, profile, controller, actors, transfer, checkpoint, idle,"
-              + " scaling, snapshot, ranking, gains, race, search, lookup, demo, writing; one_stage, which needs 7z and zpaq; links, which needs iproute2"
-              + " and network namespaces; pytorch, copying and worth, which need PyTorch; subwords, which needs tokenizers; release, which needs"
-              + " --against; optuna, conditions and held_out, which need Optuna; supernet_overhead, supernet_memory,"
-              + " supernet_nodes, supernet_optuna and shrink, which need PyTorch. Default: those that need nothing.")
+          "Parts to measure: step, mixture, profile, checkpoint, scaling, ranking, demo, writing; one_stage, which needs 7z and zpaq;"
+              + " optuna, conditions and held_out, which need Optuna; pytorch, worth, supernet_overhead, supernet_memory,"
+              + " supernet_optuna and shrink, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
-      EnumSet.complementOf(
-          EnumSet.of(
-              Part.PYTORCH,
-              Part.COPYING,
-              Part.WORTH,
-              Part.LINKS,
-              Part.ONE_STAGE,
-              Part.SUBWORDS,
-              Part.RELEASE,
-              Part.OPTUNA,
-              Part.CONDITIONS,
-              Part.HELD_OUT,
-              Part.SUPERNET_OVERHEAD,
-              Part.SUPERNET_MEMORY,
-              Part.SUPERNET_NODES,
-              Part.SHRINK,
-              Part.SUPERNET_OPTUNA));
+      EnumSet.of(
+          Part.STEP,
+          Part.MIXTURE,
+          Part.PROFILE,
+          Part.CHECKPOINT,
+          Part.SCALING,
+          Part.RANKING,
+          Part.DEMO,
+          Part.WRITING);
 
   @Option(
       names = "--smoke",
@@ -100,14 +86,8 @@ public final class Benchmarks implements Callable<Integer> {
       arity = "1..*",
       paramLabel = "PATH",
       description =
-          "Files or folders for one_stage, lookup, worth and writing. Default: the demo's text, and for writing a generated log.")
+          "Files or folders for one_stage, worth and writing. Default: the demo's text, and for writing a generated log.")
   private List<String> texts = List.of();
-
-  @Option(
-      names = "--against",
-      paramLabel = "NAS",
-      description = "The start script of another build, for release.")
-  private @Nullable Path against;
 
   @Option(
       names = "--sizes",
@@ -130,15 +110,9 @@ public final class Benchmarks implements Callable<Integer> {
   private int rounds = 15;
 
   @Option(
-      names = "--epochs",
-      paramLabel = "N",
-      description = "Epochs of the search. Default: as in the demo preset.")
-  private @Nullable Integer epochs;
-
-  @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "Folder for results.json, results.md, pictures and the run of the search.")
+      description = "Folder for results.json, results.md, pictures and runs.")
   private Path directory = Path.of("benchmarks", "results");
 
   private Benchmarks() {}
@@ -154,14 +128,9 @@ public final class Benchmarks implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException, ExecutionException {
 
-    if (parts.contains(Part.RELEASE) && (against == null || !Files.isExecutable(against))) {
-      err.println("benchmarks: release needs --against with the start script of another build.");
-      return 2;
-    }
     Set<Part> supernet = EnumSet.range(Part.SUPERNET_OVERHEAD, Part.SUPERNET_OPTUNA);
     supernet.retainAll(parts);
-    if ((!Collections.disjoint(parts, EnumSet.of(Part.PYTORCH, Part.COPYING, Part.WORTH))
-            || !supernet.isEmpty())
+    if ((!Collections.disjoint(parts, EnumSet.of(Part.PYTORCH, Part.WORTH)) || !supernet.isEmpty())
         && !PyTorch.imports(SupernetJobs.PYTHON, "torch")) {
       err.println("benchmarks: PyTorch was not found. Set NAS_PYTORCH to a Python that has it.");
       return 1;
@@ -197,14 +166,6 @@ public final class Benchmarks implements Callable<Integer> {
       say(Part.HELD_OUT, "");
       results.addAll(ConditionsProcess.measureHeldOut(directory));
     }
-    if (parts.contains(Part.SEARCH)) {
-      say(Part.SEARCH, "");
-      results.add(SearchProcess.measure(epochs, directory));
-    }
-    if (parts.contains(Part.RELEASE) && against != null) {
-      say(Part.RELEASE, "");
-      results.addAll(ReleaseProcess.measure(against, directory));
-    }
     for (Part part : supernet) {
       results.addAll(measureSupernet(part));
     }
@@ -237,7 +198,7 @@ public final class Benchmarks implements Callable<Integer> {
     switch (part) {
       case SUPERNET_OVERHEAD -> SupernetOverhead.measure(jobs, shown);
       case SUPERNET_MEMORY -> SupernetMemory.measure(jobs, shown);
-      case SUPERNET_NODES -> SupernetNodes.measure(jobs, shown);
+
       case SHRINK -> Shrinking.measure(jobs, shown);
       case SUPERNET_OPTUNA -> SupernetOptuna.measure(jobs, shown);
       default -> throw new IllegalArgumentException(part + " measures no supernet");
@@ -249,7 +210,7 @@ public final class Benchmarks implements Callable<Integer> {
     if (part == Part.STEP || part == Part.MIXTURE || part == Part.PYTORCH) {
       return sizes;
     } else if (!texts.isEmpty()
-        && Set.of(Part.WORTH, Part.ONE_STAGE, Part.LOOKUP, Part.WRITING).contains(part)) {
+        && Set.of(Part.WORTH, Part.ONE_STAGE, Part.WRITING).contains(part)) {
       return texts;
     }
     return part.variants();

@@ -9,26 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.actornas.benchmarks.checkpoints.CheckpointProcess;
-import org.actornas.benchmarks.checkpoints.RecoveryProcess;
-import org.actornas.benchmarks.demo.GainsProcess;
 import org.actornas.benchmarks.demo.OneStageProcess;
-import org.actornas.benchmarks.demo.SubwordsProcess;
 import org.actornas.benchmarks.demo.WorthProcess;
 import org.actornas.benchmarks.demo.WritingProcess;
 import org.actornas.benchmarks.harness.ForkedJvm;
 import org.actornas.benchmarks.harness.Result;
-import org.actornas.benchmarks.ranking.RaceProcess;
 import org.actornas.benchmarks.ranking.RankingProcess;
-import org.actornas.benchmarks.steps.ActorsProcess;
-import org.actornas.benchmarks.steps.ControllerProcess;
-import org.actornas.benchmarks.steps.CopyingProcess;
-import org.actornas.benchmarks.steps.LookupProcess;
 import org.actornas.benchmarks.steps.StepProcess;
-import org.actornas.benchmarks.transfers.SnapshotCost;
-import org.actornas.benchmarks.transfers.TransferProcess;
-import org.actornas.benchmarks.workers.IdleLoad;
-import org.actornas.benchmarks.workers.IdleProcess;
-import org.actornas.benchmarks.workers.LinksProcess;
 import org.actornas.benchmarks.workers.ScalingProcess;
 import org.actornas.recurrent.ConfiguredCorpus;
 
@@ -38,70 +25,37 @@ enum Part {
   MIXTURE,
   PROFILE,
   PYTORCH,
-  COPYING,
-  LOOKUP,
-  CONTROLLER,
-  ACTORS,
-  TRANSFER,
   CHECKPOINT,
-  IDLE,
   SCALING,
-  LINKS,
-  SNAPSHOT,
   RANKING,
   DEMO,
   ONE_STAGE,
   WRITING,
   WORTH,
-  GAINS,
-  SUBWORDS,
-  RACE,
-  SEARCH,
   OPTUNA,
   CONDITIONS,
   HELD_OUT,
-  RELEASE,
   SUPERNET_OVERHEAD,
   SUPERNET_MEMORY,
-  SUPERNET_NODES,
   SHRINK,
   SUPERNET_OPTUNA;
 
-  /** Searches and recoveries take up to a minute each, so they have fewer rounds. */
+  /** A mixture and a profile take up to a minute a round, so they have fewer rounds. */
   private static final int MAX_LONG_ROUNDS = 7;
 
   List<String> variants() {
     return switch (this) {
       case STEP, MIXTURE, PYTORCH -> List.of("64", "200", "650", "1000");
-      case PROFILE, COPYING, CONTROLLER, ACTORS, TRANSFER, LINKS, SNAPSHOT, SUBWORDS, DEMO ->
-          List.of("");
-      case CHECKPOINT -> List.of("saving", "recovery");
-      case IDLE ->
-          List.of(
-              "64 SLEEPING",
-              "1 SLEEPING_LARGE",
-              "1 ALTERNATING",
-              "1 OVERLAPPED",
-              "1 SECONDS",
-              "2 SLEEPING_LARGE",
-              "2 LARGE",
-              "2 ALTERNATING",
-              "2 OVERLAPPED",
-              "2 SECONDS");
+      case PROFILE, CHECKPOINT, DEMO -> List.of("");
       case SCALING -> List.of("4");
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
-      case WORTH, ONE_STAGE, LOOKUP -> List.of(ConfiguredCorpus.GLOSSES);
+      case WORTH, ONE_STAGE -> List.of(ConfiguredCorpus.GLOSSES);
       case WRITING -> List.of(WritingProcess.LOG);
-      case GAINS -> List.of("2");
-      case RACE -> List.of("enas-memory 1", "enas-memory 2", "enas 3", "random 4");
-      case SEARCH,
-          OPTUNA,
+      case OPTUNA,
           CONDITIONS,
           HELD_OUT,
-          RELEASE,
           SUPERNET_OVERHEAD,
           SUPERNET_MEMORY,
-          SUPERNET_NODES,
           SHRINK,
           SUPERNET_OPTUNA ->
           List.of();
@@ -109,7 +63,7 @@ enum Part {
   }
 
   private Map<String, String> environment() {
-    return List.of(STEP, MIXTURE, PROFILE, PYTORCH, COPYING, LOOKUP).contains(this)
+    return List.of(STEP, MIXTURE, PROFILE, PYTORCH).contains(this)
         ? StepProcess.ENVIRONMENT
         : Map.of();
   }
@@ -129,8 +83,7 @@ enum Part {
               Stream.of(name(), variant, rounds, threads, directory, file)
                   .map(String::valueOf)
                   .toList(),
-              environment(),
-              this == LINKS ? LinksProcess.ALONE : List.of());
+              environment());
       return Arrays.asList(new ObjectMapper().readValue(file.toFile(), Result[].class));
     } finally {
       Files.delete(file);
@@ -146,33 +99,13 @@ enum Part {
       case PROFILE ->
           StepProcess.profile(threads, longRounds, directory.resolve("step-timeline.svg"));
       case PYTORCH -> StepProcess.compare(Integer.parseInt(variant), threads, rounds);
-      case COPYING -> CopyingProcess.measure(rounds);
-      case CONTROLLER -> ControllerProcess.measure(threads, rounds);
-      case ACTORS -> ActorsProcess.measure(longRounds);
-      case TRANSFER -> TransferProcess.measure(rounds);
-      case CHECKPOINT ->
-          variant.equals("saving")
-              ? CheckpointProcess.measure(rounds, longRounds)
-              : RecoveryProcess.measure(longRounds);
-      case IDLE -> {
-        String[] words = variant.split(" ");
-        yield IdleProcess.measure(IdleLoad.valueOf(words[1]), Integer.parseInt(words[0]));
-      }
+      case CHECKPOINT -> CheckpointProcess.measure(rounds);
       case SCALING -> ScalingProcess.measure(variant);
-      case LINKS -> LinksProcess.measure(directory);
-      case SNAPSHOT -> SnapshotCost.measure(4);
       case RANKING -> RankingProcess.measure(RankingProcess.Variant.valueOf(variant));
-      case LOOKUP -> LookupProcess.measure(variant, rounds);
       case DEMO -> OneStageProcess.measureDemo(directory);
       case ONE_STAGE -> OneStageProcess.measure(variant, directory);
       case WRITING -> WritingProcess.measure(variant, directory);
       case WORTH -> WorthProcess.measure(variant, directory);
-      case GAINS -> GainsProcess.measure(Integer.parseInt(variant), directory);
-      case SUBWORDS -> SubwordsProcess.measure();
-      case RACE -> {
-        String[] words = variant.split(" ");
-        yield RaceProcess.measure(words[0], Integer.parseInt(words[1]));
-      }
       default -> throw new IllegalArgumentException(this + " has no variants");
     };
   }

@@ -1,14 +1,14 @@
 package org.actornas.benchmarks.checkpoints;
 
-import static org.actornas.benchmarks.transfers.TransferProcess.ask;
-import static org.actornas.benchmarks.transfers.TransferProcess.pull;
-import static org.actornas.benchmarks.transfers.TransferProcess.push;
-
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.AskPattern;
+import akka.japi.function.Function;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,27 +19,30 @@ import org.actornas.benchmarks.harness.Result;
 import org.actornas.benchmarks.harness.Rounds;
 import org.actornas.benchmarks.harness.Rounds.Timed;
 import org.actornas.benchmarks.harness.TemporaryFolder;
-import org.actornas.benchmarks.steps.ActorsProcess;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.schedule.ScheduleLog;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.WeightsProtocol;
+import org.actornas.protocol.WeightsProtocol.Answer;
+import org.actornas.protocol.WeightsProtocol.Pull;
 import org.actornas.protocol.WeightsProtocol.Pulled;
+import org.actornas.protocol.WeightsProtocol.Push;
 import org.actornas.protocol.WeightsProtocol.TakeSnapshot;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.WeightsSnapshot;
+import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.StreamCursor;
 import org.actornas.search.SearchActors;
-import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SearchParts;
 import org.actornas.weights.WeightsStore;
 
-/**
- * Measures how much checkpoints slow a search down, and how long it takes to save a checkpoint
- * after all weights have changed.
- */
+/** Measures how long it takes to save a checkpoint after all weights have changed. */
 public final class CheckpointProcess {
+  private static final Outcome.Trained OUTCOME =
+      new Outcome.Trained(1, 1, 0, new StreamCursor(0, 35, new float[0]));
+
   private final SearchParts parts;
   private final SearchActors.Resources resources;
   private final PolicySnapshot policy;
@@ -57,8 +60,8 @@ public final class CheckpointProcess {
             WeightsStore.create(resources.weights()), "store", ProductSettings.akka());
   }
 
-  public static List<Result> measure(int rounds, int searches) throws Exception {
-    List<Result> results = new ArrayList<>(searches(searches));
+  public static List<Result> measure(int rounds) throws Exception {
+    List<Result> results = new ArrayList<>();
     for (ProductSettings size :
         List.of(
             ProductSettings.preset("demo").with("search.shared-minibatches", 300),
@@ -71,31 +74,6 @@ public final class CheckpointProcess {
     return results;
   }
 
-  /**
-   * Times the same search with and without checkpoints. Checkpoints are saved at 30 times the
-   * default rate to make their cost measurable.
-   */
-  private static List<Result> searches(int rounds) throws Exception {
-    SearchConfig never = search("1 hour");
-    SearchConfig often = search("1 s");
-    ActorsProcess.search(never); // warms up the JVM and TensorFlow
-    return Rounds.compare(
-        rounds,
-        new Timed("a search without checkpoints", () -> ActorsProcess.search(never)),
-        new Timed("demo search with a checkpoint each second", () -> ActorsProcess.search(often)));
-  }
-
-  private static SearchConfig search(String interval) {
-    return ProductSettings.preset("demo")
-        .with("search.shared-minibatches", 300)
-        .plain()
-        .with("search.epochs", 1)
-        .with("search.final-samples", 10)
-        .with("checkpoint.interval", interval)
-        .with("checkpoint.max-age", "2 hours")
-        .resolve();
-  }
-
   private List<Result> saves(int rounds, Path run) throws Exception {
     int bytes = Math.toIntExact(parts.supernet().orElseThrow().bytes());
     String size = "%d MiB of weights".formatted(bytes >> 20);
@@ -104,19 +82,10 @@ public final class CheckpointProcess {
     for (int i = 0; i < 2; i++) {
       var unused = dd(plain, bytes) + save();
     }
-    List<Result> results =
-        new ArrayList<>(
-            Rounds.compare(
-                rounds,
-                new Timed("dd with fsync", () -> dd(plain, bytes)),
-                new Timed("checkpoint of " + size, this::save)));
-    results.addAll(
-        Rounds.compare(
-            rounds,
-            new Timed("an empty pull", () -> Rounds.seconds(() -> pull(store, Map.of()))),
-            new Timed(
-                "snapshot of " + size, () -> Rounds.seconds(() -> ask(store, TakeSnapshot::new)))));
-    return results;
+    return Rounds.compare(
+        rounds,
+        new Timed("dd with fsync", () -> dd(plain, bytes)),
+        new Timed("checkpoint of " + size, this::save));
   }
 
   /** Times how long dd takes to replace a file. Saving a checkpoint also deletes an older one. */
@@ -162,11 +131,19 @@ public final class CheckpointProcess {
     Map<BlockName, Long> unknown =
         parts.supernet().orElseThrow().blocks().keySet().stream()
             .collect(Collectors.toMap(name -> name, name -> -1L));
-    Pulled pulled = (Pulled) pull(store, unknown);
+    Pulled pulled = (Pulled) CheckpointProcess.<Answer>ask(store, to -> new Pull(1, unknown, to));
     List<BlockDelta> deltas =
         pulled.changed().stream()
             .map(block -> new BlockDelta(block.name(), block.version(), block.values()))
             .toList();
-    push(store, ++pushes, deltas);
+    WeightsProtocol.Source source = new WeightsProtocol.Source(++pushes, "worker", false);
+    CheckpointProcess.<Answer>ask(store, to -> new Push(1, source, deltas, List.of(), OUTCOME, to));
+  }
+
+  private static <T> T ask(
+      ActorSystem<WeightsProtocol> store, Function<ActorRef<T>, WeightsProtocol> request) {
+    return AskPattern.ask(store, request, Duration.ofMinutes(1), store.scheduler())
+        .toCompletableFuture()
+        .join();
   }
 }

@@ -1,4 +1,4 @@
-/** The cost of checkpoints, and the time of a recovery. */
+/** The cost of a checkpoint. */
 @NullMarked
 package org.actornas.benchmarks.checkpoints;
 

@@ -28,10 +28,6 @@ public final class BenchmarkMachine {
     return conditions;
   }
 
-  public static double residentMebibytes() throws IOException {
-    return mebibytes("self", "VmRSS");
-  }
-
   public static double peakResidentMebibytes() throws IOException {
     return mebibytes("self", "VmHWM");
   }

@@ -15,7 +15,7 @@ public final class ForkedJvm {
   /**
    * Prepares a child process that inherits standard error. The caller reads its standard output.
    */
-  public static ProcessBuilder builder(Class<?> main, List<String> arguments) {
+  private static ProcessBuilder builder(Class<?> main, List<String> arguments) {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -45,28 +45,17 @@ public final class ForkedJvm {
   }
 
   /**
-   * Runs a main class and waits for it to exit.
+   * Runs a main class with additional environment variables, and returns the lines of its output.
    *
-   * @return the lines of its standard output
    * @throws IllegalStateException if its exit code is not 0
    */
-  public static List<String> run(Class<?> main, List<String> arguments)
-      throws IOException, InterruptedException {
-    return run(main, arguments, Map.of(), List.of());
-  }
-
-  /**
-   * Runs a main class with additional environment variables, and returns its output.
-   *
-   * @param starter the words before the java command
-   */
   public static List<String> run(
-      Class<?> main, List<String> arguments, Map<String, String> environment, List<String> starter)
+      Class<?> main, List<String> arguments, Map<String, String> environment)
       throws IOException, InterruptedException {
     Path output = Files.createTempFile("benchmark", ".txt");
     ProcessBuilder builder = builder(main, arguments).redirectOutput(output.toFile());
     builder.environment().putAll(environment);
-    builder.command().addAll(0, starter);
+
     Process process = builder.start();
     try {
       int code = process.waitFor();

@@ -56,12 +56,6 @@ public final class ProductSettings {
     }
   }
 
-  /** Resolves the settings as a cluster does, whose rounds follow the workers that are present. */
-  public SearchConfig onCluster() {
-    SearchConfig config = resolve();
-    return config.onNode(config, "benchmark", Runtime.getRuntime().availableProcessors());
-  }
-
   /** Creates the parts of a search on the bundled corpus. */
   public static SearchParts parts(SearchConfig config) throws IOException {
     return new SearchParts(

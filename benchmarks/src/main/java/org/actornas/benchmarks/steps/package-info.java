@@ -1,4 +1,4 @@
-/** The speed of training steps, of the policy and of the actors. */
+/** The speed of training steps. */
 @NullMarked
 package org.actornas.benchmarks.steps;
 

@@ -1,4 +1,4 @@
-/** What further workers give, with real nodes and in a simulation. */
+/** What further workers give, in a simulation. */
 @NullMarked
 package org.actornas.benchmarks.workers;
 
