@@ -27,6 +27,7 @@
     <module>weights-actor</module>
     <module>worker-actor</module>
     <module>controller-actor</module>
+    <module>text</module>
     <module>recurrent</module>
     <module>programs</module>
     <module>search</module>
@@ -174,6 +175,11 @@
       <dependency>
         <groupId>org.actornas</groupId>
         <artifactId>run-folder</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.actornas</groupId>
+        <artifactId>text</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

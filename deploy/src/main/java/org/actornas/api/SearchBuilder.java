@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.programs.trial.TrialSettings;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.recurrent.corpus.CorpusException;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ConfigSources;
@@ -32,6 +31,7 @@ import org.actornas.search.problem.OwnStrategy;
 import org.actornas.search.problem.SearchParts.JavaParts;
 import org.actornas.search.problem.StartFolder;
 import org.actornas.tensorflow.NativeCache;
+import org.actornas.text.corpus.CorpusException;
 import org.actornas.worker.engine.Workload;
 
 /**

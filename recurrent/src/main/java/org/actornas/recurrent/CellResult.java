@@ -11,7 +11,6 @@ import org.actornas.protocol.status.UnknownWords;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Work;
-import org.actornas.recurrent.corpus.Quality;
 import org.actornas.recurrent.recipe.ModelNumbers;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.scratch.BitsPerByte;
@@ -21,6 +20,7 @@ import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
 import org.actornas.runs.Summary;
 import org.actornas.runs.ValueTable;
+import org.actornas.text.corpus.Quality;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 

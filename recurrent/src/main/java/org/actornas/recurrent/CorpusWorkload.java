@@ -1,10 +1,10 @@
 package org.actornas.recurrent;
 
 import java.util.Optional;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Split;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.TextFiles;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Split;
 import org.actornas.worker.engine.Workload;
 
 /** The work of a search whose cells learn from a corpus. */

@@ -19,13 +19,11 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.report.LanguageModelReport;
 import org.actornas.recurrent.report.TrainedBest;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.TrainingLength;
-import org.actornas.recurrent.subword.TokenizerFile;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
@@ -38,6 +36,8 @@ import org.actornas.runs.Summary;
 import org.actornas.runs.ValueTable;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.runs.results.Effort;
+import org.actornas.text.corpus.Streams;
+import org.actornas.text.subword.TokenizerFile;
 import org.slf4j.Logger;
 
 /** Shows cells that share the weights of a language model, and so have a perplexity and a text. */

@@ -4,13 +4,13 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import org.actornas.protocol.trial.Objective;
-import org.actornas.recurrent.corpus.TextIndex;
 import org.actornas.recurrent.recipe.FinalsModels;
 import org.actornas.recurrent.recipe.ModelNumbers;
 import org.actornas.recurrent.scratch.BitsPerByte;
 import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
+import org.actornas.text.corpus.TextIndex;
 
 /** Says how the winner of the finals compares with the LSTM. */
 record LstmComparison(FinalsModels models) {

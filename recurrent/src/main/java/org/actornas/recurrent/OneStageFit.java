@@ -13,8 +13,8 @@ import org.actornas.recurrent.scratch.model.AdamWMethod;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.recurrent.scratch.model.Sizing;
-import org.actornas.recurrent.subword.Subwords;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.text.subword.Subwords;
 
 /**
  * The part of a {@link TextFit} for a search whose winner keeps the shared weights. Shared weights

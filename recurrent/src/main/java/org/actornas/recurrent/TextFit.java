@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.protocol.trial.NumberText;
 import org.actornas.recurrent.cell.Dropouts;
-import org.actornas.recurrent.corpus.TextIndex;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.StepCost;
 import org.actornas.recurrent.scratch.ScratchSettings;
@@ -17,6 +16,7 @@ import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.text.corpus.TextIndex;
 
 /**
  * Fits the defaults of a new search for cells to its text and its time, by the {@link TextRules}.

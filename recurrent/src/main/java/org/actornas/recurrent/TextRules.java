@@ -5,9 +5,9 @@ import java.math.MathContext;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.OptionalInt;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Vocabulary;
-import org.actornas.recurrent.subword.Subwords;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Vocabulary;
+import org.actornas.text.subword.Subwords;
 
 /**
  * Rules of thumb for the model of a text. They assume a usual speed, so that a command chooses the

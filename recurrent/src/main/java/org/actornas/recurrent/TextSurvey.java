@@ -2,11 +2,11 @@ package org.actornas.recurrent;
 
 import java.util.function.IntUnaryOperator;
 import org.actornas.protocol.status.UnknownWords;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.RawText;
-import org.actornas.recurrent.corpus.Split;
-import org.actornas.recurrent.subword.Subwords;
 import org.actornas.runs.CorpusFacts;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.RawText;
+import org.actornas.text.corpus.Split;
+import org.actornas.text.subword.Subwords;
 
 /**
  * What a {@link TextFit} needs to know of a text before its vocabulary is chosen.

@@ -4,13 +4,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.ProblemKinds;
 import org.actornas.search.problem.SearchParts;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Vocabulary;
 
 /** A search over four-node cells, with a 300-word corpus. */
 public final class TinySearch {

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.actornas.benchmarks.harness.NasCommand;
 import org.actornas.benchmarks.harness.TemporaryFolder;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Split;
-import org.actornas.recurrent.subword.Subwords;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Split;
+import org.actornas.text.subword.Subwords;
 
 /** The strongest usual compressors of text, as rivals that read the training split first. */
 enum Compressor {

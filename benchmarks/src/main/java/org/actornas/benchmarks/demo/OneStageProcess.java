@@ -16,13 +16,13 @@ import java.util.stream.Stream;
 import org.actornas.benchmarks.harness.Result;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Split;
 
 /**
  * Compares the recipe one-stage with compressors, with its default model, and with two random

@@ -5,8 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
@@ -17,6 +15,8 @@ import org.actornas.recurrent.scratch.TrainedCell;
 import org.actornas.recurrent.scratch.TrainingListener;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Split;
 
 /**
  * Trains models from scratch on one core, in successive halving, as the finals of the recipe parts

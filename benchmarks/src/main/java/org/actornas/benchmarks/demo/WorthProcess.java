@@ -16,8 +16,6 @@ import org.actornas.benchmarks.harness.SupernetJobs;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.recurrent.ConfiguredCorpus;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
@@ -28,6 +26,8 @@ import org.actornas.recurrent.scratch.TrainingListener;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Split;
 
 /**
  * Compares the model of the recipe parts with its plain LSTM, with an LSTM that copies, with random

@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.actornas.protocol.weights.BlockValue;
-import org.actornas.recurrent.corpus.GlossCorpus;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.ProblemKinds;
 import org.actornas.search.problem.SearchParts;
+import org.actornas.text.corpus.GlossCorpus;
 
 /** Builds a search configuration from a preset and overrides, as the nas command does. */
 public final class ProductSettings {

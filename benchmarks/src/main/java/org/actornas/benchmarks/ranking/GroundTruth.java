@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 import org.actornas.benchmarks.harness.ProductSettings;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.GlossCorpus;
 import org.actornas.recurrent.scratch.ScratchTrainer;
 import org.actornas.recurrent.scratch.TrainingListener;
 import org.actornas.recurrent.scratch.TrainingProgress;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.GlossCorpus;
 
 /**
  * Trains random cells of 12 nodes from scratch for two epochs on the glosses. A method that ranks

@@ -14,7 +14,6 @@ import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
-import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.CellModel;
@@ -23,6 +22,7 @@ import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SearchParts;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Gpus;
+import org.actornas.text.corpus.Minibatch;
 import org.actornas.worker.engine.Engine;
 
 /**

@@ -6,7 +6,6 @@ import java.util.List;
 import org.actornas.benchmarks.harness.Result;
 import org.actornas.benchmarks.harness.Rounds;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
@@ -19,6 +18,7 @@ import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Gpus;
+import org.actornas.text.corpus.Corpus;
 
 /**
  * Measures the speed that the host's work allows the models of the recipe one-stage, with about 4

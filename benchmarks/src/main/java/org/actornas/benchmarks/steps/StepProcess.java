@@ -23,7 +23,6 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.recurrent.cell.TrainingStep;
 import org.actornas.recurrent.cell.WeightsShape;
-import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.Activation;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.RecurrentCell;
@@ -36,6 +35,7 @@ import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.MatrixUnits;
 import org.actornas.tensorflow.Precision;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Minibatch;
 
 /**
  * Measures training and evaluation steps of the shared model. The baseline is a large matrix

@@ -7,15 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.RawText;
-import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.RawText;
+import org.actornas.text.corpus.Reading;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

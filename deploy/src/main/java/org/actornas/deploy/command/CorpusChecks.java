@@ -6,8 +6,6 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.actornas.recurrent.ConfiguredCorpus;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.CorpusException;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.SearchFailedException;
@@ -17,6 +15,8 @@ import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.lifecycle.FittedDefaults;
 import org.actornas.search.lifecycle.RunDirectory;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.CorpusException;
 
 /** Checks the corpus of a command before the command writes anything. */
 final class CorpusChecks {

@@ -15,9 +15,6 @@ import org.actornas.protocol.work.Share;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.TextRules;
 import org.actornas.recurrent.cell.Dropouts;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Reading;
-import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.recipe.StepCost;
 import org.actornas.recurrent.scratch.ScratchSettings;
@@ -29,6 +26,9 @@ import org.actornas.runs.TextFiles;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.FailureText;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Reading;
+import org.actornas.text.corpus.Split;
 
 /**
  * A training that goes on from the model of a run with another text. It has a folder of its own.

@@ -10,7 +10,6 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.InvalidArchitectureException;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.recurrent.LanguageModelSettings;
-import org.actornas.recurrent.corpus.TextFile;
 import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.form.ArchitectureText;
 import org.actornas.recurrent.form.NodeForm;
@@ -18,6 +17,7 @@ import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Printable;
+import org.actornas.text.corpus.TextFile;
 
 /**
  * An architecture that the user names on the command line.

@@ -10,9 +10,9 @@ import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.recurrent.ConfiguredCorpus;
-import org.actornas.recurrent.corpus.Lexicon;
-import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.inference.ExportedModel;
+import org.actornas.text.corpus.Lexicon;
+import org.actornas.text.corpus.Reading;
 import picocli.CommandLine.Parameters;
 
 /** The trained model that a command line names. */

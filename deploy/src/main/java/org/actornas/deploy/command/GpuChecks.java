@@ -3,8 +3,6 @@ package org.actornas.deploy.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.GlossCorpus;
 import org.actornas.recurrent.model.ProbeStep;
 import org.actornas.recurrent.scratch.model.DefaultProbe;
 import org.actornas.search.text.FailureText;
@@ -15,6 +13,8 @@ import org.actornas.tensorflow.GpuMath;
 import org.actornas.tensorflow.Gpus;
 import org.actornas.tensorflow.Precision;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.GlossCorpus;
 
 /** The checks of {@code nas doctor} for each configured GPU, and for a CPU that uses bfloat16. */
 final class GpuChecks {

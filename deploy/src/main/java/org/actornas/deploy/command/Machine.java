@@ -12,8 +12,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.protocol.status.UnknownWords;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Split;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
@@ -25,6 +23,8 @@ import org.actornas.tensorflow.Gpus;
 import org.actornas.tensorflow.MatrixUnits;
 import org.actornas.tensorflow.NativeCache;
 import org.actornas.tensorflow.Precision;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Split;
 
 /** The checks of {@code nas doctor}. */
 final class Machine {

@@ -2,8 +2,8 @@ package org.actornas.deploy.command;
 
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.recurrent.LanguageModelSettings;
-import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.text.corpus.Corpus;
 
 /**
  * Estimates the memory that a search needs on CPUs. The constants are fitted to the peak RSS of

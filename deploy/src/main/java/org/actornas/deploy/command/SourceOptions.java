@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.actornas.recurrent.corpus.Reading;
 import org.actornas.search.config.ConfigSources;
+import org.actornas.text.corpus.Reading;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

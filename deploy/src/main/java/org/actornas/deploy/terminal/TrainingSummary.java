@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.status.UnknownWords;
-import org.actornas.recurrent.corpus.Quality;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.BitsPerByte;
@@ -21,6 +20,7 @@ import org.actornas.recurrent.scratch.ScratchSettings.Limits;
 import org.actornas.recurrent.scratch.TrainingLength;
 import org.actornas.recurrent.scratch.export.TrainingResult;
 import org.actornas.runs.Repetition;
+import org.actornas.text.corpus.Quality;
 
 /**
  * The result of a training run, as text.

@@ -3,14 +3,14 @@ package org.actornas.deploy.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.GlossCorpus;
 import org.actornas.recurrent.model.ProbeStep;
 import org.actornas.recurrent.scratch.model.DefaultProbe;
 import org.actornas.tensorflow.CudaDriver;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Precision;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.GlossCorpus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

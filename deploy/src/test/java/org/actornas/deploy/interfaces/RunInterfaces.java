@@ -22,10 +22,10 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Course;
 import org.actornas.protocol.work.Remarks;
 import org.actornas.protocol.work.Report;
-import org.actornas.recurrent.subword.TokenizerFile;
 import org.actornas.runs.json.JsonText;
 import org.actornas.runs.results.HistoryFile;
 import org.actornas.search.SmallRuns;
+import org.actornas.text.subword.TokenizerFile;
 
 /** Runs small searches and trainings, and finds what they print, write and pass to programs. */
 final class RunInterfaces {

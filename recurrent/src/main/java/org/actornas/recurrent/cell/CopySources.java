@@ -2,8 +2,8 @@ package org.actornas.recurrent.cell;
 
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.tensorflow.Feeds;
+import org.actornas.text.corpus.Minibatch;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.ndarray.index.Indices;

@@ -1,7 +1,7 @@
 package org.actornas.recurrent.cell;
 
 import java.util.List;
-import org.actornas.recurrent.corpus.Corpus;
+import org.actornas.text.corpus.Corpus;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;

@@ -1,7 +1,7 @@
 package org.actornas.recurrent.cell;
 
-import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.tensorflow.Feeds;
+import org.actornas.text.corpus.Minibatch;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;

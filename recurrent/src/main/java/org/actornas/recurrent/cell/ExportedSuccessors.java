@@ -3,7 +3,7 @@ package org.actornas.recurrent.cell;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.actornas.recurrent.corpus.TextIndex;
+import org.actornas.text.corpus.TextIndex;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.ndarray.buffer.DataBuffers;

@@ -2,8 +2,8 @@ package org.actornas.recurrent.cell;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.form.PartKind;
+import org.actornas.text.corpus.Corpus;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;

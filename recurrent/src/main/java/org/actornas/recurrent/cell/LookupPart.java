@@ -2,8 +2,8 @@ package org.actornas.recurrent.cell;
 
 import java.util.List;
 import java.util.Map;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.TextIndex;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.TextIndex;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;

@@ -5,8 +5,8 @@ import static org.actornas.recurrent.cell.Copying.RECENT;
 
 import java.nio.IntBuffer;
 import java.util.Arrays;
-import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.PartKind;
+import org.actornas.text.corpus.Minibatch;
 
 /**
  * Finds the tokens that {@link Copying} can take from the text before each input. Its matches are

@@ -5,8 +5,8 @@ import java.util.Deque;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.function.BiFunction;
-import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.Parts;
+import org.actornas.text.corpus.Minibatch;
 
 /**
  * Prepares a minibatch on other threads, while the device computes the one before. A wrong

@@ -3,8 +3,8 @@ package org.actornas.recurrent.cell;
 import java.nio.IntBuffer;
 import java.util.Arrays;
 import java.util.stream.IntStream;
-import org.actornas.recurrent.corpus.Minibatch;
-import org.actornas.recurrent.corpus.TextIndex;
+import org.actornas.text.corpus.Minibatch;
+import org.actornas.text.corpus.TextIndex;
 
 /**
  * Finds the tokens that {@link Lookup} offers for each input, and their features. Each match in the

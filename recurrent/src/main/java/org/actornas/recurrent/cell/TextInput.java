@@ -2,9 +2,9 @@ package org.actornas.recurrent.cell;
 
 import java.util.List;
 import java.util.function.Consumer;
-import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.tensorflow.Feeds;
+import org.actornas.text.corpus.Minibatch;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;

@@ -18,14 +18,14 @@ import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.cell.ChoiceGraph;
 import org.actornas.recurrent.cell.MinibatchScore;
 import org.actornas.recurrent.cell.TrainingStep;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Minibatch;
-import org.actornas.recurrent.corpus.Split;
-import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.DeviceDeltas;
 import org.actornas.recurrent.model.SharedNetwork;
 import org.actornas.recurrent.speed.TimeCost;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Minibatch;
+import org.actornas.text.corpus.Split;
+import org.actornas.text.corpus.Streams;
 import org.actornas.worker.engine.Engine;
 
 /**

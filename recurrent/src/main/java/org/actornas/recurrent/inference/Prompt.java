@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.actornas.recurrent.corpus.Lexicon;
 import org.actornas.recurrent.inference.ExportedModel.Outputs;
-import org.actornas.recurrent.subword.Subwords;
-import org.actornas.recurrent.subword.Subwords.Cover;
+import org.actornas.text.corpus.Lexicon;
+import org.actornas.text.subword.Subwords;
+import org.actornas.text.subword.Subwords.Cover;
 
 /**
  * A text that a model has read, and the tokens that may come next.

@@ -5,11 +5,11 @@ import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
-import org.actornas.recurrent.corpus.Lexicon;
-import org.actornas.recurrent.corpus.TextDecoder;
-import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.inference.Prompt.Opening;
-import org.actornas.recurrent.subword.Subwords;
+import org.actornas.text.corpus.Lexicon;
+import org.actornas.text.corpus.TextDecoder;
+import org.actornas.text.corpus.Vocabulary;
+import org.actornas.text.subword.Subwords;
 
 /** Draws independent texts that continue one prompt. */
 public final class TextSampler {

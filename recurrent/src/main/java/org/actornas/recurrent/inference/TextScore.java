@@ -1,9 +1,9 @@
 package org.actornas.recurrent.inference;
 
 import java.util.List;
-import org.actornas.recurrent.corpus.Minibatch;
-import org.actornas.recurrent.corpus.Streams;
-import org.actornas.recurrent.corpus.Vocabulary;
+import org.actornas.text.corpus.Minibatch;
+import org.actornas.text.corpus.Streams;
+import org.actornas.text.corpus.Vocabulary;
 
 /**
  * Measures how well a model predicts a text.

@@ -13,10 +13,10 @@ import org.actornas.protocol.weights.BlockValue;
 import org.actornas.recurrent.cell.GraphMasks;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.cell.WeightsShape;
-import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Minibatch;
 
 /**
  * The result of a fixed training step of a small shared model. A device that works gives the result

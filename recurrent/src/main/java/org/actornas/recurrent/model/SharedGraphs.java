@@ -11,9 +11,9 @@ import org.actornas.recurrent.cell.TrainingGraph;
 import org.actornas.recurrent.cell.TrainingStep;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.cell.Wiring;
-import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.tensorflow.Feeds;
+import org.actornas.text.corpus.Minibatch;
 import org.tensorflow.op.Ops;
 
 /**

@@ -9,8 +9,8 @@ import org.actornas.protocol.weights.BlockValue;
 import org.actornas.recurrent.cell.ChoiceGraph;
 import org.actornas.recurrent.cell.MinibatchScore;
 import org.actornas.recurrent.cell.TrainingStep;
-import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.text.corpus.Minibatch;
 
 /**
  * A worker's copy of the shared weights, with graphs that train and score any architecture of the

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.SearchTerms;
-import org.actornas.recurrent.corpus.Quality;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.scratch.BitsPerByte;
 import org.actornas.runs.CorpusFacts;
+import org.actornas.text.corpus.Quality;
 
 /** Adds to the report on cells that share the weights of a language model. */
 public final class LanguageModelReport extends CellReport {

@@ -2,8 +2,8 @@ package org.actornas.recurrent.scratch;
 
 import java.util.Optional;
 import org.actornas.protocol.trial.NumberText;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Split;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Split;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,11 +12,11 @@ import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.work.Share;
 import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.cell.TrainingStep;
-import org.actornas.recurrent.corpus.Minibatch;
-import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.scratch.model.CellModel;
 import org.actornas.recurrent.scratch.model.FloatArray;
 import org.actornas.recurrent.scratch.model.WeightSet;
+import org.actornas.text.corpus.Minibatch;
+import org.actornas.text.corpus.Streams;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.JointWeights;
 

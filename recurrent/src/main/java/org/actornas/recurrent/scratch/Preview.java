@@ -3,9 +3,9 @@ package org.actornas.recurrent.scratch;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
 import org.actornas.recurrent.cell.MinibatchScore;
-import org.actornas.recurrent.corpus.Minibatch;
-import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.scratch.model.CellModel;
+import org.actornas.text.corpus.Minibatch;
+import org.actornas.text.corpus.Streams;
 
 /**
  * A short test of a model's averaged weights on the validation split. Averaging removes the noise

@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.cell.WeightsShape;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.CorpusException;
-import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.scratch.model.Sizing;
 import org.actornas.recurrent.scratch.model.TrainingMethod;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.CorpusException;
+import org.actornas.text.corpus.Split;
 
 /**
  * The settings of a training run from scratch.

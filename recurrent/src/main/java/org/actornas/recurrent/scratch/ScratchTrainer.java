@@ -15,10 +15,6 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.cell.TrainingStep;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Minibatch;
-import org.actornas.recurrent.corpus.Split;
-import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.model.CellModel;
@@ -26,6 +22,10 @@ import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.scratch.model.OpenModels;
 import org.actornas.recurrent.scratch.model.WeightSet;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Minibatch;
+import org.actornas.text.corpus.Split;
+import org.actornas.text.corpus.Streams;
 import org.actornas.worker.engine.Engine;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +75,7 @@ public final class ScratchTrainer implements AutoCloseable {
    * Builds the model and draws its initial weights.
    *
    * @param nanoTime a clock such as {@code System::nanoTime}, for the time budget and the reports
-   * @throws org.actornas.recurrent.corpus.CorpusException if a split is too short
+   * @throws org.actornas.text.corpus.CorpusException if a split is too short
    */
   public ScratchTrainer(
       ScratchSettings settings,

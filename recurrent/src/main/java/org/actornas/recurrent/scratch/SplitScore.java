@@ -1,9 +1,9 @@
 package org.actornas.recurrent.scratch;
 
 import org.actornas.recurrent.cell.MinibatchScore;
-import org.actornas.recurrent.corpus.Minibatch;
-import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.scratch.model.CellModel;
+import org.actornas.text.corpus.Minibatch;
+import org.actornas.text.corpus.Streams;
 
 /**
  * The score of a whole split, read in S parallel streams. The hidden state is zero at the beginning

@@ -2,10 +2,10 @@ package org.actornas.recurrent.scratch;
 
 import java.util.Optional;
 import org.actornas.protocol.status.UnknownWords;
-import org.actornas.recurrent.corpus.Quality;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.scratch.model.WeightSet;
 import org.actornas.runs.Repetition;
+import org.actornas.text.corpus.Quality;
 
 /**
  * The result of training a cell from scratch: the weights with the best score on the validation

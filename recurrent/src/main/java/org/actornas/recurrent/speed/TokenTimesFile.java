@@ -14,13 +14,13 @@ import java.util.concurrent.CancellationException;
 import org.actornas.checkpoint.Disk;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.recurrent.cell.WeightsShape;
-import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.runs.json.JsonText;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Corpus;
 
 /**
  * Persists the {@link TokenTimes} of a model size in the folder of runs. Two measurements differ

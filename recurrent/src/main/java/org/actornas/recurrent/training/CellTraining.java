@@ -20,7 +20,6 @@ import org.actornas.controller.RunningClock;
 import org.actornas.controller.recorder.EventFile;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Remedy;
-import org.actornas.recurrent.corpus.Quality;
 import org.actornas.recurrent.drawing.CellDot;
 import org.actornas.recurrent.drawing.CellSvg;
 import org.actornas.recurrent.scratch.Checkpoint;
@@ -33,6 +32,7 @@ import org.actornas.recurrent.scratch.TrainingListener;
 import org.actornas.recurrent.scratch.export.BestCellFolder;
 import org.actornas.recurrent.scratch.model.WeightSet;
 import org.actornas.runs.KeptModel;
+import org.actornas.text.corpus.Quality;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

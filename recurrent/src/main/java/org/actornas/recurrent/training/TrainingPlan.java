@@ -2,12 +2,12 @@ package org.actornas.recurrent.training;
 
 import java.nio.file.Path;
 import org.actornas.checkpoint.Identity;
-import org.actornas.recurrent.corpus.Corpus;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.ScratchSettings;
 import org.actornas.recurrent.scratch.TrainingCheckpoints;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Corpus;
 
 /**
  * A cell to train from scratch.

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.actornas.protocol.weights.BlockName;
-import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.SharedModel;
@@ -16,6 +15,7 @@ import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.scratch.model.FloatArray;
 import org.actornas.recurrent.scratch.model.WeightSet;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Minibatch;
 
 /**
  * A model of one cell. The cell is either an input of the graph or built into the graph. Weights

@@ -3,10 +3,10 @@ package org.actornas.recurrent.cell;
 import java.util.random.RandomGenerator;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.random.CounterRandom.Purpose;
-import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.text.corpus.Minibatch;
 
 /** Cells, weights, minibatches and states of a small model, drawn from one seed. */
 public final class Drawn {

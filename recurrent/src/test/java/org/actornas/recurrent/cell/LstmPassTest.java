@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.Arrays;
 import java.util.function.Predicate;
-import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.scratch.model.CellModel;
 import org.actornas.recurrent.scratch.model.CellShape;
@@ -13,6 +12,7 @@ import org.actornas.recurrent.scratch.model.LstmSize;
 import org.actornas.recurrent.scratch.model.WeightSet;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Minibatch;
 import org.junit.jupiter.api.Test;
 
 class LstmPassTest {

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.Parts;
@@ -16,6 +15,7 @@ import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.SharedModel;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Minibatch;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -2,13 +2,13 @@ package org.actornas.recurrent.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.GlossCorpus;
-import org.actornas.recurrent.corpus.Minibatch;
-import org.actornas.recurrent.corpus.Split;
-import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.GlossCorpus;
+import org.actornas.text.corpus.Minibatch;
+import org.actornas.text.corpus.Split;
+import org.actornas.text.corpus.Streams;
 import org.junit.jupiter.api.Test;
 
 class PrefetchTest {

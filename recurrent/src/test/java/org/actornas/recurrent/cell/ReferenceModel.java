@@ -3,10 +3,10 @@ package org.actornas.recurrent.cell;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.Activation;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.text.corpus.Minibatch;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -18,8 +18,6 @@ import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.cell.WeightsShape;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.ArchitectureText;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.Cells;
@@ -30,6 +28,8 @@ import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.SharedModel;
 import org.actornas.recurrent.recipe.PartsCost;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Vocabulary;
 import org.junit.jupiter.api.Test;
 
 /** Shared weights with parts, on a text that repeats itself only after 300 tokens. */

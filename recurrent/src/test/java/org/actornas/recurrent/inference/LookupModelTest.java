@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Split;
-import org.actornas.recurrent.corpus.TextIndex;
 import org.actornas.recurrent.scratch.SmallTraining;
 import org.actornas.recurrent.scratch.export.BestCellFolder;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Split;
+import org.actornas.text.corpus.TextIndex;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.cell.WeightsShape;
-import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.model.CellModel;
 import org.actornas.recurrent.scratch.model.CellShape;
 import org.actornas.recurrent.scratch.model.WeightSet;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Split;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

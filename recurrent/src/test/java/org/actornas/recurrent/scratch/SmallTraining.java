@@ -10,15 +10,15 @@ import org.actornas.protocol.random.CounterRandom.Purpose;
 import org.actornas.recurrent.cell.Dropouts;
 import org.actornas.recurrent.cell.Penalties;
 import org.actornas.recurrent.cell.Regularization;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Split;
-import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.scratch.model.AdamWMethod;
 import org.actornas.recurrent.scratch.model.SgdMethod;
 import org.actornas.recurrent.scratch.model.Sizing;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Split;
+import org.actornas.text.corpus.Vocabulary;
 
 /** A training run of a few dozen steps on a text in which most words determine the next one. */
 public final class SmallTraining {

@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.runs.plan.StrategyName;
+import org.actornas.text.corpus.Reading;
 
 /**
  * The released rules that choose a recipe if none is named. They never change. A key that a recipe

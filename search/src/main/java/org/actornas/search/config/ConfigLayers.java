@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.recurrent.corpus.Reading;
+import org.actornas.text.corpus.Reading;
 
 /**
  * The sources of a configuration as {@link ConfigSources} has read them, and the defaults that lie

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.recurrent.corpus.Utf8;
 import org.actornas.search.text.FailureText;
+import org.actornas.text.corpus.Utf8;
 
 /**
  * Reads the sources of a configuration. Each source overrides those before it: reference.conf, a

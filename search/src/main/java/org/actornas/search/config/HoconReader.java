@@ -26,9 +26,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.actornas.recurrent.corpus.TextFile;
 import org.actornas.search.config.HoconScan.Typed;
 import org.actornas.search.text.FailureText;
+import org.actornas.text.corpus.TextFile;
 import org.jspecify.annotations.Nullable;
 
 /**

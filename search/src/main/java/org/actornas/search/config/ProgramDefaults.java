@@ -8,11 +8,11 @@ import com.typesafe.config.ConfigValueFactory;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
-import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ProblemKind.Keys;
+import org.actornas.text.corpus.Reading;
 
 /**
  * Sets the defaults that depend on the kind of search and on its budget. They become ordinary

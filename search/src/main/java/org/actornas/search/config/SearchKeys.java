@@ -35,8 +35,6 @@ import org.actornas.recurrent.cell.Dropouts;
 import org.actornas.recurrent.cell.Normalization;
 import org.actornas.recurrent.cell.Penalties;
 import org.actornas.recurrent.cell.Regularization;
-import org.actornas.recurrent.corpus.Reading;
-import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.Layout;
@@ -59,6 +57,8 @@ import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.Key.Range;
 import org.actornas.tensorflow.GpuMath;
+import org.actornas.text.corpus.Reading;
+import org.actornas.text.corpus.Vocabulary;
 import org.slf4j.event.Level;
 
 /**

@@ -13,17 +13,17 @@ import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.recurrent.cell.Normalization;
 import org.actornas.recurrent.cell.WeightsShape;
-import org.actornas.recurrent.corpus.Reading;
-import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.model.SharedOptimizer;
 import org.actornas.recurrent.speed.TimeGoal;
-import org.actornas.recurrent.subword.Subwords;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ProblemKind.Keys;
 import org.actornas.search.text.Printable;
 import org.actornas.tensorflow.Device;
+import org.actornas.text.corpus.Reading;
+import org.actornas.text.corpus.Vocabulary;
+import org.actornas.text.subword.Subwords;
 
 /** Validation rules that involve two search configuration keys. */
 final class SearchRules {

@@ -6,7 +6,6 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.TextFit;
-import org.actornas.recurrent.corpus.Reading;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.PrecisionChoice;
 import org.actornas.search.config.RecipeLines;
@@ -14,6 +13,7 @@ import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.warmstart.WarmStart;
 import org.actornas.tensorflow.Device;
+import org.actornas.text.corpus.Reading;
 
 /** Chooses the defaults of a new search that follow from its text, its time and its warm start. */
 public final class FittedDefaults implements TextFit.Keys {

@@ -14,15 +14,15 @@ import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Lease;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Corpus.Part;
-import org.actornas.recurrent.corpus.Vocabulary;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.Progress;
 import org.actornas.search.lifecycle.ProgressListener;
 import org.actornas.search.problem.ProblemKinds;
 import org.actornas.search.problem.SearchParts;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Corpus.Part;
+import org.actornas.text.corpus.Vocabulary;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.recurrent.corpus.Lexicon;
-import org.actornas.recurrent.corpus.Reading;
 import org.actornas.recurrent.scratch.model.WeightSet;
+import org.actornas.text.corpus.Lexicon;
+import org.actornas.text.corpus.Reading;
 
 /** A trained model from which a training on another text begins. */
 public record BaseModel(Lexicon lexicon, WeightSet weights) {

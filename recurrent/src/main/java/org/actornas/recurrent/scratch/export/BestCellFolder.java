@@ -15,8 +15,6 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.recurrent.cell.PartModel;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Lexicon;
 import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.inference.ExportedModel;
@@ -26,6 +24,8 @@ import org.actornas.recurrent.inference.TextSampler.Request;
 import org.actornas.recurrent.inference.TextSampler.Unit;
 import org.actornas.recurrent.scratch.TrainedCell;
 import org.actornas.runs.json.JsonText;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Lexicon;
 
 /**
  * Exports a trained cell for {@code nas}, NumPy, TensorFlow and PyTorch. Other programs can compute

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param maxHiddenNorm null for no limit
  * @param ended the label of an {@link org.actornas.recurrent.scratch.EndReason}
- * @param quality the label of a {@link org.actornas.recurrent.corpus.Quality}
+ * @param quality the label of a {@link org.actornas.text.corpus.Quality}
  * @param parameters the number of weights
  * @param memory whether node 0 has a memory
  * @param validBitsPerByte null unless the text is raw, like the two after it

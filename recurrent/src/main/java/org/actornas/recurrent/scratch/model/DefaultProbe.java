@@ -9,14 +9,14 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.cell.WeightsShape;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Split;
-import org.actornas.recurrent.corpus.Streams;
 import org.actornas.recurrent.form.Layout;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.ProbeStep;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Split;
+import org.actornas.text.corpus.Streams;
 
 /** A {@link ProbeStep} of the default model, with all parts that it may have, and AdamW. */
 public final class DefaultProbe {

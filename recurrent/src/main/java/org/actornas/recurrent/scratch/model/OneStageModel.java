@@ -16,13 +16,13 @@ import org.actornas.recurrent.cell.GraphScope;
 import org.actornas.recurrent.cell.MinibatchScore;
 import org.actornas.recurrent.cell.TrainingStep;
 import org.actornas.recurrent.cell.WeightsShape;
-import org.actornas.recurrent.corpus.Minibatch;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.SharedGraphs;
 import org.actornas.recurrent.model.SharedNetwork;
 import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Minibatch;
 import org.tensorflow.Graph;
 import org.tensorflow.Session;
 

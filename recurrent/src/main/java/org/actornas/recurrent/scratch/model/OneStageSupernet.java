@@ -11,9 +11,9 @@ import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.recurrent.cell.CellBlocks;
-import org.actornas.recurrent.corpus.Corpus;
-import org.actornas.recurrent.corpus.Split;
 import org.actornas.recurrent.model.ModelSettings;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Split;
 
 /**
  * Shared weights that become the trained model: an LSTM with all its possible additions. Each

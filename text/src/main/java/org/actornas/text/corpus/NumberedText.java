@@ -1,0 +1,130 @@
+package org.actornas.text.corpus;
+
+import java.nio.ByteBuffer;
+import java.nio.IntBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * The text of a split as numbers. Words are numbered from 0, in the order in which they first
+ * appear.
+ *
+ * @param name the name of the text, for error messages
+ * @param words the distinct words, by number
+ * @param firstLines the 1-based line number of each word's first occurrence
+ * @param counts the frequency of each word
+ * @param numbers the text as a sequence of word numbers, including {@code <eos>}
+ */
+@SuppressWarnings("ArrayRecordComponent") // nobody changes the arrays, which may be large
+record NumberedText(
+    String name, List<String> words, int[] firstLines, int[] counts, PackedNumbers numbers) {
+
+  /** Numbers the words of a text as they arrive. */
+  static final class Builder {
+    private static final int LONGEST_ARRAY = Integer.MAX_VALUE - 8;
+
+    /** Leaves room for the words and for the garbage collector. */
+    private static final int HEAP_PER_TOKEN = Corpus.BYTES_TO_READ_A_TOKEN + 2;
+
+    private final String name;
+    private final long mostTokens =
+        Math.min(LONGEST_ARRAY, Runtime.getRuntime().maxMemory() / HEAP_PER_TOKEN);
+    private final Map<String, Integer> known = new LinkedHashMap<>();
+    private final PackedNumbers numbers = new PackedNumbers();
+    private int[] firstLines = new int[1];
+    private int[] counts = new int[1];
+    private int line = 1;
+
+    Builder(String name) {
+      this.name = name;
+    }
+
+    /**
+     * Appends a word.
+     *
+     * @throws CorpusException if the text becomes too long for the heap or for an array
+     */
+    void add(String word) {
+      if (numbers.size() == mostTokens) {
+        throw new CorpusException(tooLong());
+      }
+      Integer number = known.get(word);
+      if (number == null) {
+        number = known.size();
+        known.put(word, number);
+        if (number == counts.length) {
+          counts = Arrays.copyOf(counts, 2 * number);
+          firstLines = Arrays.copyOf(firstLines, 2 * number);
+        }
+        firstLines[number] = line;
+      }
+      counts[number]++;
+      numbers.add(number);
+      line += word.equals(Vocabulary.END_OF_SENTENCE) ? 1 : 0;
+    }
+
+    private String tooLong() {
+      return String.format(
+          Locale.ROOT,
+          "%s has more than %,d tokens, which is too many%s. Use a shorter text%s.",
+          name,
+          mostTokens,
+          mostTokens == LONGEST_ARRAY ? "" : " for Java's heap",
+          mostTokens == LONGEST_ARRAY ? "" : ", or a larger heap, such as NAS_JAVA_OPTS=-Xmx16g");
+    }
+
+    NumberedText build() {
+      return new NumberedText(
+          name,
+          List.copyOf(known.keySet()),
+          Arrays.copyOf(firstLines, known.size()),
+          Arrays.copyOf(counts, known.size()),
+          numbers);
+    }
+  }
+
+  /** Decodes the output of {@link #encode}. */
+  static NumberedText decode(String name, byte[] bytes) {
+    IntBuffer integers = ByteBuffer.wrap(bytes).asIntBuffer();
+    int[] lines = new int[integers.get()];
+    int[] sequence = new int[integers.get()];
+    int start = integers.get(lines).get(sequence).position() * Integer.BYTES;
+    String words = new String(bytes, start, bytes.length - start, StandardCharsets.UTF_8);
+    int[] counts = new int[lines.length];
+    PackedNumbers numbers = new PackedNumbers();
+    for (int number : sequence) {
+      counts[number]++;
+      numbers.add(number);
+    }
+    return new NumberedText(name, List.of(words.split(" ")), lines, counts, numbers);
+  }
+
+  /**
+   * Serializes this text: the two lengths, the first lines, the numbers, then the space-separated
+   * words.
+   */
+  byte[] encode() {
+    byte[] text = String.join(" ", words).getBytes(StandardCharsets.UTF_8);
+    int start = (2 + firstLines.length + numbers.size()) * Integer.BYTES;
+    ByteBuffer bytes = ByteBuffer.allocate(start + text.length).put(start, text);
+    IntBuffer integers = bytes.asIntBuffer();
+    integers.put(firstLines.length).put(numbers.size()).put(firstLines);
+    numbers.forEach(integers::put);
+    return bytes.array();
+  }
+
+  /** Passes the words of the text to {@code action} in order. */
+  void forEachWord(Consumer<String> action) {
+    numbers.forEach(number -> action.accept(words.get(number)));
+  }
+
+  /** Whether the text has more than line ends. */
+  boolean hasWord() {
+    return words.stream().anyMatch(word -> !word.equals(Vocabulary.END_OF_SENTENCE));
+  }
+}

@@ -1,0 +1,171 @@
+package org.actornas.text.corpus;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.actornas.runs.TextFiles;
+import org.actornas.text.subword.Subwords;
+
+/** The three splits of a text as it was written, before subwords are learned from it. */
+public final class RawText {
+  /** A shorter text cannot even be split. Most settings need much more. */
+  private static final int LEAST_BYTES = 2000;
+
+  private final String name;
+  private final List<byte[]> splits;
+  private final String description;
+  private final Optional<String> doubt;
+  private final TextFiles files;
+
+  /**
+   * @param splits UTF-8, in the order of {@link Split}
+   * @param description says what was read
+   */
+  private RawText(
+      String name,
+      List<byte[]> splits,
+      String description,
+      Optional<String> doubt,
+      TextFiles files) {
+    this.files = files;
+    this.name = name;
+    this.splits = splits;
+    this.description = description;
+    this.doubt = doubt;
+  }
+
+  /**
+   * Reads a file, or all texts in a folder. If the folder has {@linkplain SplitFiles one file per
+   * split}, only these are read.
+   *
+   * @throws CorpusException if there is no text that can be read, or too little
+   */
+  public static RawText read(Path path, Reading reading) {
+    requireExists(path);
+    String name = CorpusFolder.nameOf(path);
+    if (!Files.isDirectory(path)) {
+      byte[] text = RawFile.named(SplitFiles.of(path).get(0), reading, Text.FIELD_OPTION);
+      return of(
+          name,
+          List.of(text),
+          "",
+          Misreadings.ofRawFile(path, text),
+          new TextFiles(path, List.of(path)));
+    }
+    if (SplitFiles.areIn(path)) {
+      return ofSplitFiles(path, reading);
+    }
+    TextFolder folder = TextFolder.read(path, reading);
+    return of(
+        name,
+        folder.texts(),
+        folder.omissions(),
+        SplitFiles.joinedSplits(path).or(folder::doubt),
+        new TextFiles(path, folder.files().stream().map(path::resolve).toList()));
+  }
+
+  /** Lists the files that {@link #read} takes its text from, in their order. */
+  public static List<Path> files(Path path, Reading reading) {
+    requireExists(path);
+    return Files.isDirectory(path) && !SplitFiles.areIn(path)
+        ? TextFolder.read(path, reading).files().stream().map(path::resolve).toList()
+        : SplitFiles.of(path);
+  }
+
+  /**
+   * Checks a path without reading it.
+   *
+   * @throws CorpusException if there is no such file or folder
+   */
+  public static void requireExists(Path path) {
+    if (!Files.exists(path)) {
+      throw new CorpusException(
+          path
+              + " does not exist. Name a text file, or a folder of such files. If the text of a run has moved, name its new place with --text.");
+    }
+  }
+
+  static RawText of(
+      String name, List<byte[]> files, String omissions, Optional<String> doubt, TextFiles paths) {
+    long bytes = files.stream().mapToLong(file -> file.length).sum();
+    if (bytes < LEAST_BYTES) {
+      throw new CorpusException(
+              String.format(
+                  Locale.ROOT,
+                  "%s has only %,d bytes of text. A search needs about 50,000.%s",
+                  name,
+                  bytes,
+                  omissions))
+          .with(doubt);
+    }
+    List<byte[]> splits = Passages.split(files);
+    String from =
+        files.size() == 1 ? "" : String.format(Locale.ROOT, " of %,d files", files.size());
+    return new RawText(
+        name, splits, "Read %s%s.%s".formatted(sizes(splits), from, omissions), doubt, paths);
+  }
+
+  private static RawText ofSplitFiles(Path folder, Reading reading) {
+    List<Path> files = SplitFiles.of(folder);
+    List<byte[]> splits =
+        files.stream().map(file -> RawFile.named(file, reading, Text.FIELD_OPTION)).toList();
+    List<String> names = files.stream().map(file -> String.valueOf(file.getFileName())).toList();
+    boolean repeats = splits.stream().map(ByteBuffer::wrap).distinct().count() < splits.size();
+    return new RawText(
+        CorpusFolder.nameOf(folder),
+        splits,
+        "Read %s of %s, and no other file.".formatted(sizes(splits), String.join(" / ", names)),
+        Optional.of(
+                "Two of %s are the same text, so the scores are too good."
+                    .formatted(String.join(", ", names)))
+            .filter(any -> repeats)
+            .or(() -> SplitFiles.unreadParts(folder, files))
+            .or(() -> Misreadings.ofRawFile(files.get(0), splits.get(0))),
+        new TextFiles(folder, files));
+  }
+
+  private static String sizes(List<byte[]> splits) {
+    return String.format(
+        Locale.ROOT,
+        "%,d / %,d / %,d bytes (train / valid / test)",
+        splits.get(0).length,
+        splits.get(1).length,
+        splits.get(2).length);
+  }
+
+  /** The length of a split. */
+  public int bytes(Split split) {
+    return text(split).length;
+  }
+
+  private byte[] text(Split split) {
+    return splits.get(List.of(Split.values()).indexOf(split));
+  }
+
+  /** Learns subwords from the training split, and turns all splits into them. */
+  public Corpus tokenize(Reading reading) {
+    return tokenize(reading, Subwords.learn(text(Split.TRAIN), reading.maxVocabulary()));
+  }
+
+  /** Turns all splits into given subwords. */
+  public Corpus tokenize(Reading reading, Subwords given) {
+    int documents = splits.stream().mapToInt(Documents::count).sum();
+    Subwords subwords = given.endingDocuments(documents > 0 || given.endsDocuments());
+    List<Corpus.Part> parts =
+        Stream.of(Split.values())
+            .map(
+                split ->
+                    new Corpus.Part(
+                        "the %s split of %s".formatted(split.label(), name),
+                        subwords.encode(text(split))))
+            .toList();
+    Lexicon lexicon = Lexicon.of(subwords, reading, Conventions.of(text(Split.TRAIN)));
+    String ends =
+        documents > 1 ? String.format(Locale.ROOT, " The text has %,d documents.", documents) : "";
+    return new Corpus(name, lexicon, parts, doubt, Optional.of(description + ends), files);
+  }
+}

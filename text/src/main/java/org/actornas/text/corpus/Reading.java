@@ -1,0 +1,69 @@
+package org.actornas.text.corpus;
+
+import org.actornas.protocol.log.Labelled;
+
+/**
+ * The rules by which a text becomes tokens. The same text and rules give the same {@link Corpus} on
+ * every machine.
+ *
+ * @param maxVocabulary how many of the most frequent tokens to keep, including {@code <unk>} and
+ *     {@code <eos>}; 0 for no limit
+ * @param textField the field that has the text in a file of JSON records; empty to read such a file
+ *     as plain text
+ * @param documents whether each record and each file of a folder ends with a token of its own. It
+ *     applies only to raw text
+ */
+public record Reading(
+    int maxVocabulary, Tokens tokens, String textField, boolean documents, Listing listing) {
+  /** Which files of a folder are raw text. */
+  public enum Listing implements Labelled {
+    /** The files that Git tracks, and those that are neither hidden nor ignored. */
+    GIT,
+    /**
+     * The files that are neither hidden nor ignored by a rule of the repository, whether tracked or
+     * not. Files of conversations are left out. Stored runs depend on these rules.
+     */
+    GITIGNORE,
+    /** All files outside {@code .git}. */
+    ALL
+  }
+
+  public Reading(int maxVocabulary, Tokens tokens, String textField) {
+    this(maxVocabulary, tokens, textField, false, Listing.GIT);
+  }
+
+  /** What a token is. */
+  public enum Tokens implements Labelled {
+    /** Words, separated by the spaces and line ends of Unicode. */
+    WORDS,
+
+    /** The code points of the {@link #WORDS}, with {@code <space>} between two words. */
+    CHARACTERS,
+
+    /**
+     * Words exactly as they are written, separated by ASCII white space. Only a line feed ends a
+     * line. Stored runs depend on these rules, so they must never change.
+     */
+    ASCII_WORDS,
+    /** Byte pairs, which are learned from the raw text and keep all of it. */
+    SUBWORDS
+  }
+
+  /** The rules for a copy that has only the files which these rules have chosen. */
+  public Reading ofCopy() {
+    return listing == Listing.GIT ? listing(Listing.ALL) : this;
+  }
+
+  Reading listing(Listing other) {
+    return new Reading(maxVocabulary, tokens, textField, documents, other);
+  }
+
+  public boolean isRaw() {
+    return tokens == Tokens.SUBWORDS;
+  }
+
+  /** The default rules, with a vocabulary of the given size. */
+  public static Reading words(int maxVocabulary) {
+    return new Reading(maxVocabulary, Tokens.WORDS, "text");
+  }
+}
