@@ -10,9 +10,9 @@ import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.model.CellShape;
-import org.actornas.recurrent.scratch.model.Sizing;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.CellShape;
+import org.actornas.recurrent.training.model.Sizing;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.text.corpus.Corpus;
@@ -125,7 +125,7 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
    * @throws SearchFailedException if the model's weights would be too large with this vocabulary,
    *     or if a split is too short
    */
-  public static void requireForTraining(ScratchSettings training, Cells cells, Corpus corpus)
+  public static void requireForTraining(TrainingSettings training, Cells cells, Corpus corpus)
       throws SearchFailedException {
     requireModel(
         training, RecurrentCell.of(new int[2 * cells.nodes() - 1]), cells.nodeForm(), corpus);
@@ -138,7 +138,7 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
 
   /** Checks that a model of these settings can be built within its bound. */
   static void requireModel(
-      ScratchSettings training, RecurrentCell model, NodeForm nodeForm, Corpus corpus)
+      TrainingSettings training, RecurrentCell model, NodeForm nodeForm, Corpus corpus)
       throws SearchFailedException {
     Sizing sizing = training.sizing();
     int words = corpus.vocabulary().size();

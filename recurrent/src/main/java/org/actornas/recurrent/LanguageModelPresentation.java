@@ -22,8 +22,8 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.report.LanguageModelReport;
 import org.actornas.recurrent.report.TrainedBest;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.TrainingLength;
+import org.actornas.recurrent.training.TrainingLength;
+import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
@@ -225,7 +225,7 @@ final class LanguageModelPresentation extends CellPresentation {
   }
 
   private Optional<Note> hardlyTrained(RunSnapshot run) {
-    ScratchSettings.Sizes sizes = recipe.training().sizes();
+    TrainingSettings.Sizes sizes = recipe.training().sizes();
     return run.finals()
         .map(FinalsResult::minibatches)
         .flatMap(

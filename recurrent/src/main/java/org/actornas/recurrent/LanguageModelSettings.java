@@ -7,7 +7,7 @@ import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.SharedOptimizer;
 import org.actornas.recurrent.recipe.Recipe;
-import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.training.TrainingSettings;
 
 /**
  * The settings of the language model that uses the shared weights. In formulas, its sizes are H
@@ -51,7 +51,7 @@ public record LanguageModelSettings(
    * training.
    */
   LanguageModelSettings under(Recipe recipe) {
-    ScratchSettings.Sizes sizes = recipe.training().sizes();
+    TrainingSettings.Sizes sizes = recipe.training().sizes();
     return recipe.keepsWeights()
         ? new LanguageModelSettings(
             sizes.sizing().givenHidden().orElse(hidden),

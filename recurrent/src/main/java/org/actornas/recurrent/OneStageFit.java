@@ -5,14 +5,14 @@ import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
-import org.actornas.protocol.work.Share;
+import org.actornas.protocol.work.DataParallel;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.recipe.StepCost;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.model.AdamWMethod;
-import org.actornas.recurrent.scratch.model.CellShape;
-import org.actornas.recurrent.scratch.model.LstmSize;
-import org.actornas.recurrent.scratch.model.Sizing;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.AdamWMethod;
+import org.actornas.recurrent.training.model.CellShape;
+import org.actornas.recurrent.training.model.LstmSize;
+import org.actornas.recurrent.training.model.Sizing;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.text.subword.Subwords;
 
@@ -22,7 +22,7 @@ import org.actornas.text.subword.Subwords;
  * chooses the same model each time.
  */
 final class OneStageFit {
-  private static final String SCRATCH = "nas.from-scratch.";
+  private static final String TRAINING = "nas.from-scratch.";
 
   /** A GPU needs no more launches for a minibatch of this many streams than for a small one. */
   private static final int MOST_STREAMS = 256;
@@ -61,13 +61,13 @@ final class OneStageFit {
   private final TextFit.Keys keys;
   private final TextSurvey text;
   private final RecurrentProblem given;
-  private final ScratchSettings training;
+  private final TrainingSettings training;
   private final boolean fitsVocabulary;
   private final int workers;
   private final StepCost cost;
   private final Duration time;
   private final int mostPasses;
-  private final ScratchSettings.Sizes minibatch;
+  private final TrainingSettings.Sizes minibatch;
 
   /** How many of the recipe's usual minibatches make one of this fit. */
   private final int times;
@@ -84,14 +84,14 @@ final class OneStageFit {
     this.times = times;
     this.minibatch = training.sizes().withBatch(times * training.sizes().batch());
     this.mostPasses =
-        keys.isDefault(SCRATCH + "epochs") ? MOST_PASSES : training.limits().maxEpochs();
+        keys.isDefault(TRAINING + "epochs") ? MOST_PASSES : training.limits().maxEpochs();
     this.time = given.schedule().budget().time();
   }
 
   /** For GPUs, takes the largest minibatch that the text and the time allow. */
   static OneStageFit of(TextFit.Keys keys, TextSurvey text, boolean fitsVocabulary, int workers) {
     var usual = new OneStageFit(keys, text, fitsVocabulary, workers, 1);
-    if (usual.cost != StepCost.GPU || !keys.isDefault(SCRATCH + "batch-size")) {
+    if (usual.cost != StepCost.GPU || !keys.isDefault(TRAINING + "batch-size")) {
       return usual;
     }
     return IntStream.iterate(
@@ -118,8 +118,8 @@ final class OneStageFit {
     }
     CellShape model = choose();
     if (training.sizing().bound().isEmpty()) {
-      keys.set(SCRATCH + "hidden-size", model.sizes().hidden());
-      keys.set(SCRATCH + "embedding-size", model.sizes().embedding());
+      keys.set(TRAINING + "hidden-size", model.sizes().hidden());
+      keys.set(TRAINING + "embedding-size", model.sizes().embedding());
     }
     if (fitsVocabulary) {
       keys.set(TextFit.VOCABULARY, model.sizes().vocabulary());
@@ -130,7 +130,7 @@ final class OneStageFit {
         (int) TextRules.rounded(Math.max(FinalsPlan.SHORTEST_ROUND, SECONDS_OF_LEASE * perSecond)));
     double passes = trained(model) / tokens(model);
     if (passes > 2) {
-      keys.set(SCRATCH + "epochs", mostPasses);
+      keys.set(TRAINING + "epochs", mostPasses);
       keys.set("nas.search.time-weight", TextRules.rounded(WORTH_OF_TIME * 2 / passes));
     }
     fitEpochs(model);
@@ -139,11 +139,11 @@ final class OneStageFit {
 
   /** Sets the larger minibatch, with the rate and the evaluations that suit it. */
   private void setMinibatch() {
-    keys.set(SCRATCH + "batch-size", minibatch.batch());
+    keys.set(TRAINING + "batch-size", minibatch.batch());
     if (training.method() instanceof AdamWMethod) {
       keys.set(
-          SCRATCH + "adamw.learning-rate",
-          TextRules.rounded(training.descent().learningRate() * Share.rateFactor(times)));
+          TRAINING + "adamw.learning-rate",
+          TextRules.rounded(training.descent().learningRate() * DataParallel.rateFactor(times)));
     }
     int most = text.facts().validTokens() / TOKENS_PER_EVALUATED;
     IntUnaryOperator more = streams -> Math.max(streams, Math.min(most, streams * times));
@@ -173,7 +173,7 @@ final class OneStageFit {
     if (sizing.bound().isPresent()) {
       return model(sizing, sizing.roughHidden());
     }
-    if (!keys.isDefault(SCRATCH + "hidden-size")) {
+    if (!keys.isDefault(TRAINING + "hidden-size")) {
       return withUnits(sizing.givenHidden().orElseThrow());
     }
     return IntStream.iterate(FEWEST_UNITS, units -> units <= MOST_UNITS, units -> units + 16)
@@ -189,7 +189,7 @@ final class OneStageFit {
 
   private CellShape withUnits(int units) {
     int embedding =
-        keys.isDefault(SCRATCH + "embedding-size")
+        keys.isDefault(TRAINING + "embedding-size")
             ? 8 * Math.max(1, Math.round(units / 21f))
             : training.sizing().embedding();
     return model(
@@ -232,7 +232,7 @@ final class OneStageFit {
           * minibatch.tokens();
     }
     double own = given.recipe().lstm() == LstmSize.NONE ? workers : workers / 2.0;
-    double speed = own < 1 ? own : 1 / Share.cost((int) own);
+    double speed = own < 1 ? own : 1 / DataParallel.cost((int) own);
     return time.toSeconds() * OF_TRAINING * speed * tokensPerSecond(model);
   }
 
@@ -261,7 +261,7 @@ final class OneStageFit {
     double share = time.isZero() ? 1 / (1 + given.trainings().finals().budget()) : OF_SEARCH;
     double wanted =
         Math.min(100_000, share * trained(model) / minibatch.tokens() / given.schedule().epochs());
-    int lease = (int) Math.max(2, Math.min(Share.SHORTEST_PERIOD, wanted / workers / 2));
+    int lease = (int) Math.max(2, Math.min(DataParallel.SHORTEST_PERIOD, wanted / workers / 2));
     int minibatches = lease * workers * (int) Math.max(1, Math.round(wanted / lease / workers));
     if (time.isZero()) {
       minibatches = (int) Math.min(given.schedule().shared().minibatches(), Math.ceil(wanted));

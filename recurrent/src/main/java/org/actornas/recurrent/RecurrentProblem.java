@@ -18,16 +18,16 @@ import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.RecurrentSupernet;
 import org.actornas.recurrent.model.SharedModel;
 import org.actornas.recurrent.recipe.Recipe;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.model.CellShape;
-import org.actornas.recurrent.scratch.model.OneStageModel;
-import org.actornas.recurrent.scratch.model.OneStageSupernet;
 import org.actornas.recurrent.speed.TimeCost;
 import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.speed.TokenTimes;
 import org.actornas.recurrent.speed.TokenTimesFile;
-import org.actornas.recurrent.training.CellTrainee;
-import org.actornas.recurrent.training.Trainings;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.lease.TrainableModel;
+import org.actornas.recurrent.training.lease.Trainings;
+import org.actornas.recurrent.training.model.CellShape;
+import org.actornas.recurrent.training.model.OneStageModel;
+import org.actornas.recurrent.training.model.OneStageSupernet;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.SearchFailedException;
@@ -178,7 +178,7 @@ public record RecurrentProblem(
                 schedule.controller().rewardScale(),
                 recipe.contest().cost(text.vocabulary().size())),
             model.sharesDepth());
-    ScratchSettings training = recipe.training();
+    TrainingSettings training = recipe.training();
     Supernet supernet =
         recipe.keepsWeights()
             ? new OneStageSupernet(
@@ -212,7 +212,7 @@ public record RecurrentProblem(
                 ? kept.get()
                 : new SharedModel(settings.model(), seat.session(), random),
             seat.progress(),
-            new CellTrainee.Bench(recipe, trainings, text, seat, kept, System::nanoTime),
+            new TrainableModel.Bench(recipe, trainings, text, seat, kept, System::nanoTime),
             time);
       }
 
@@ -275,8 +275,8 @@ public record RecurrentProblem(
   /** A text that is too short for the settings of a training from scratch has no finals. */
   @Override
   public Optional<FinalsPlan> finals(CorpusFacts text) {
-    ScratchSettings settings = recipe.training();
-    ScratchSettings.Sizes sizes = settings.sizes();
+    TrainingSettings settings = recipe.training();
+    TrainingSettings.Sizes sizes = settings.sizes();
 
     int scored = Math.min(text.validTokens(), text.testTokens());
     if (longest(text) == 0 || Streams.minibatchCount(scored, settings.testStreams(), 1) == 0) {
@@ -292,7 +292,7 @@ public record RecurrentProblem(
 
   /** The minibatches of all passes that a training may make over a text. */
   private long longest(CorpusFacts text) {
-    ScratchSettings.Sizes sizes = recipe.training().sizes();
+    TrainingSettings.Sizes sizes = recipe.training().sizes();
     return (long) recipe.training().limits().maxEpochs()
         * Streams.minibatchCount(text.trainTokens(), sizes.batch(), sizes.steps());
   }

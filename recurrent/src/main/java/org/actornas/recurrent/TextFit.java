@@ -11,8 +11,8 @@ import org.actornas.protocol.trial.NumberText;
 import org.actornas.recurrent.cell.Dropouts;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.StepCost;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.CellShape;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.FinalsPlan;
@@ -286,7 +286,7 @@ public final class TextFit {
 
   private String line(TextSurvey text, TextRules rules, int words, int parameters) {
     int scored = keys.problem().corpus().maxScored();
-    ScratchSettings fitted = keys.problem().recipe().training();
+    TrainingSettings fitted = keys.problem().recipe().training();
     return String.format(
         Locale.ROOT,
         "the model for %s%,d tokens and about %s passes: %s %,d parameters, %,d %s, dropout %s%s%s%s",

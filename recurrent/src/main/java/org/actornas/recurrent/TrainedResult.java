@@ -5,16 +5,16 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.recurrent.export.TrainingResult;
 import org.actornas.recurrent.report.TrainedBest;
-import org.actornas.recurrent.scratch.EndReason;
-import org.actornas.recurrent.scratch.export.TrainingResult;
+import org.actornas.recurrent.training.EndReason;
 import org.actornas.runs.json.JsonText;
 
-/** Reads {@code best/result.json}: the perplexities of the best cell, trained from scratch. */
+/** Reads {@code best/result.json}: the perplexities of the trained model. */
 public final class TrainedResult {
   private TrainedResult() {}
 
-  /** Reads a run's result file. Empty if the best cell was not trained from scratch. */
+  /** Reads a run's result file. Empty if it has no trained model. */
   public static Optional<TrainingResult> whole(Path directory) throws IOException {
     Path file = RunFile.TRAINING_RESULT.in(directory);
     Optional<TrainingResult> result = JsonText.readFile(file, TrainingResult.class);

@@ -31,7 +31,7 @@ record EffectsView(long cells, boolean relative, List<Effect> effects) {
     List<ChoiceEffect> effects = ChoiceEffect.of(space, only, record.history());
     return new EffectsView(
         record.history().stream()
-            .filter(trial -> !trial.stage().isFromScratch())
+            .filter(trial -> !trial.stage().hasOwnWeights())
             .map(Trial::architecture)
             .distinct()
             .count(),

@@ -77,14 +77,14 @@ final class WorkLog {
   /** Short tasks take turns, so all of them are named. */
   private String doing(Optional<Work> current, boolean isIdle) {
     Work work = current.orElse(null);
-    if (work instanceof Work.TrainFromScratch own && !own.isRetraining()) {
+    if (work instanceof Work.TrainModel own && !own.isRetraining()) {
       return "%s, minibatches %d to %d of %d%s"
           .formatted(
               activity(own),
               own.from(),
               own.until(),
               own.total(),
-              own.share().map(share -> ", in a team of " + share.parts()).orElse(""));
+              own.team().map(team -> ", in a team of " + team.workers()).orElse(""));
     }
     if (work instanceof Work.Evaluate trial && meters.runsTrials()) {
       return "runs trial " + trial.minibatch();
@@ -96,7 +96,7 @@ final class WorkLog {
   }
 
   private String activity(Work work) {
-    if (work instanceof Work.TrainFromScratch own) {
+    if (work instanceof Work.TrainModel own) {
       return own.isRetraining()
           ? "trains candidates"
           : own.yardstick() ? "trains the yardstick" : "trains a finalist";

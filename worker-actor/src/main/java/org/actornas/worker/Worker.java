@@ -257,7 +257,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   }
 
   private void logDone(Lease lease, Effort effort, double loss) {
-    boolean assists = lease.work() instanceof Work.TrainFromScratch work && work.assists();
+    boolean assists = lease.work() instanceof Work.TrainModel work && work.assists();
     LogEvent.LEASE_DONE.log(
         getContext().getLog(),
         lease.taskId(),

@@ -62,7 +62,7 @@ public record ChoiceEffect(
       SearchSpace space, Objectives objectives, List<Trial> history) {
     boolean relative = areRelative(objectives, history);
     List<List<Trial>> groups =
-        objectives.groups(history.stream().filter(one -> !one.stage().isFromScratch()).toList());
+        objectives.groups(history.stream().filter(one -> !one.stage().hasOwnWeights()).toList());
     Map<Architecture, Tally> differences = new LinkedHashMap<>();
     for (List<Trial> group : groups) {
       Map<Architecture, Double> scores =

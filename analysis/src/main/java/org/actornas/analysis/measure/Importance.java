@@ -54,7 +54,7 @@ public record Importance(int decision, double share) {
       SearchSpace space, Objectives objectives, Objective objective, List<Trial> history) {
     Map<Architecture, Double> scores = new LinkedHashMap<>();
     for (List<Trial> group : objectives.groups(history)) {
-      if (!group.get(0).stage().isFromScratch()) {
+      if (!group.get(0).stage().hasOwnWeights()) {
         scores.putAll(scores(objectives, objective, group));
       }
     }

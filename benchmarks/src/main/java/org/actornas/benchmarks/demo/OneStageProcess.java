@@ -77,7 +77,7 @@ public final class OneStageProcess {
             .toList();
     ToDoubleFunction<List<RecurrentCell>> rival =
         models ->
-            TimedFinals.winner(models, config.scratch(), corpus, secondsToTrain(search, corpus))
+            TimedFinals.winner(models, config.training(), corpus, secondsToTrain(search, corpus))
                 .scores()
                 .test()
                 .perplexity();

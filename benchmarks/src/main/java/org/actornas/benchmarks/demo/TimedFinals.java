@@ -9,10 +9,10 @@ import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.ScratchTrainer;
-import org.actornas.recurrent.scratch.TrainedCell;
-import org.actornas.recurrent.scratch.TrainingListener;
+import org.actornas.recurrent.training.TrainedCell;
+import org.actornas.recurrent.training.Trainer;
+import org.actornas.recurrent.training.TrainingListener;
+import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.text.corpus.Corpus;
@@ -30,14 +30,14 @@ final class TimedFinals {
   /** The share of a round whose weights its preview averages. */
   private static final double PREVIEWED = 0.25;
 
-  private final ScratchSettings settings;
+  private final TrainingSettings settings;
   private final Corpus corpus;
   private final double seconds;
   private final double longest;
-  private final Map<RecurrentCell, ScratchTrainer> trainers = new HashMap<>();
+  private final Map<RecurrentCell, Trainer> trainers = new HashMap<>();
   private long began;
 
-  private TimedFinals(ScratchSettings settings, Corpus corpus, double seconds) {
+  private TimedFinals(TrainingSettings settings, Corpus corpus, double seconds) {
     this.settings = settings;
     this.corpus = corpus;
     this.seconds = seconds;
@@ -49,7 +49,7 @@ final class TimedFinals {
   }
 
   static TrainedCell winner(
-      List<RecurrentCell> models, ScratchSettings settings, Corpus corpus, double seconds) {
+      List<RecurrentCell> models, TrainingSettings settings, Corpus corpus, double seconds) {
     return new TimedFinals(settings, corpus, seconds).among(models);
   }
 
@@ -61,19 +61,19 @@ final class TimedFinals {
   private TrainedCell among(List<RecurrentCell> models) {
     try {
       var unused = corpus.index();
-      List<ScratchTrainer> field =
+      List<Trainer> field =
           (models.size() == 1 ? models : finalists(models)).stream().map(this::trainer).toList();
       int halvings = FinalsPlan.halvings(field.size());
       began = System.nanoTime();
       while (field.size() > 1) {
         field = best((field.size() + 1) / 2, field, HALVING_SHARE / halvings / field.size());
       }
-      ScratchTrainer winner = field.get(0);
+      Trainer winner = field.get(0);
       winner.train(TrainingListener.NONE, null, () -> used(winner.progress().steps().taken()) >= 1);
       winner.conclude(TrainingListener.NONE);
       return winner.finish();
     } finally {
-      trainers.values().forEach(ScratchTrainer::close);
+      trainers.values().forEach(Trainer::close);
     }
   }
 
@@ -96,12 +96,12 @@ final class TimedFinals {
         .toList();
   }
 
-  private ScratchTrainer trainer(RecurrentCell model) {
+  private Trainer trainer(RecurrentCell model) {
     return trainers.computeIfAbsent(
         model,
         any ->
-            new ScratchTrainer(
-                settings.within(ScratchSettings.Limits.NONE),
+            new Trainer(
+                settings.within(TrainingSettings.Limits.NONE),
                 settings.shape(model, NodeForm.HIGHWAY, corpus),
                 step -> 1 - used(step),
                 corpus,
@@ -110,9 +110,9 @@ final class TimedFinals {
   }
 
   /** Trains each model for a share of the time, and returns the best ones. */
-  private List<ScratchTrainer> best(int count, List<ScratchTrainer> field, double share) {
-    Map<ScratchTrainer, Double> perplexities = new HashMap<>();
-    for (ScratchTrainer one : field) {
+  private List<Trainer> best(int count, List<Trainer> field, double share) {
+    Map<Trainer, Double> perplexities = new HashMap<>();
+    for (Trainer one : field) {
       trainFor(one, (1 - PREVIEWED) * share);
       one.beginPreview();
       trainFor(one, PREVIEWED * share);
@@ -121,7 +121,7 @@ final class TimedFinals {
     return field.stream().sorted(Comparator.comparing(perplexities::get)).limit(count).toList();
   }
 
-  private void trainFor(ScratchTrainer trainer, double share) {
+  private void trainFor(Trainer trainer, double share) {
     double until = Math.min(1, used(0) + share);
     trainer.train(TrainingListener.NONE, null, () -> used(0) >= until);
   }

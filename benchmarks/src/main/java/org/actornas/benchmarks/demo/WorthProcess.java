@@ -20,9 +20,9 @@ import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.ScratchTrainer;
-import org.actornas.recurrent.scratch.TrainingListener;
+import org.actornas.recurrent.training.Trainer;
+import org.actornas.recurrent.training.TrainingListener;
+import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.SessionSettings;
@@ -79,7 +79,7 @@ public final class WorthProcess {
             .mapToDouble(one -> one.seconds() * one.config().workers().count())
             .max()
             .orElseThrow();
-    JsonNode peer = transformer(runs, all.get(0).config().scratch(), corpus, processorSeconds);
+    JsonNode peer = transformer(runs, all.get(0).config().training(), corpus, processorSeconds);
     List<Result> results = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
       Searches one = all.get(i);
@@ -128,16 +128,16 @@ public final class WorthProcess {
   }
 
   private static double byHand(Searches one, Corpus corpus) {
-    ScratchSettings settings = one.config().scratch();
+    TrainingSettings settings = one.config().training();
     return train(settings, BY_HAND, corpus, minibatches(one.search()));
   }
 
   /** Returns the test perplexity of a model that is trained as a winner is. */
   static double train(
-      ScratchSettings settings, RecurrentCell model, Corpus corpus, double minibatches) {
-    try (ScratchTrainer trainer =
-        new ScratchTrainer(
-            settings.within(ScratchSettings.Limits.NONE),
+      TrainingSettings settings, RecurrentCell model, Corpus corpus, double minibatches) {
+    try (Trainer trainer =
+        new Trainer(
+            settings.within(TrainingSettings.Limits.NONE),
             settings.shape(model, NodeForm.HIGHWAY, corpus),
             done -> 1 - done / minibatches,
             corpus,
@@ -151,7 +151,7 @@ public final class WorthProcess {
   }
 
   private static JsonNode transformer(
-      Path runs, ScratchSettings settings, Corpus corpus, double seconds)
+      Path runs, TrainingSettings settings, Corpus corpus, double seconds)
       throws IOException, InterruptedException {
     Map<String, Object> task = new HashMap<>();
     for (Split split : Split.values()) {

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.actornas.benchmarks.harness.ProductSettings;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.recurrent.scratch.ScratchTrainer;
-import org.actornas.recurrent.scratch.TrainingListener;
-import org.actornas.recurrent.scratch.TrainingProgress;
+import org.actornas.recurrent.training.Trainer;
+import org.actornas.recurrent.training.TrainingListener;
+import org.actornas.recurrent.training.TrainingProgress;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.text.corpus.Corpus;
@@ -110,9 +110,9 @@ final class GroundTruth {
   private static Training train(Architecture cell, int seed, Corpus corpus) {
     SearchConfig config = recipe(seed);
     Training training = new Training(cell, seed, new ArrayList<>(), new ArrayList<>());
-    try (ScratchTrainer trainer =
-        new ScratchTrainer(
-            config.scratch(),
+    try (Trainer trainer =
+        new Trainer(
+            config.training(),
             config.model().cell(cell),
             config.model().cells().nodeForm(),
             corpus,
@@ -127,12 +127,12 @@ final class GroundTruth {
   private static final class Recorder implements TrainingListener {
     private static final TrainingProgress.Pass START = new TrainingProgress.Pass(0, 0, 0);
 
-    private final ScratchTrainer trainer;
+    private final Trainer trainer;
     private final Training training;
     private TrainingProgress.Pass before = START;
     private int steps;
 
-    Recorder(ScratchTrainer trainer, Training training) {
+    Recorder(Trainer trainer, Training training) {
       this.trainer = trainer;
       this.training = training;
     }

@@ -15,9 +15,9 @@ import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.model.CellModel;
-import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.CellModel;
+import org.actornas.recurrent.training.model.CellShape;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SearchParts;
 import org.actornas.tensorflow.Device;
@@ -48,7 +48,7 @@ final class GpuHostProcess {
 
   private static Result fromScratch(SearchParts parts) throws Exception {
     SearchConfig config = parts.config();
-    ScratchSettings scratch = config.scratch();
+    TrainingSettings scratch = config.training();
     int batch = scratch.sizes().batch();
     CellShape shape =
         new CellShape(

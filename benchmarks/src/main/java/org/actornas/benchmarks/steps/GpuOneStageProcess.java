@@ -11,9 +11,9 @@ import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.recipe.StepCost;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.ScratchTrainer;
-import org.actornas.recurrent.scratch.TrainingListener;
+import org.actornas.recurrent.training.Trainer;
+import org.actornas.recurrent.training.TrainingListener;
+import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.Device;
@@ -72,9 +72,9 @@ final class GpuOneStageProcess {
 
   private static Result measure(SearchConfig config, RecurrentCell model, Corpus corpus)
       throws Exception {
-    ScratchSettings settings = config.scratch();
-    try (ScratchTrainer trainer =
-        new ScratchTrainer(
+    TrainingSettings settings = config.training();
+    try (Trainer trainer =
+        new Trainer(
             settings, model, NodeForm.HIGHWAY, corpus, config.session(GPU), System::nanoTime)) {
       Rounds.Action train =
           () -> {

@@ -64,7 +64,7 @@ public final class ScalingProcess {
         new ConfigSources()
             .text(fitted.searchText(), "the demo")
             .assignment("finals.budget=" + ofFinals * demo.finals().budget())
-            .assignment("from-scratch.batch-size=" + LARGER * demo.scratch().sizes().batch())
+            .assignment("from-scratch.batch-size=" + LARGER * demo.training().sizes().batch())
             .assignment("from-scratch.adamw.learning-rate=" + RATE_OF_LARGER)
             .assignment(
                 "search.shared-minibatches=" + demo.search().shared().minibatches() / LARGER)

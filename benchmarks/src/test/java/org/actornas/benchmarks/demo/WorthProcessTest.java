@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.text.corpus.Corpus;
@@ -31,13 +31,13 @@ class WorthProcessTest {
     Corpus corpus =
         RawText.read(Files.writeString(folder.resolve("text.txt"), lines), Reading.words(0))
             .tokenize(new Reading(256, Reading.Tokens.SUBWORDS, ""));
-    ScratchSettings settings =
+    TrainingSettings settings =
         new ConfigSources()
             .assignment("from-scratch.parameters=4k")
             .assignment("from-scratch.score-streams=1")
             .resolve()
             .settings()
-            .scratch();
+            .training();
 
     double plain = WorthProcess.train(settings, RecurrentCell.lstm(Parts.NONE), corpus, 10);
     double copying =

@@ -541,8 +541,8 @@ public final class ControllerCore<W> {
       Objective objective = progress.objectives().main();
       effects.history().forEach(line -> log.rewardAccepted(accepted.taskId(), line, objective));
       effects.history().forEach(line -> checkpoints.evaluated(line.result()));
-    } else if (event instanceof SearchEvent.TrainedFromScratch) {
-      checkpoints.request(); // save now, because training from scratch is expensive to repeat
+    } else if (event instanceof SearchEvent.ModelTrained) {
+      checkpoints.request(); // save now, because the training of a model is expensive to repeat
     }
     effects.newBest().ifPresent(best -> log.bestImproved(best, progress.objectives()));
     effects.stale().forEach(log::rewardStale);

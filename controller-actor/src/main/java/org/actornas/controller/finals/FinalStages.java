@@ -84,7 +84,7 @@ public final class FinalStages {
         finals.ifPresent(begun -> tasks.addAll(begun.plan(nextTask + tasks.size())));
       }
       return Optional.of(new Effects(tasks, lines, List.of()));
-    } else if (event instanceof SearchEvent.TrainedFromScratch trained) {
+    } else if (event instanceof SearchEvent.ModelTrained trained) {
       if (retraining.finish(trained.task())) {
         return Optional.of(Effects.ofHistory(List.of(trained.trial()), List.of()));
       }
@@ -102,7 +102,7 @@ public final class FinalStages {
    * weights.
    */
   private List<Architecture> entrants() {
-    return pace.variants().lineup().continuation().isPresent()
+    return pace.variants().selection().continuation().isPresent()
         ? List.of()
         : subject.startWith().stream().map(StartingPoint::trained).toList();
   }

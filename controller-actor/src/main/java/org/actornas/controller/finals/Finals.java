@@ -28,7 +28,7 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.plan.FinalsPlan;
-import org.actornas.runs.plan.Lineup;
+import org.actornas.runs.plan.Selection;
 
 /**
  * Trains the best candidates from scratch in successive halving, as a {@link FinalsPlan} says. A
@@ -51,13 +51,13 @@ public final class Finals {
   /** The candidates, best first as of the last round, and then the yardsticks in the same order. */
   private final List<Finalist> all;
 
-  private final Map<Long, Task.ScratchTraining> open = new LinkedHashMap<>();
+  private final Map<Long, Task.ModelTraining> open = new LinkedHashMap<>();
   private int round;
 
   /**
    * The end of finals that have a winner.
    *
-   * @param winners the winner of each bracket, the best first. The {@linkplain Lineup#yardstick
+   * @param winners the winner of each bracket, the best first. The {@linkplain Selection#yardstick
    *     yardstick} may be the winner
    * @param yardstick empty if there is none, or if it diverged each time
    * @param plan the rounds as they took place
@@ -131,7 +131,7 @@ public final class Finals {
 
   /** The state for a checkpoint. */
   public record Snapshot(
-      FinalsPlan plan, List<Finalist> all, List<Task.ScratchTraining> open, int round) {
+      FinalsPlan plan, List<Finalist> all, List<Task.ModelTraining> open, int round) {
     public Snapshot {
       plan =
           plan.withYardsticks((int) all.stream().filter(Finalist::yardstick).count())
@@ -222,7 +222,7 @@ public final class Finals {
       all.sort(
           Comparator.comparing(Finalist::yardstick)
               .thenComparingLong(one -> -one.done())
-              .thenComparing(one -> lineup().charged(one.trial()), objectives.bestFirst()));
+              .thenComparing(one -> selection().charged(one.trial()), objectives.bestFirst()));
       for (List<Finalist> rivals : byBracket(field().stream())) {
         double best = objectives.of(rivals.get(0).trial());
         all.replaceAll(one -> rivals.contains(one) ? one.ledBy(best) : one);
@@ -237,8 +237,8 @@ public final class Finals {
       if (open.values().stream().noneMatch(task -> task.finalist().is(one))) {
         FinalsPlan.Stretch lease =
             plan.withLease(pace.lease(plan)).next(one.done(), one.yardstick());
-        Task.ScratchTraining task =
-            new Task.ScratchTraining(first + tasks.size(), one, lease.goal(), lease.total());
+        Task.ModelTraining task =
+            new Task.ModelTraining(first + tasks.size(), one, lease.goal(), lease.total());
         open.put(task.id(), task);
         tasks.add(task);
       }
@@ -283,7 +283,7 @@ public final class Finals {
    *
    * @param nextTask the number of the first task that follows
    */
-  Effects finish(SearchEvent.TrainedFromScratch event, long nextTask) {
+  Effects finish(SearchEvent.ModelTrained event, long nextTask) {
     return finish(event, nextTask, false);
   }
 
@@ -292,8 +292,8 @@ public final class Finals {
    *
    * @param failsIfDiverged whether a failed report means divergence, as that of a program does
    */
-  Effects finish(SearchEvent.TrainedFromScratch event, long nextTask, boolean failsIfDiverged) {
-    Task.ScratchTraining task = Objects.requireNonNull(open.remove(event.task().id()));
+  Effects finish(SearchEvent.ModelTrained event, long nextTask, boolean failsIfDiverged) {
+    Task.ModelTraining task = Objects.requireNonNull(open.remove(event.task().id()));
     Finalist before = task.finalist();
     Trial earlier = before.trial();
     Trial trial = event.trial().with(completed(event.report(), before));
@@ -379,18 +379,18 @@ public final class Finals {
     Optional<Finalist> yardstick = yardsticks().findFirst();
     List<Finalist> best =
         yardstick
-            .filter(one -> lineup().yardstick().equals(Optional.of(one.trial().architecture())))
+            .filter(one -> selection().yardstick().equals(Optional.of(one.trial().architecture())))
             .filter(one -> objectives.bestFirst().compare(one.trial(), winners.get(0).trial()) < 0)
             .map(List::of)
             .orElse(winners);
     return Optional.of(new Result(best, yardstick, plan, List.copyOf(all)));
   }
 
-  private Lineup lineup() {
-    return pace.variants().lineup();
+  private Selection selection() {
+    return pace.variants().selection();
   }
 
-  List<Task.ScratchTraining> openTasks() {
+  List<Task.ModelTraining> openTasks() {
     return List.copyOf(open.values());
   }
 

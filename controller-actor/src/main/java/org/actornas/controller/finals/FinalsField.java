@@ -13,7 +13,7 @@ import org.actornas.controller.task.Finalist;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.FinalsPlan;
-import org.actornas.runs.plan.Lineup;
+import org.actornas.runs.plan.Selection;
 import org.actornas.runs.plan.Variant;
 import org.actornas.runs.plan.Variants;
 
@@ -76,19 +76,19 @@ final class FinalsField {
 
   private static Finals.Snapshot withVariants(
       List<Trial> given, List<Trial> found, FinalsPlan usual, FinalsPace pace) {
-    Lineup lineup = pace.variants().lineup();
+    Selection selection = pace.variants().selection();
     int least = given.size() + Math.min(1, found.size());
     List<Finalist> all = new ArrayList<>();
-    List<Finalist> models = models(given, lineup.finalists(found), pace.variants().all());
+    List<Finalist> models = models(given, selection.finalists(found), pace.variants().all());
     Variants tried =
         new Variants(models.stream().map(one -> one.variant().orElseThrow()).toList(), 1, 0);
     // Only one model trains on from the shared weights. Any other waits in case that one diverges.
-    boolean trainsOn = lineup.continuation().isPresent();
+    boolean trainsOn = selection.continuation().isPresent();
     int rivals = trainsOn ? 1 : models.size();
     FinalsPlan plan = pace.begin(usual, Math.min(least, rivals), rivals, tried);
     all.addAll(trainsOn ? models : models.subList(0, plan.finalists()));
     Trial first = all.get(0).trial();
-    Trial yardstick = lineup.yardstick().map(first::with).orElse(first);
+    Trial yardstick = selection.yardstick().map(first::with).orElse(first);
     for (Variant variant : tried.ofYardstick(plan.yardsticks() == 0 ? 0 : plan.finalists())) {
       all.add(Finalist.entering(yardstick, true, Optional.of(variant)));
     }

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.function.IntUnaryOperator;
 import org.actornas.protocol.trial.Phase;
-import org.actornas.protocol.work.Share;
+import org.actornas.protocol.work.DataParallel;
 import org.actornas.runs.plan.FinalsPlan;
-import org.actornas.runs.plan.Lineup;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Selection;
 import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.Effort;
 
@@ -103,7 +103,7 @@ public final class FinalsPace {
     double room = left / pace * (1 - share * (plan.halvings() - round));
     int last = Math.max(round, plan.halvings());
     double further = (room - turns(plan, last, done, done)) / turns(plan, last, 0, 1);
-    Optional<Lineup.Continuation> continuation = variants.lineup().continuation();
+    Optional<Selection.Continuation> continuation = variants.selection().continuation();
     if (continuation.isPresent()) {
       return plan.plus(
           nextLease(plan, Math.min(continuation.get().longest() - done, Math.round(further)), left),
@@ -154,10 +154,10 @@ public final class FinalsPace {
    */
   int lease(FinalsPlan plan) {
     int team =
-        variants.lineup().continuation().isPresent()
+        variants.selection().continuation().isPresent()
             ? workersPerModel.applyAsInt(1 + plan.yardsticks())
             : 1;
-    return (int) (plan.lease() / Share.cost(team));
+    return (int) (plan.lease() / DataParallel.cost(team));
   }
 
   /**
@@ -165,7 +165,7 @@ public final class FinalsPace {
    * for a model that began again. So the median of the latest rounds counts.
    */
   private double trustedPace(FinalsPlan plan) {
-    if (variants.lineup().continuation().isEmpty() || plan.rounds().isEmpty()) {
+    if (variants.selection().continuation().isEmpty() || plan.rounds().isEmpty()) {
       return pace(plan);
     }
     latestPaces.add(pace(plan));
@@ -194,7 +194,8 @@ public final class FinalsPace {
     boolean catchesUp = plan.yardsticks() == 1 && round >= plan.halvings();
     int models = plan.contenders(round) + (catchesUp ? 0 : plan.yardsticksIn(round));
     double cost =
-        Share.cost(workersPerModel.applyAsInt(plan.contenders(round) + plan.yardsticksIn(round)));
+        DataParallel.cost(
+            workersPerModel.applyAsInt(plan.contenders(round) + plan.yardsticksIn(round)));
     double own = cost * Math.ceil((double) models / workers) * (goal - from);
     if (!catchesUp) {
       return own;

@@ -22,8 +22,8 @@ public final class Retraining {
 
   /** A candidate and the number of its task. */
   public record Chosen(long id, Trial candidate) {
-    public Task.ScratchTraining task() {
-      return new Task.ScratchTraining(
+    public Task.ModelTraining task() {
+      return new Task.ModelTraining(
           id, Finalist.entering(candidate, false, Optional.empty()), 0, 0);
     }
   }
@@ -39,7 +39,7 @@ public final class Retraining {
    * @param scored the candidates with their scores
    * @param first the number of the first task
    */
-  List<Task.ScratchTraining> plan(List<Trial> scored, long first) {
+  List<Task.ModelTraining> plan(List<Trial> scored, long first) {
     for (Trial candidate : choose(objectives.rank(scored), count)) {
       open.add(new Chosen(first + open.size(), candidate));
     }
@@ -70,7 +70,7 @@ public final class Retraining {
   }
 
   /** The tasks that are not done, in the order of planning. */
-  List<Task.ScratchTraining> openTasks() {
+  List<Task.ModelTraining> openTasks() {
     return open.stream().map(Chosen::task).toList();
   }
 

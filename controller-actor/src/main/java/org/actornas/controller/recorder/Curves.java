@@ -56,9 +56,9 @@ final class Curves {
     }
   }
 
-  /** Records the cells of one task, unless they were trained from scratch. */
+  /** Records the cells of one task, unless they have weights of their own. */
   void evaluated(List<Trial> lines) {
-    if (lines.isEmpty() || lines.get(0).stage().isFromScratch()) {
+    if (lines.isEmpty() || lines.get(0).stage().hasOwnWeights()) {
       return;
     }
     lines.forEach(this::add);

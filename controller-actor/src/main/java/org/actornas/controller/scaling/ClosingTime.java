@@ -8,7 +8,7 @@ import java.util.function.IntUnaryOperator;
 import org.actornas.controller.finals.StagesLeft;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.trial.Phase;
-import org.actornas.protocol.work.Share;
+import org.actornas.protocol.work.DataParallel;
 import org.actornas.runs.plan.TaskSizes;
 
 /**
@@ -46,15 +46,15 @@ final class ClosingTime {
     this.speeds = speeds;
   }
 
-  void leased(Task.ScratchTraining task, int parts, long now) {
+  void leased(Task.ModelTraining task, int parts, long now) {
     double steps =
         task.stage() == Phase.FINALS
-            ? Share.cost(parts) * (double) (task.until() - task.finalist().done())
+            ? DataParallel.cost(parts) * (double) (task.until() - task.finalist().done())
             : 1;
     starts.put(task.id(), new Start(now, steps));
   }
 
-  void finished(Task.ScratchTraining task, long now) {
+  void finished(Task.ModelTraining task, long now) {
     Start start = starts.remove(task.id());
     if (start != null) {
       measured.merge(
@@ -101,7 +101,7 @@ final class ClosingTime {
         round.minibatches().stream().mapToLong(Long::longValue).summaryStatistics();
     double inTurns =
         turns(round.minibatches().size(), Math.max(1, workers / parts)) * lengths.getAverage();
-    return Share.cost(parts) * Math.max((double) lengths.getMax(), inTurns);
+    return DataParallel.cost(parts) * Math.max((double) lengths.getMax(), inTurns);
   }
 
   private static double turns(int tasks, int atOnce) {

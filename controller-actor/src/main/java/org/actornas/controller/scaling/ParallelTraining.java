@@ -13,7 +13,7 @@ import org.actornas.controller.task.Task;
 import org.actornas.controller.task.TaskResult;
 import org.actornas.protocol.status.Limit;
 import org.actornas.protocol.trial.Phase;
-import org.actornas.protocol.work.Share;
+import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.TaskSizes;
@@ -168,7 +168,7 @@ final class ParallelTraining implements Scaling {
 
   @Override
   public int parts(Task task) {
-    return task instanceof Task.ScratchTraining leg && leg.stage() == Phase.FINALS
+    return task instanceof Task.ModelTraining leg && leg.stage() == Phase.FINALS
         ? partsAmong(fastWorkers(), schedule.modelsInFinals())
         : 1;
   }
@@ -179,12 +179,12 @@ final class ParallelTraining implements Scaling {
   }
 
   private int period() {
-    return Math.max(Share.SHORTEST_PERIOD, minibatchesPerLease);
+    return Math.max(DataParallel.SHORTEST_PERIOD, minibatchesPerLease);
   }
 
   @Override
   public List<Work> lease(Task task, List<String> holders, long now) {
-    if (task instanceof Task.ScratchTraining leg) {
+    if (task instanceof Task.ModelTraining leg) {
       if (leg.stage() == Phase.FINALS && holders.size() != perModel) {
         perModel = holders.size();
         log.teamsResized(perModel);
@@ -193,7 +193,7 @@ final class ParallelTraining implements Scaling {
           team.perModel().averagesGradients()
                   && teamLimit.allowsGradients()
                   && plan.allowsGradients()
-              ? Share.EVERY_STEP
+              ? DataParallel.EVERY_STEP
               : period();
       if (team.isElastic()) {
         teamLimit.leased(task, holders.size(), period, now);
@@ -206,7 +206,8 @@ final class ParallelTraining implements Scaling {
       return holders.size() == 1
           ? List.of(leg.work())
           : IntStream.range(0, holders.size())
-              .<Work>mapToObj(part -> leg.work().sharedAs(new Share(part, holders.size(), period)))
+              .<Work>mapToObj(
+                  part -> leg.work().inTeam(new DataParallel(part, holders.size(), period)))
               .toList();
     }
     speeds.leased(task, holders.get(0), now);
@@ -265,7 +266,7 @@ final class ParallelTraining implements Scaling {
     time.finished(transfer);
     Task task = result.task();
     teamLimit.finished(task, transfer, now);
-    if (task instanceof Task.ScratchTraining leg) {
+    if (task instanceof Task.ModelTraining leg) {
       lastLeases.remove(task.id());
       closing.finished(leg, now);
       teamSpeeds.finished(task.id(), result.worker(), transfer, now);
@@ -277,10 +278,10 @@ final class ParallelTraining implements Scaling {
       round.finished(result, now);
       return List.of();
     }
-    // Training from scratch is too expensive to repeat, so its result never waits.
+    // The training of a model is too expensive to repeat, so its result never waits.
     if (team.isElastic()
         || settings.asynchrony().isOverlapped()
-        || task instanceof Task.ScratchTraining) {
+        || task instanceof Task.ModelTraining) {
       return List.of(result);
     }
     early.put(task.id(), result);

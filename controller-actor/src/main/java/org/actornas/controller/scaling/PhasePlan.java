@@ -2,7 +2,7 @@ package org.actornas.controller.scaling;
 
 import java.util.Optional;
 import org.actornas.controller.lease.Team;
-import org.actornas.protocol.work.Share;
+import org.actornas.protocol.work.DataParallel;
 import org.actornas.runs.plan.SearchSettings;
 
 /**
@@ -108,7 +108,8 @@ record PhasePlan(
     double shortest = 1;
     for (int parts = 2; parts <= available; parts++) {
       double time =
-          Share.cost(parts) * (1 + parts * usual.perWorker() / (period * usual.perMinibatch()));
+          DataParallel.cost(parts)
+              * (1 + parts * usual.perWorker() / (period * usual.perMinibatch()));
       if (time < shortest) {
         best = parts;
         shortest = time;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.actornas.controller.task.Task;
-import org.actornas.protocol.work.Share;
+import org.actornas.protocol.work.DataParallel;
 
 /**
  * Halves the teams of the finals if their workers wait so long for each other that smaller teams
@@ -49,13 +49,15 @@ final class TeamLimit {
     double overhead =
         (double) waited.toNanos() / Math.max(1, now - start.time() - waited.toNanos());
     int half = start.parts() / 2;
-    boolean ofGradients = start.period() == Share.EVERY_STEP;
+    boolean ofGradients = start.period() == DataParallel.EVERY_STEP;
     double otherwise =
         ofGradients
-            ? WORTH_OF_GRADIENTS * Share.cost(start.parts())
-            : Share.cost(half) * (half == 1 ? 1 : 1 + overhead / 2);
+            ? WORTH_OF_GRADIENTS * DataParallel.cost(start.parts())
+            : DataParallel.cost(half) * (half == 1 ? 1 : 1 + overhead / 2);
     strikes =
-        otherwise < Share.cost(start.parts(), start.period()) * (1 + overhead) ? strikes + 1 : 0;
+        otherwise < DataParallel.cost(start.parts(), start.period()) * (1 + overhead)
+            ? strikes + 1
+            : 0;
     if (strikes == STRIKES) {
       most = ofGradients ? most : Math.min(most, half);
       allowsGradients = false;

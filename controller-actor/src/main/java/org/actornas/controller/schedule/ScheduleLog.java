@@ -49,11 +49,11 @@ public record ScheduleLog(Supplier<Logger> logger, Function<Architecture, Option
   }
 
   void finalist(
-      SearchEvent.TrainedFromScratch event,
+      SearchEvent.ModelTrained event,
       Finals.Position position,
       Objective objective,
       boolean failsIfDiverged) {
-    Task.ScratchTraining task = event.task();
+    Task.ModelTraining task = event.task();
     long number = task.finalist().number();
     double value = objective.of(event.report());
     Optional<Architecture> own =

@@ -15,8 +15,8 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.BudgetUse;
-import org.actornas.runs.plan.Lineup;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Selection;
 import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochStatistics;
 
@@ -121,9 +121,9 @@ public record SearchSnapshot(
         subject
             .finalsRules()
             .variants()
-            .lineup()
+            .selection()
             .continuation()
-            .map(Lineup.Continuation::longest)
+            .map(Selection.Continuation::longest)
             .orElse(Long.MAX_VALUE);
     if (budget.has(Budget.Part.TIME)
         && phases.finals().stream().anyMatch(done -> done.plan().total() >= longest)) {

@@ -25,8 +25,8 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.Budget;
-import org.actornas.runs.plan.Lineup;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Selection;
 import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochSummary;
 
@@ -107,8 +107,8 @@ public final class SharedWeightsSchedule implements SearchSchedule {
                 : trainsFromScratch ? PERCENT_BEFORE_FINALS : PERCENT_BEFORE_DERIVATION);
   }
 
-  private Optional<Lineup.Continuation> continuation() {
-    return subject.finalsRules().variants().lineup().continuation();
+  private Optional<Selection.Continuation> continuation() {
+    return subject.finalsRules().variants().selection().continuation();
   }
 
   @Override
@@ -296,7 +296,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     if (sample.purpose() == Next.Purpose.CANDIDATES) {
       return Next.Guidance.beginningWith(
           Stream.concat(
-                  continuation().map(Lineup.Continuation::standard).stream(),
+                  continuation().map(Selection.Continuation::standard).stream(),
                   StartingPoint.architecturesOf(subject.named(), sample.count()).stream())
               .distinct()
               .limit(sample.count())
@@ -327,7 +327,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     Objective objective = subject.objectives().main();
     if (event instanceof SearchEvent.CandidatesScored scored) {
       effects.history().forEach(line -> log.candidate(scored.taskId(), line, objective));
-    } else if (event instanceof SearchEvent.TrainedFromScratch trained) {
+    } else if (event instanceof SearchEvent.ModelTrained trained) {
       if (trained.task().stage() == Phase.RETRAINING) {
         log.candidate(trained.task().id(), trained.trial(), objective);
       } else {
@@ -341,7 +341,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   /** Only the task fails, because failing the search would discard its result. */
   @Override
   public Optional<Report> reportOfAbandoned(Task task, String reason) {
-    if (!(task instanceof Task.ScratchTraining leg)) {
+    if (!(task instanceof Task.ModelTraining leg)) {
       return Optional.empty();
     }
     Objective objective = subject.objectives().main();
@@ -437,7 +437,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
           compressed);
     } else if (task instanceof Task.Evaluation evaluation) {
       return evaluation.work();
-    } else if (task instanceof Task.ScratchTraining leg) {
+    } else if (task instanceof Task.ModelTraining leg) {
       return leg.work();
     }
     return new Work.Score(task.architectures());

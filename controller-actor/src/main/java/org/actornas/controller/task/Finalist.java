@@ -78,7 +78,7 @@ public record Finalist(
 
   /** The beginning of the names of all its trainings. */
   public String prefix() {
-    return Work.TrainFromScratch.PREFIX
+    return Work.TrainModel.PREFIX
         + trial.epoch()
         + "-"
         + (number() + 1)
@@ -88,7 +88,7 @@ public record Finalist(
 
   /** The name of its latest saved state. */
   public String state() {
-    return Work.TrainFromScratch.state(prefix() + restarts, done);
+    return Work.TrainModel.state(prefix() + restarts, done);
   }
 
   /**
@@ -100,11 +100,11 @@ public record Finalist(
   }
 
   public boolean hasGivenUp() {
-    return restarts > Work.TrainFromScratch.MAX_RESTARTS || trial.result().hasFailed();
+    return restarts > Work.TrainModel.MAX_RESTARTS || trial.result().hasFailed();
   }
 
-  Work.TrainFromScratch work(long until, long total) {
-    return new Work.TrainFromScratch(
+  Work.TrainModel work(long until, long total) {
+    return new Work.TrainModel(
         List.of(trial.architecture()),
         prefix() + restarts,
         yardstick,

@@ -111,7 +111,7 @@ public sealed interface SearchEvent {
       implements SearchEvent {}
 
   /** A lease of the retraining or of the finals is done. */
-  record TrainedFromScratch(Task.ScratchTraining task, String worker, Report report)
+  record ModelTrained(Task.ModelTraining task, String worker, Report report)
       implements SearchEvent {
     public Trial trial() {
       Trial earlier = task.finalist().trial();
@@ -129,8 +129,8 @@ public sealed interface SearchEvent {
       return new TrainingDone(task.id(), worker, trained);
     }
     Outcome.Evaluated evaluated = (Outcome.Evaluated) outcome;
-    if (task instanceof Task.ScratchTraining leg) {
-      return new TrainedFromScratch(leg, worker, evaluated.reports().get(0));
+    if (task instanceof Task.ModelTraining leg) {
+      return new ModelTrained(leg, worker, evaluated.reports().get(0));
     } else if (task instanceof Task.Scoring) {
       return new CandidatesScored(task.id(), worker, evaluated);
     }

@@ -86,7 +86,7 @@ public sealed interface Task {
    * @param total the minibatches of its whole training; 0 in the retraining, whose length only the
    *     problem knows
    */
-  record ScratchTraining(long id, Finalist finalist, long until, long total) implements Task {
+  record ModelTraining(long id, Finalist finalist, long until, long total) implements Task {
     @Override
     public List<Architecture> architectures() {
       return List.of(finalist.trial().architecture());
@@ -106,9 +106,9 @@ public sealed interface Task {
       return total == 0 ? Phase.RETRAINING : Phase.FINALS;
     }
 
-    public Work.TrainFromScratch work() {
+    public Work.TrainModel work() {
       return stage() == Phase.RETRAINING
-          ? Work.TrainFromScratch.retraining(architectures())
+          ? Work.TrainModel.retraining(architectures())
           : finalist.work(until, total);
     }
   }

@@ -232,7 +232,7 @@ class ControllerCoreTest {
     for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
       worker.ask();
       Lease lease = worker.lease();
-      assertThat(lease.work()).isInstanceOf(Work.TrainFromScratch.class);
+      assertThat(lease.work()).isInstanceOf(Work.TrainModel.class);
       worker.fail(lease, "out of memory");
     }
 

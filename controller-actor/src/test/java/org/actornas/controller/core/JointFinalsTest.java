@@ -21,11 +21,11 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.protocol.work.Share;
+import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.Budget;
-import org.actornas.runs.plan.Lineup;
 import org.actornas.runs.plan.Schedule;
+import org.actornas.runs.plan.Selection;
 import org.actornas.runs.plan.Variant;
 import org.actornas.runs.plan.Variants;
 import org.junit.jupiter.api.Test;
@@ -51,7 +51,7 @@ class JointFinalsTest {
   private static List<Integer> parts(TimedTeam team) {
     return team.legs.stream()
         .filter(work -> !work.assists())
-        .map(work -> work.share().map(Share::parts).orElse(1))
+        .map(work -> work.team().map(DataParallel::workers).orElse(1))
         .toList();
   }
 
@@ -231,8 +231,8 @@ class JointFinalsTest {
 
   private static List<Integer> periods(TimedTeam team) {
     return team.run(9).legs.stream()
-        .flatMap(work -> work.share().stream())
-        .map(Share::period)
+        .flatMap(work -> work.team().stream())
+        .map(DataParallel::period)
         .distinct()
         .toList();
   }
@@ -246,9 +246,11 @@ class JointFinalsTest {
             1, WITH_GRADIENTS, OptionalInt.empty(), TRIALS, Schedule.ALTERNATING, 1, 1, 1, 1);
     slow.transfer = Duration.ofSeconds(3);
 
-    assertThat(periods(beforeFinals(WITH_GRADIENTS, 1, 1, 1, 1))).containsExactly(Share.EVERY_STEP);
-    assertThat(periods(slowed)).containsExactly(Share.EVERY_STEP, Share.SHORTEST_PERIOD);
-    assertThat(periods(slow)).containsExactly(Share.SHORTEST_PERIOD);
+    assertThat(periods(beforeFinals(WITH_GRADIENTS, 1, 1, 1, 1)))
+        .containsExactly(DataParallel.EVERY_STEP);
+    assertThat(periods(slowed))
+        .containsExactly(DataParallel.EVERY_STEP, DataParallel.SHORTEST_PERIOD);
+    assertThat(periods(slow)).containsExactly(DataParallel.SHORTEST_PERIOD);
   }
 
   /** Searches for 10,000 seconds with leases of 100 minibatches, and keeps the shared weights. */
@@ -261,8 +263,8 @@ class JointFinalsTest {
    */
   private static TimedTeam continuing(long longest, double guess) {
     Architecture standard = Cells.cells(0, 1).get(0);
-    Lineup lineup =
-        new Lineup() {
+    Selection selection =
+        new Selection() {
           @Override
           public List<Trial> finalists(List<Trial> ranked) {
             return ranked.subList(0, 2);
@@ -279,7 +281,7 @@ class JointFinalsTest {
         OptionalInt.empty(),
         new Budget(0, Duration.ofSeconds(10_000), OptionalDouble.empty(), false),
         Schedule.ALTERNATING,
-        new Variants(List.of(new Variant(0, standard.size(), List.of())), guess, 0, lineup),
+        new Variants(List.of(new Variant(0, standard.size(), List.of())), guess, 0, selection),
         1,
         1,
         1,
@@ -309,7 +311,7 @@ class JointFinalsTest {
     team.after(9000 * SECOND, () -> team.silence("w0"));
     team.after(9400 * SECOND, () -> team.kill("w0"));
 
-    List<Long> totals = team.run(100).legs.stream().map(Work.TrainFromScratch::total).toList();
+    List<Long> totals = team.run(100).legs.stream().map(Work.TrainModel::total).toList();
 
     long last = totals.get(totals.size() - 1);
     assertThat(totals.subList(totals.size() / 2, totals.size()))
@@ -327,7 +329,7 @@ class JointFinalsTest {
     assertThat(healthy).hasSize(1);
     assertThat(models(team)).hasSize(2).startsWith(healthy.get(0));
     assertThat(team.legs).noneMatch(leg -> leg.restarts() > 0);
-    assertThat(team.legs).last().extracting(Work.TrainFromScratch::until).isEqualTo(700L);
+    assertThat(team.legs).last().extracting(Work.TrainModel::until).isEqualTo(700L);
   }
 
   @Test
@@ -351,7 +353,7 @@ class JointFinalsTest {
   void a_winner_that_trains_on_ends_early_on_a_short_text() {
     assertThat(continuing(700).run(100).legs)
         .last()
-        .extracting(Work.TrainFromScratch::until)
+        .extracting(Work.TrainModel::until)
         .isEqualTo(700L);
   }
 }

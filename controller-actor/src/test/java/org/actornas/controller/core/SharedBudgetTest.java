@@ -35,11 +35,9 @@ class SharedBudgetTest {
 
   private static void assertThatItEndsAnnealed(TimedTeam team, int seconds) {
     assertThat((double) team.run(99).now / TimedTeam.SECOND / seconds).isBetween(0.95, 1.05);
-    List<Work.TrainFromScratch> last =
+    List<Work.TrainModel> last =
         team.legs.stream().filter(leg -> leg.until() == leg.total()).toList();
-    assertThat(last)
-        .extracting(Work.TrainFromScratch::yardstick)
-        .containsExactlyInAnyOrder(true, false);
+    assertThat(last).extracting(Work.TrainModel::yardstick).containsExactlyInAnyOrder(true, false);
     assertThat(last.get(0).total()).isEqualTo(last.get(1).total());
   }
 

@@ -57,7 +57,7 @@ final class TimedTeam {
   final List<Integer> rounds = new ArrayList<>();
 
   final List<Work.TrainShared> training = new ArrayList<>();
-  final List<Work.TrainFromScratch> legs = new ArrayList<>();
+  final List<Work.TrainModel> legs = new ArrayList<>();
   final List<Results> updates = new ArrayList<>();
   final List<Trial> history = new ArrayList<>();
   final List<EpochSummary> epochs = new ArrayList<>();
@@ -75,7 +75,7 @@ final class TimedTeam {
   final Map<String, Set<LeaseId>> revoked = new HashMap<>();
 
   /** The leases of the finals in which a model diverges. */
-  Predicate<Work.TrainFromScratch> diverges = leg -> false;
+  Predicate<Work.TrainModel> diverges = leg -> false;
 
   Duration transfer = Duration.ZERO;
 
@@ -253,14 +253,14 @@ final class TimedTeam {
       after(2, () -> ask(id, Optional.empty()));
       return;
     }
-    boolean isJoint = work instanceof Work.TrainFromScratch part && part.share().isPresent();
+    boolean isJoint = work instanceof Work.TrainModel part && part.team().isPresent();
     Duration moving =
         work instanceof Work.TrainShared ? transfer : isJoint ? meetings : Duration.ZERO;
     double size = work.architectures().size();
-    if (work instanceof Work.TrainFromScratch leg && !leg.isRetraining()) {
+    if (work instanceof Work.TrainModel leg && !leg.isRetraining()) {
       legs.add(leg);
       long alone = leg.until() - leg.from();
-      size = finalsCost * leg.share().map(share -> share.steps(alone)).orElse(alone);
+      size = finalsCost * leg.team().map(team -> team.steps(alone)).orElse(alone);
     } else if (work instanceof Work.TrainShared train) {
       training.add(train);
     } else if (trainedAt.size() == epochs.size()) {
@@ -293,9 +293,9 @@ final class TimedTeam {
     // a real worker asks for its next lease shortly before it reports
     ask(id, Optional.of(lease.id()));
     Outcome outcome =
-        work instanceof Work.TrainFromScratch leg && leg.assists()
+        work instanceof Work.TrainModel leg && leg.assists()
             ? Outcome.Evaluated.of(List.of())
-            : work instanceof Work.TrainFromScratch leg && diverges.test(leg)
+            : work instanceof Work.TrainModel leg && diverges.test(leg)
                 ? Outcome.Evaluated.of(
                     List.of(Objective.PERPLEXITY.report(Double.POSITIVE_INFINITY, 0)))
                 : SmallSchedule.outcome(work);

@@ -26,8 +26,8 @@ import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.FinalsPlan;
-import org.actornas.runs.plan.Lineup;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.Selection;
 import org.actornas.runs.plan.Variant;
 import org.actornas.runs.plan.Variants;
 import org.junit.jupiter.api.Test;
@@ -48,7 +48,7 @@ class FinalsTest {
   }
 
   private final List<Trial> history = new ArrayList<>();
-  private final List<Task.ScratchTraining> done = new ArrayList<>();
+  private final List<Task.ModelTraining> done = new ArrayList<>();
 
   private static Trial candidate(int number, int... decisions) {
     return new Trial(
@@ -64,7 +64,7 @@ class FinalsTest {
   }
 
   /** Plays the finals in a random order, and restores them from a snapshot after each task. */
-  private Finals play(long seed, ToDoubleFunction<Task.ScratchTraining> perplexity) {
+  private Finals play(long seed, ToDoubleFunction<Task.ModelTraining> perplexity) {
     Finals finals =
         among(
                 IntStream.range(0, 9).mapToObj(i -> candidate(i, i)).toList(),
@@ -74,24 +74,21 @@ class FinalsTest {
     return play(finals, seed, perplexity);
   }
 
-  private Finals play(Finals finals, long seed, ToDoubleFunction<Task.ScratchTraining> perplexity) {
+  private Finals play(Finals finals, long seed, ToDoubleFunction<Task.ModelTraining> perplexity) {
     return play(finals, PACE, seed, perplexity);
   }
 
   private Finals play(
-      Finals finals,
-      FinalsPace pace,
-      long seed,
-      ToDoubleFunction<Task.ScratchTraining> perplexity) {
+      Finals finals, FinalsPace pace, long seed, ToDoubleFunction<Task.ModelTraining> perplexity) {
     long next = finals.plan(0).size();
     Random random = new Random(seed);
     while (!finals.openTasks().isEmpty()) {
       assertThat(finals.result()).isEmpty();
       assertThat(history).noneMatch(Objectives.PERPLEXITY::isWinner);
-      Task.ScratchTraining task = finals.openTasks().get(random.nextInt(finals.openTasks().size()));
+      Task.ModelTraining task = finals.openTasks().get(random.nextInt(finals.openTasks().size()));
       Effects effects =
           finals.finish(
-              new SearchEvent.TrainedFromScratch(
+              new SearchEvent.ModelTrained(
                   task, "w", Objective.PERPLEXITY.report(perplexity.applyAsDouble(task), 0)),
               next);
       next += effects.tasks().size();
@@ -103,7 +100,7 @@ class FinalsTest {
   }
 
   /** Reverses the order of the shared weights. */
-  private static double reversed(Task.ScratchTraining task) {
+  private static double reversed(Task.ModelTraining task) {
     return 40.0 - task.finalist().number();
   }
 
@@ -116,7 +113,7 @@ class FinalsTest {
             done.stream()
                 .collect(
                     Collectors.toMap(
-                        task -> task.finalist().number(), Task.ScratchTraining::until, Math::max)))
+                        task -> task.finalist().number(), Task.ModelTraining::until, Math::max)))
         .isEqualTo(Map.of(0L, 50L, 1L, 50L, 2L, 100L, 3L, 200L, 4L, 1000L, -1L, 1000L));
     assertThat(done).allMatch(task -> task.until() - task.finalist().done() <= 300);
     assertThat(finals.done()).isEqualTo(2400).isEqualTo(finals.total());
@@ -189,7 +186,7 @@ class FinalsTest {
             .orElseThrow();
 
     assertThat(finals.plan(0))
-        .extracting(task -> ((Task.ScratchTraining) task).finalist().number())
+        .extracting(task -> ((Task.ModelTraining) task).finalist().number())
         .containsExactly(0L, 2L, 1L);
   }
 
@@ -209,11 +206,10 @@ class FinalsTest {
   void a_finalist_at_which_the_workers_fail_is_not_started_again() {
     Finals finals =
         among(List.of(candidate(0, 0), candidate(1, 1)), Objectives.PERPLEXITY, PLAN).orElseThrow();
-    Task.ScratchTraining first = (Task.ScratchTraining) finals.plan(0).get(0);
+    Task.ModelTraining first = (Task.ModelTraining) finals.plan(0).get(0);
 
     Effects effects =
-        finals.finish(
-            new SearchEvent.TrainedFromScratch(first, "w", Report.failed("no memory")), 2);
+        finals.finish(new SearchEvent.ModelTrained(first, "w", Report.failed("no memory")), 2);
 
     assertThat(effects.tasks()).isEmpty();
     assertThat(effects.history())
@@ -238,7 +234,7 @@ class FinalsTest {
     while (!finals.openTasks().isEmpty()) {
       Effects effects =
           finals.finish(
-              new SearchEvent.TrainedFromScratch(
+              new SearchEvent.ModelTrained(
                   finals.openTasks().get(0), "w", Objective.PERPLEXITY.report(30, 0)),
               next);
       next += effects.tasks().size();
@@ -289,12 +285,10 @@ class FinalsTest {
     JsonMapper json = new JsonMapper();
     long next = finals.plan(0).size();
     while (!finals.openTasks().isEmpty()) {
-      Task.ScratchTraining task = finals.openTasks().get(0);
+      Task.ModelTraining task = finals.openTasks().get(0);
       Report report = next == 1 ? Report.failed("not finite") : timed(30, 40);
       history.addAll(
-          finals
-              .finish(new SearchEvent.TrainedFromScratch(task, "w", report), next++, true)
-              .history());
+          finals.finish(new SearchEvent.ModelTrained(task, "w", report), next++, true).history());
       Finals.Snapshot saved = finals.snapshot();
       FinalsPlan plan = json.readValue(json.writeValueAsString(saved.plan()), FinalsPlan.class);
       finals =
@@ -329,16 +323,16 @@ class FinalsTest {
             .orElseThrow();
 
     assertThat(finals.plan(0))
-        .extracting(task -> ((Task.ScratchTraining) task).finalist().number())
+        .extracting(task -> ((Task.ModelTraining) task).finalist().number())
         .containsExactly(2L, 3L, 0L);
   }
 
   @ParameterizedTest
   @CsvSource({"41, 1", "39.5, 9"})
-  void a_lineup_picks_and_charges_the_finalists_and_its_yardstick_can_win(
+  void a_selection_picks_and_charges_the_finalists_and_its_yardstick_can_win(
       double ofYardstick, int winner) {
-    Lineup lineup =
-        new Lineup() {
+    Selection selection =
+        new Selection() {
           @Override
           public List<Trial> finalists(List<Trial> ranked) {
             return ranked.subList(0, 2);
@@ -354,7 +348,7 @@ class FinalsTest {
             return Optional.of(Architecture.of(9));
           }
         };
-    FinalsPace pace = pace(new Variants(List.of(variant(0, 1, 1)), 1, 0, lineup));
+    FinalsPace pace = pace(new Variants(List.of(variant(0, 1, 1)), 1, 0, selection));
     List<Trial> scored = List.of(candidate(0, 0), candidate(1, 1), candidate(2, 2));
 
     Finals finals =

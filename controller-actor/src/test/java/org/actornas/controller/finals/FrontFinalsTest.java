@@ -67,14 +67,13 @@ class FrontFinalsTest {
         Finals.among(scored, List.of(), yardstick, OBJECTIVES, plan, pace).orElseThrow();
     long next = finals.plan(0).size();
     while (!finals.openTasks().isEmpty()) {
-      Task.ScratchTraining task = finals.openTasks().get(0);
+      Task.ModelTraining task = finals.openTasks().get(0);
       int size = task.architectures().get(0).decision(0);
       Report trained =
           size == diverging && task.until() == 200
               ? Report.failed("NaN")
               : report(20 - size - 3 * (size % 2), size);
-      Effects effects =
-          finals.finish(new SearchEvent.TrainedFromScratch(task, "w", trained), next, true);
+      Effects effects = finals.finish(new SearchEvent.ModelTrained(task, "w", trained), next, true);
       next += effects.tasks().size();
       history.addAll(effects.history());
       finals = new Finals(OBJECTIVES, pace, finals.snapshot());

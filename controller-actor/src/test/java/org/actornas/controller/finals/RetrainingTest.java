@@ -70,7 +70,7 @@ class RetrainingTest {
     restored.restore(search.snapshot(), List.of());
     Trial line = search.history.get(search.history.size() - 1);
 
-    assertThat(trainings).hasSize(2).hasOnlyElementsOfType(Task.ScratchTraining.class);
+    assertThat(trainings).hasSize(2).hasOnlyElementsOfType(Task.ModelTraining.class);
     assertThat(restored.openTasks()).containsExactly(trainings.get(0));
     assertThat(restored.standing())
         .extracting(now -> now.phase(), now -> now.done(), now -> now.total())

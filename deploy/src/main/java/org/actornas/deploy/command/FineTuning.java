@@ -11,16 +11,16 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.SuggestedCommand;
-import org.actornas.protocol.work.Share;
+import org.actornas.protocol.work.DataParallel;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.TextRules;
 import org.actornas.recurrent.cell.Dropouts;
+import org.actornas.recurrent.export.BaseModel;
 import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.recipe.StepCost;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.TrainingCheckpoints;
-import org.actornas.recurrent.scratch.export.BaseModel;
-import org.actornas.recurrent.scratch.model.SgdMethod;
+import org.actornas.recurrent.training.TrainingCheckpoints;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.SgdMethod;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.TextFiles;
 import org.actornas.search.config.ResolvedConfig;
@@ -37,7 +37,7 @@ import org.actornas.text.corpus.Split;
  * @param seen its files that the first text has had too
  */
 record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus, TextFiles seen) {
-  private static final String SCRATCH = "nas.from-scratch.";
+  private static final String TRAINING = "nas.from-scratch.";
 
   /** The factor on the learning rate. At its first rate, a model overfits a short text at once. */
   private static final float SLOWER = 0.3f;
@@ -107,7 +107,7 @@ record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus, TextFile
             run.toAbsolutePath().normalize().resolveSibling("").toString());
     config = unlessGiven(config, "nas.corpus.files", Reading.Listing.GIT.label());
     Corpus corpus = config.settings().corpus().load(Optional.of(base.lexicon()));
-    ScratchSettings training = config.settings().scratch();
+    TrainingSettings training = config.settings().training();
     try {
       base.weights().requireShape(training.shape(cell.architecture(), cell.nodeForm(), corpus));
     } catch (IllegalArgumentException e) {
@@ -121,7 +121,7 @@ record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus, TextFile
     config =
         unlessGiven(
             config,
-            SCRATCH + "score-streams",
+            TRAINING + "score-streams",
             TextRules.scoreStreams(shortest, training.testStreams()));
     return new FineTuning(base, withMinibatch(config, corpus), corpus, seen(run, base, corpus));
   }
@@ -129,14 +129,15 @@ record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus, TextFile
   /** A short text cannot fill the large minibatch that a search has chosen for GPUs. */
   private static ResolvedConfig withMinibatch(ResolvedConfig config, Corpus corpus) {
     if (config.settings().recipe().stepCost() != StepCost.GPU
-        || isGiven(config, SCRATCH + "batch-size")) {
+        || isGiven(config, TRAINING + "batch-size")) {
       return config;
     }
-    ScratchSettings training = config.settings().scratch();
+    TrainingSettings training = config.settings().training();
     int before = training.sizes().batch();
     int batch = TextRules.streams(corpus.tokens(Split.TRAIN).length, before);
-    ResolvedConfig smaller = config.with(SCRATCH + "batch-size", batch);
-    return withChoices(smaller, training.slowed((float) (1 / Share.rateFactor(before / batch))));
+    ResolvedConfig smaller = config.with(TRAINING + "batch-size", batch);
+    return withChoices(
+        smaller, training.slowed((float) (1 / DataParallel.rateFactor(before / batch))));
   }
 
   /**
@@ -187,10 +188,10 @@ record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus, TextFile
   }
 
   /** Writes the values that differ from those of the first run's configuration into the keys. */
-  private static ResolvedConfig withChoices(ResolvedConfig wanted, ScratchSettings chosen) {
+  private static ResolvedConfig withChoices(ResolvedConfig wanted, TrainingSettings chosen) {
     ResolvedConfig config = wanted;
-    if (!chosen.sizing().equals(wanted.settings().scratch().sizing())) {
-      config = config.with(SCRATCH + "embedding-size", chosen.sizing().embedding());
+    if (!chosen.sizing().equals(wanted.settings().training().sizing())) {
+      config = config.with(TRAINING + "embedding-size", chosen.sizing().embedding());
     }
     Dropouts rates = chosen.regularization().dropouts();
     for (Map.Entry<String, Float> key :
@@ -211,7 +212,7 @@ record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus, TextFile
       config =
           unlessGiven(
               config,
-              SCRATCH + key.getKey(),
+              TRAINING + key.getKey(),
               new BigDecimal(key.getValue()).round(new MathContext(4)).doubleValue());
     }
     return config;

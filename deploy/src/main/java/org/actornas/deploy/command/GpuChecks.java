@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.actornas.recurrent.model.ProbeStep;
-import org.actornas.recurrent.scratch.model.DefaultProbe;
+import org.actornas.recurrent.training.model.DefaultProbe;
 import org.actornas.search.text.FailureText;
 import org.actornas.tensorflow.CudaDriver;
 import org.actornas.tensorflow.Device;

@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 import org.actornas.deploy.terminal.TextTable;
 import org.actornas.recurrent.inference.ExportedModel;
 import org.actornas.recurrent.inference.TextScore;
-import org.actornas.recurrent.scratch.BitsPerByte;
+import org.actornas.recurrent.training.BitsPerByte;
 import org.actornas.text.corpus.CorpusException;
 import org.actornas.text.corpus.Lexicon;
 import org.jspecify.annotations.Nullable;

@@ -102,7 +102,7 @@ final class StudyCommand implements Callable<Integer> {
         workload instanceof CorpusWorkload cells ? Optional.of(cells.text()) : Optional.empty();
     if (corpus.isPresent() && (!noTraining || resolved.settings().study().retrainedCells() > 0)) {
       ConfiguredCorpus.requireForTraining(
-          resolved.settings().scratch(), resolved.settings().model().cells(), corpus.get());
+          resolved.settings().training(), resolved.settings().model().cells(), corpus.get());
     }
     // A scratch search has trained its best cell already.
     noTraining |= corpus.isEmpty() || workload.supernet().isEmpty();

@@ -80,7 +80,7 @@ record SupernetTraining(PrintStream out, PrintStream err, boolean json, boolean 
     }
   }
 
-  private void print(Work.TrainFromScratch work, Report report, Objective main) {
+  private void print(Work.TrainModel work, Report report, Objective main) {
     if (report.hasFailed()) {
       err.printf("warning: attempt %d has diverged: %s%n", work.restarts() + 1, report.failure());
     } else if (!quiet && work.until() < work.total()) {

@@ -24,15 +24,15 @@ import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.RecurrentProblem;
+import org.actornas.recurrent.export.BaseModel;
+import org.actornas.recurrent.export.TrainingResult;
 import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.form.Cells;
-import org.actornas.recurrent.scratch.TrainedCell;
-import org.actornas.recurrent.scratch.TrainingListener;
-import org.actornas.recurrent.scratch.export.BaseModel;
-import org.actornas.recurrent.scratch.export.TrainingResult;
 import org.actornas.recurrent.speed.TokenTimesFile;
-import org.actornas.recurrent.training.CellTraining;
-import org.actornas.recurrent.training.TrainingPlan;
+import org.actornas.recurrent.training.TrainedCell;
+import org.actornas.recurrent.training.TrainingListener;
+import org.actornas.recurrent.training.standalone.CellTraining;
+import org.actornas.recurrent.training.standalone.TrainingPlan;
 import org.actornas.runs.LockFile;
 import org.actornas.runs.Run;
 import org.actornas.runs.SearchFailedException;
@@ -340,7 +340,7 @@ final class TrainCommand implements Callable<Integer> {
   private static void requireFit(SearchConfig settings, ArchitectureJson cell, Corpus corpus)
       throws SearchFailedException {
     ConfiguredCorpus.requireForTraining(
-        settings.scratch(),
+        settings.training(),
         new Cells(cell.architecture().nodes(), cell.nodeForm(), cell.architecture().output()),
         corpus);
     FoundDevices.require(settings);
@@ -374,7 +374,7 @@ final class TrainCommand implements Callable<Integer> {
    * of a stored run, or a file that replaces it, can have this effect unnoticed.
    */
   private void noteOtherSize(Path search, ResolvedConfig training) throws SearchFailedException {
-    OptionalInt trained = training.settings().scratch().sizing().givenHidden();
+    OptionalInt trained = training.settings().training().sizing().givenHidden();
     SearchConfig stored;
     try {
       stored = LifeCycle.stored(search).settings();
@@ -439,9 +439,9 @@ final class TrainCommand implements Callable<Integer> {
             out,
             probe.style(),
             probe.live(),
-            config.scratch().limits().maxEpochs(),
+            config.training().limits().maxEpochs(),
             System::nanoTime);
-    config.scratch().limits().timeBudget().ifPresent(rows::endWithin);
+    config.training().limits().timeBudget().ifPresent(rows::endWithin);
     try {
       Double time = time(plan);
       Optional<TrainedCell> trained;
@@ -462,7 +462,7 @@ final class TrainCommand implements Callable<Integer> {
             new TrainingSummary(
                 plan.cell(),
                 TrainingResult.of(trained.get()),
-                Optional.of(config.scratch().limits()),
+                Optional.of(config.training().limits()),
                 plan.directory(),
                 TrainingRun.origin(plan.directory())),
             time);

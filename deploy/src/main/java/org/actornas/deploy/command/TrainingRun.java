@@ -16,12 +16,12 @@ import org.actornas.deploy.terminal.TextTable;
 import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.deploy.terminal.TrainingSummary.Origin;
 import org.actornas.recurrent.TrainedResult;
-import org.actornas.recurrent.scratch.Choice;
-import org.actornas.recurrent.scratch.EndReason;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.TrainingCheckpoints;
-import org.actornas.recurrent.scratch.export.BaseModel;
-import org.actornas.recurrent.scratch.export.TrainingResult;
+import org.actornas.recurrent.export.BaseModel;
+import org.actornas.recurrent.export.TrainingResult;
+import org.actornas.recurrent.training.Choice;
+import org.actornas.recurrent.training.EndReason;
+import org.actornas.recurrent.training.TrainingCheckpoints;
+import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.runs.KeptModel;
 import org.actornas.runs.LockFile;
 import org.actornas.runs.SearchFailedException;
@@ -83,7 +83,7 @@ final class TrainingRun {
    */
   static boolean goesOn(Path run, TrainingResult result, ResolvedConfig wanted) {
     Identity settings = wanted.settings().trainingOf("");
-    ScratchSettings.Limits limits = wanted.settings().scratch().limits();
+    TrainingSettings.Limits limits = wanted.settings().training().limits();
     Path own = RunFile.TRAINING_CHECKPOINTS.in(run);
     if (result.ended().equals(EndReason.FINALS_BUDGET.label())) {
       return Files.exists(own)
@@ -128,7 +128,7 @@ final class TrainingRun {
   /**
    * Returns the settings with what the run's finals have chosen, unless the user changes that key.
    */
-  static ScratchSettings settings(Path run, SearchConfig wanted) throws CommandException {
+  static TrainingSettings settings(Path run, SearchConfig wanted) throws CommandException {
     Map<String, Double> chosen = new HashMap<>();
     try {
       KeptModel.finals(run)
@@ -138,10 +138,10 @@ final class TrainingRun {
       throw new CommandException(ExitCode.UNREADABLE_RUN, FailureText.of(e), e);
     }
     if (chosen.isEmpty()) {
-      return wanted.scratch();
+      return wanted.training();
     }
-    ScratchSettings now = wanted.scratch();
-    ScratchSettings before = GivenRun.settings(run).scratch();
+    TrainingSettings now = wanted.training();
+    TrainingSettings before = GivenRun.settings(run).training();
     if (!now.sizing().bound().equals(before.sizing().bound())
         || now.sizing().embedding() != before.sizing().embedding()) {
       chosen.remove(Choice.EMBEDDING_SIZE.key());

@@ -5,8 +5,8 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import org.actornas.recurrent.scratch.TrainingListener;
-import org.actornas.recurrent.scratch.export.TrainingResult;
+import org.actornas.recurrent.export.TrainingResult;
+import org.actornas.recurrent.training.TrainingListener;
 import org.actornas.runs.json.JsonText;
 import org.jspecify.annotations.Nullable;
 

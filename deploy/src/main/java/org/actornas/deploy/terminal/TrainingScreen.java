@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.actornas.protocol.trial.NumberText;
-import org.actornas.recurrent.scratch.TrainingListener;
+import org.actornas.recurrent.training.TrainingListener;
 import org.actornas.search.text.Style;
 import org.jspecify.annotations.Nullable;
 

@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.status.UnknownWords;
+import org.actornas.recurrent.export.TrainingResult;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.BitsPerByte;
-import org.actornas.recurrent.scratch.EndReason;
-import org.actornas.recurrent.scratch.ScratchSettings.Limits;
-import org.actornas.recurrent.scratch.TrainingLength;
-import org.actornas.recurrent.scratch.export.TrainingResult;
+import org.actornas.recurrent.training.BitsPerByte;
+import org.actornas.recurrent.training.EndReason;
+import org.actornas.recurrent.training.TrainingLength;
+import org.actornas.recurrent.training.TrainingSettings.Limits;
 import org.actornas.runs.Repetition;
 import org.actornas.text.corpus.Quality;
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.command.SmallSearch.Ended;
 import org.actornas.recurrent.TrainedResult;
-import org.actornas.recurrent.scratch.export.TrainingResult;
+import org.actornas.recurrent.export.TrainingResult;
 import org.actornas.runs.FinalsResult;
 import org.actornas.search.SmallRuns;
 import org.junit.jupiter.api.BeforeAll;

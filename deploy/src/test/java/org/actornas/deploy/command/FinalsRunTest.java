@@ -19,7 +19,7 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.command.SmallSearch.Ended;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.recurrent.TrainedResult;
-import org.actornas.recurrent.scratch.export.TrainingResult;
+import org.actornas.recurrent.export.TrainingResult;
 import org.actornas.runs.FinalsResult;
 import org.actornas.search.SmallRuns;
 import org.junit.jupiter.api.BeforeAll;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.actornas.recurrent.model.ProbeStep;
-import org.actornas.recurrent.scratch.model.DefaultProbe;
+import org.actornas.recurrent.training.model.DefaultProbe;
 import org.actornas.tensorflow.CudaDriver;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Precision;

@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.recurrent.TrainedResult;
-import org.actornas.recurrent.scratch.export.TrainingResult;
+import org.actornas.recurrent.export.TrainingResult;
 import org.actornas.runs.FinalsResult;
 import org.actornas.search.SmallRuns;
 import org.junit.jupiter.api.BeforeAll;

@@ -25,11 +25,11 @@ class TrainCommandTest {
     ConfigSources sources = new ConfigSources().preset(preset).assignment("model.hidden-size=24");
 
     ResolvedConfig search = sources.resolve();
-    assertThat(search.settings().scratch().sizing().givenHidden()).hasValue(24);
+    assertThat(search.settings().training().sizing().givenHidden()).hasValue(24);
     assertThat(search.runText()).contains("bound allows.\n    hidden-size = 24\n");
 
     ResolvedConfig other = sources.assignment("from-scratch.hidden-size=40").resolve();
-    assertThat(other.settings().scratch().sizing().givenHidden()).hasValue(40);
+    assertThat(other.settings().training().sizing().givenHidden()).hasValue(40);
   }
 
   @Test

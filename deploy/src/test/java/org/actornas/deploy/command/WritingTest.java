@@ -301,7 +301,8 @@ class WritingTest {
 
     nas("train", folder.resolve("wide"), "--text", sequel, "--run-id=narrow", "--epochs=1");
 
-    assertThat(GivenRun.settings(folder.resolve("narrow")).scratch().sizes().batch()).isEqualTo(32);
+    assertThat(GivenRun.settings(folder.resolve("narrow")).training().sizes().batch())
+        .isEqualTo(32);
   }
 
   @Test

@@ -6,7 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
-import org.actornas.recurrent.scratch.TrainingListener;
+import org.actornas.recurrent.training.TrainingListener;
 import org.actornas.search.text.Style;
 import org.junit.jupiter.api.Test;
 

@@ -187,14 +187,14 @@ public final class SupernetEngine implements Engine {
   }
 
   @Override
-  public Outcome.Evaluated trainFromScratch(Work.TrainFromScratch work, Listener listener) {
+  public Outcome.Evaluated trainModel(Work.TrainModel work, Listener listener) {
     program.sendOutput();
-    SupernetTrainee trainee =
-        new SupernetTrainee(
+    TrainableSubnet subnet =
+        new TrainableSubnet(
             model, settings, work.withRetrainingLength(settings.retrainingSteps()), listener);
     ResumableTraining training =
         new ResumableTraining(settings.shelf(), program.folder(), settings.progress());
-    return Outcome.Evaluated.of(List.of(model.signed(training.run(work, trainee))));
+    return Outcome.Evaluated.of(List.of(model.signed(training.run(work, subnet))));
   }
 
   @Override

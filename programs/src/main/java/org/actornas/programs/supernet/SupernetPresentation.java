@@ -83,7 +83,7 @@ public final class SupernetPresentation implements Presentation {
   }
 
   private String weights(Phase stage) {
-    return stage.isFromScratch() ? words.trained() : words.shared();
+    return stage.hasOwnWeights() ? words.trained() : words.shared();
   }
 
   @Override

@@ -23,8 +23,8 @@ import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.OpenSupernet;
+import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.Report;
-import org.actornas.protocol.work.Share;
 import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.ExplainedFailureException;
@@ -130,13 +130,13 @@ class SupernetEngineTest {
                 : List.of(new BlockDelta(new BlockName("a"), 0, mean, 3));
           }
         };
-    Share share = new Share(0, 2, 10);
-    Work.TrainFromScratch work =
-        new Work.TrainFromScratch(List.of(A), "finals-0", false, 0, 0, 40, 80).sharedAs(share);
+    DataParallel share = new DataParallel(0, 2, 10);
+    Work.TrainModel work =
+        new Work.TrainModel(List.of(A), "finals-0", false, 0, 0, 40, 80).inTeam(share);
     try (Engine engine = engine("")) {
-      Report report = engine.trainFromScratch(work, other).reports().get(0);
+      Report report = engine.trainModel(work, other).reports().get(0);
       set("nan");
-      Report diverged = engine.trainFromScratch(work, other).reports().get(0);
+      Report diverged = engine.trainModel(work, other).reports().get(0);
 
       assertThat(report.numbersByName())
           .isEqualTo(Map.of("accuracy", 6.0, "steps", (double) share.steps(40)));
@@ -245,10 +245,7 @@ class SupernetEngineTest {
       Report recomputed = leg(engine, 0, 2, 4);
       Report half = leg(engine, 0, 0, 2);
       Report whole =
-          engine
-              .trainFromScratch(Work.TrainFromScratch.retraining(List.of(A)), () -> {})
-              .reports()
-              .get(0);
+          engine.trainModel(Work.TrainModel.retraining(List.of(A)), () -> {}).reports().get(0);
       FolderShelf.in(folder).load("finals-0-4", folder.resolve("winner"), () -> {});
 
       assertThat(half.reward()).isEqualTo(1.75);
@@ -278,9 +275,8 @@ class SupernetEngineTest {
 
   private static Report leg(Engine engine, int restarts, long from, long until) {
     return engine
-        .trainFromScratch(
-            new Work.TrainFromScratch(
-                List.of(A), "finals-" + restarts, false, restarts, from, until, 4),
+        .trainModel(
+            new Work.TrainModel(List.of(A), "finals-" + restarts, false, restarts, from, until, 4),
             () -> {})
         .reports()
         .get(0);

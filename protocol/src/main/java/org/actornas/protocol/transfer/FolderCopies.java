@@ -42,7 +42,7 @@ final class FolderCopies implements FolderShelf {
    * if the step has several architectures. Also matches the name of a finalist's state.
    */
   private static final Pattern NAME =
-      Pattern.compile(EVALUATION + "|" + Work.TrainFromScratch.PREFIX + "[-\\d]{1,80}");
+      Pattern.compile(EVALUATION + "|" + Work.TrainModel.PREFIX + "[-\\d]{1,80}");
 
   /**
    * A program's folder may take a tenth of the free space, because its trial can do without a copy.
@@ -70,10 +70,7 @@ final class FolderCopies implements FolderShelf {
     String name = new DataInputStream(new ByteArrayInputStream(request.fields())).readUTF();
     Path copy = file(name);
     if (request.kind() == SAVE) {
-      save(
-          copy,
-          name.startsWith(Work.TrainFromScratch.PREFIX) ? STATE_SHARE : PROGRAM_SHARE,
-          frames);
+      save(copy, name.startsWith(Work.TrainModel.PREFIX) ? STATE_SHARE : PROGRAM_SHARE, frames);
     } else {
       OutputStream pieces = PieceStream.to(frames);
       if (Files.exists(copy)) {

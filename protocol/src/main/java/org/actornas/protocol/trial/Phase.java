@@ -19,7 +19,7 @@ public enum Phase implements Labelled {
   DERIVATION,
   /** Some candidates are trained from scratch. */
   RETRAINING,
-  /** The best candidates compete in a training from scratch. */
+  /** The final stage: the best candidates compete, or the winner trains on. */
   FINALS,
   /** Nothing is left to do. */
   DONE;
@@ -34,7 +34,7 @@ public enum Phase implements Labelled {
   }
 
   /** Whether the trials of this phase have weights of their own. */
-  public boolean isFromScratch() {
+  public boolean hasOwnWeights() {
     return this == RETRAINING || this == FINALS;
   }
 }

@@ -20,7 +20,7 @@ public record Trial(Position position, Architecture architecture, Report result,
    * @param stage how the architecture was evaluated. {@link Phase#CONTROLLER}: on one validation
    *     minibatch. {@link Phase#DERIVATION}: on the whole validation split. {@link
    *     Phase#RETRAINING}: on the whole validation split, after training from scratch. {@link
-   *     Phase#FINALS}: during a training from scratch; only the winner's last trial is complete
+   *     Phase#FINALS}: during the training of a model; only the winner's last trial is complete
    * @param epoch the number of the epoch, from 1
    * @param step the number of the controller step in the whole search, from 0. After the last
    *     epoch, it is the number of the candidate, from 0

@@ -162,9 +162,9 @@ public sealed interface Work {
    * @param total the number of minibatches of a whole training. The work that reaches it also tests
    *     and exports the model
    * @param settings the values that replace those of the configuration, by the problem's names
-   * @param share this worker's part, if several train the model together
+   * @param team this worker's place, if several train the model together
    */
-  record TrainFromScratch(
+  record TrainModel(
       List<Architecture> architectures,
       String name,
       boolean yardstick,
@@ -173,7 +173,7 @@ public sealed interface Work {
       long until,
       long total,
       List<Report.NamedNumber> settings,
-      Optional<Share> share)
+      Optional<DataParallel> team)
       implements Work {
     /** A training that diverges more often gives up. */
     public static final int MAX_RESTARTS = 3;
@@ -181,13 +181,13 @@ public sealed interface Work {
     /** The beginning of each name. */
     public static final String PREFIX = "finals-";
 
-    public TrainFromScratch {
+    public TrainModel {
       architectures = List.copyOf(architectures);
       settings = List.copyOf(settings);
     }
 
     /** The work of one worker. */
-    public TrainFromScratch(
+    public TrainModel(
         List<Architecture> architectures,
         String name,
         boolean yardstick,
@@ -201,8 +201,8 @@ public sealed interface Work {
     }
 
     /** Returns the work of one of several workers. */
-    public TrainFromScratch sharedAs(Share part) {
-      return new TrainFromScratch(
+    public TrainModel inTeam(DataParallel place) {
+      return new TrainModel(
           architectures,
           name,
           yardstick,
@@ -211,16 +211,16 @@ public sealed interface Work {
           until,
           total,
           settings,
-          Optional.of(part));
+          Optional.of(place));
     }
 
     /** Whether this worker only trains, and another one measures and saves the model. */
     public boolean assists() {
-      return share.filter(own -> own.part() > 0).isPresent();
+      return team.filter(own -> own.rank() > 0).isPresent();
     }
 
     /** A training with the settings of the configuration. */
-    public TrainFromScratch(
+    public TrainModel(
         List<Architecture> architectures,
         String name,
         boolean yardstick,
@@ -235,8 +235,8 @@ public sealed interface Work {
      * The short training that compares candidates. It saves nothing, and the problem knows its
      * length.
      */
-    public static TrainFromScratch retraining(List<Architecture> architectures) {
-      return new TrainFromScratch(architectures, "", false, 0, 0, 0, 0);
+    public static TrainModel retraining(List<Architecture> architectures) {
+      return new TrainModel(architectures, "", false, 0, 0, 0, 0);
     }
 
     public boolean isRetraining() {
@@ -244,9 +244,9 @@ public sealed interface Work {
     }
 
     /** Gives a retraining its minibatches. Any other work stays as it is. */
-    public TrainFromScratch withRetrainingLength(long minibatches) {
+    public TrainModel withRetrainingLength(long minibatches) {
       return isRetraining()
-          ? new TrainFromScratch(architectures, name, false, 0, 0, minibatches, minibatches)
+          ? new TrainModel(architectures, name, false, 0, 0, minibatches, minibatches)
           : this;
     }
 
@@ -254,8 +254,8 @@ public sealed interface Work {
      * Returns the work of a model that takes this many minibatches, at least 1, for each planned
      * one.
      */
-    public TrainFromScratch stretched(double factor) {
-      return new TrainFromScratch(
+    public TrainModel stretched(double factor) {
+      return new TrainModel(
           architectures,
           name,
           yardstick,
@@ -264,7 +264,7 @@ public sealed interface Work {
           Math.round(factor * until),
           Math.round(factor * total),
           settings,
-          share);
+          team);
     }
 
     /** The factor by which the restarts have lowered the learning rate. */

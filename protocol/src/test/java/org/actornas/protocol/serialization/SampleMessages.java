@@ -117,14 +117,14 @@ final class SampleMessages {
             new Lease(
                 new LeaseId(44, 1, 7),
                 Duration.ofSeconds(1),
-                Work.TrainFromScratch.retraining(List.of(CELL)),
+                Work.TrainModel.retraining(List.of(CELL)),
                 0,
                 3)),
         new WorkerProtocol.LeaseGranted(
             new Lease(
                 new LeaseId(45, 1, 7),
                 Duration.ofSeconds(1),
-                new Work.TrainFromScratch(List.of(CELL), "finals-2-0-1", true, 1, 100, 200, 900),
+                new Work.TrainModel(List.of(CELL), "finals-2-0-1", true, 1, 100, 200, 900),
                 0,
                 3)),
         new WorkerProtocol.LeaseRevoked(LEASE),

@@ -44,13 +44,13 @@ public final class WorkerEngine implements Engine {
   private final Streams validation;
   private final Streams scoring;
   private final AtomicLong progress;
-  private final FromScratch scratch;
+  private final ModelLeases leases;
   private final Optional<TimeCost> time;
 
-  /** Does the leases that train a model from scratch. */
+  /** Does the leases that train one model with weights of its own. */
   @FunctionalInterface
-  public interface FromScratch {
-    Outcome.Evaluated run(Work.TrainFromScratch work, Listener listener);
+  public interface ModelLeases {
+    Outcome.Evaluated run(Work.TrainModel work, Listener listener);
 
     default void close() {}
   }
@@ -59,7 +59,7 @@ public final class WorkerEngine implements Engine {
    * @param corpus the corpus, which must be long enough for a minibatch
    * @param model the engine closes it
    * @param progress a counter of processed tokens, which shows that a long task is advancing
-   * @param scratch the engine closes it
+   * @param leases the engine closes it
    * @param time empty if the time per token does not count
    */
   public WorkerEngine(
@@ -67,10 +67,10 @@ public final class WorkerEngine implements Engine {
       Corpus corpus,
       SharedNetwork model,
       AtomicLong progress,
-      FromScratch scratch,
+      ModelLeases leases,
       Optional<TimeCost> time) {
     this.time = time;
-    this.scratch = scratch;
+    this.leases = leases;
     this.settings = settings;
 
     this.steps = settings.model().steps();
@@ -253,8 +253,8 @@ public final class WorkerEngine implements Engine {
   }
 
   @Override
-  public Outcome.Evaluated trainFromScratch(Work.TrainFromScratch work, Listener listener) {
-    Outcome.Evaluated done = scratch.run(work, listener);
+  public Outcome.Evaluated trainModel(Work.TrainModel work, Listener listener) {
+    Outcome.Evaluated done = leases.run(work, listener);
     if (!work.isRetraining()) {
       return done; // a finalist keeps the time per token that it had as a candidate
     }
@@ -268,7 +268,7 @@ public final class WorkerEngine implements Engine {
 
   @Override
   public void close() {
-    scratch.close();
+    leases.close();
     model.close();
   }
 }

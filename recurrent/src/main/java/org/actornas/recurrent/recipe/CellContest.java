@@ -2,17 +2,18 @@ package org.actornas.recurrent.recipe;
 
 import java.util.List;
 import org.actornas.recurrent.form.Cells;
-import org.actornas.recurrent.scratch.Choice;
-import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.training.Choice;
+import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.runs.FinalsResult;
-import org.actornas.runs.plan.Lineup;
+import org.actornas.runs.plan.Selection;
 import org.actornas.runs.plan.Variants;
 
 /**
  * The finals of cells without parts. The candidates enter by their rank, each in some variants if
  * there are choices.
  */
-record CellContest(Cells cells, ScratchSettings training, List<Choice> choices) implements Contest {
+record CellContest(Cells cells, TrainingSettings training, List<Choice> choices)
+    implements Contest {
   @Override
   public int fewestNodes() {
     return choices.contains(Choice.NODES) ? 1 : cells.nodes();
@@ -25,7 +26,7 @@ record CellContest(Cells cells, ScratchSettings training, List<Choice> choices) 
         choices.isEmpty() ? List.of() : variants.all(nodes -> 2 * nodes - 1),
         sharedWork,
         tested,
-        Lineup.RANKED);
+        Selection.RANKED);
   }
 
   @Override

@@ -10,10 +10,10 @@ import java.util.function.IntUnaryOperator;
 import org.actornas.protocol.work.Report;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.Choice;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.model.CellShape;
-import org.actornas.runs.plan.Lineup;
+import org.actornas.recurrent.training.Choice;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.CellShape;
+import org.actornas.runs.plan.Selection;
 import org.actornas.runs.plan.Variant;
 import org.actornas.runs.plan.Variants;
 
@@ -21,7 +21,7 @@ import org.actornas.runs.plan.Variants;
  * The depths, sizes and settings that the finals try. Each variant departs from the usual model in
  * one way, so that few finalists say much.
  */
-record CellVariants(Contest contest, Cells cells, ScratchSettings usual, int vocabulary) {
+record CellVariants(Contest contest, Cells cells, TrainingSettings usual, int vocabulary) {
   /**
    * @param embedding a factor on the usual embedding size
    * @param rate a factor on the learning rate
@@ -71,13 +71,13 @@ record CellVariants(Contest contest, Cells cells, ScratchSettings usual, int voc
   }
 
   /** Adds the time that finalists take; see {@link Contest#variants}. */
-  Variants priced(List<Variant> all, double sharedWork, double tested, Lineup lineup) {
+  Variants priced(List<Variant> all, double sharedWork, double tested, Selection selection) {
     long tokens = usual.sizes().tokens();
     return new Variants(
         all,
         shape(usual, contest.fewestNodes()).parameters() * tokens / sharedWork,
         tested / 2 / tokens,
-        lineup);
+        selection);
   }
 
   private Map<String, Double> values(Departure one) {
@@ -106,11 +106,11 @@ record CellVariants(Contest contest, Cells cells, ScratchSettings usual, int voc
     return contest.choices().contains(choice);
   }
 
-  private boolean fits(ScratchSettings settings, int nodes) {
+  private boolean fits(TrainingSettings settings, int nodes) {
     return settings.sizing().allows(shape(settings, nodes));
   }
 
-  private CellShape shape(ScratchSettings settings, int nodes) {
+  private CellShape shape(TrainingSettings settings, int nodes) {
     return settings.shape(RecurrentCell.of(new int[2 * nodes - 1]), cells.nodeForm(), vocabulary);
   }
 }

@@ -2,7 +2,7 @@ package org.actornas.recurrent.recipe;
 
 import java.util.List;
 import java.util.Optional;
-import org.actornas.recurrent.scratch.Choice;
+import org.actornas.recurrent.training.Choice;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Variants;

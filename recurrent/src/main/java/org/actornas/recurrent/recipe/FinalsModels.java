@@ -15,7 +15,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.Choice;
+import org.actornas.recurrent.training.Choice;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.FinalsResult.Model;
 

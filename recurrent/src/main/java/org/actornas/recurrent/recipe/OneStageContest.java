@@ -10,11 +10,11 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.Choice;
-import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.training.Choice;
+import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.plan.FinalsPlan;
-import org.actornas.runs.plan.Lineup;
+import org.actornas.runs.plan.Selection;
 import org.actornas.runs.plan.Variants;
 
 /**
@@ -24,7 +24,7 @@ import org.actornas.runs.plan.Variants;
  */
 record OneStageContest(
     Cells cells,
-    ScratchSettings training,
+    TrainingSettings training,
     float timeWeight,
     StepCost stepCost,
     boolean hasYardstick)
@@ -54,8 +54,8 @@ record OneStageContest(
   @Override
   public Variants variants(int vocabulary, double sharedWork, double tested, long longest) {
     int decisions = cells.space().size();
-    Lineup.Continuation continuation =
-        new Lineup.Continuation(
+    Selection.Continuation continuation =
+        new Selection.Continuation(
             cells.architecture(cells.layout().standard().orElseThrow()), longest);
     return new Variants(
         new CellVariants(this, cells, training, vocabulary).all(nodes -> decisions),
@@ -77,8 +77,8 @@ record OneStageContest(
     return new OneStageFinals(finals, cells);
   }
 
-  private record BestCandidate(Cells cells, TimeCharge cost, Lineup.Continuation rules)
-      implements Lineup {
+  private record BestCandidate(Cells cells, TimeCharge cost, Selection.Continuation rules)
+      implements Selection {
     /** Returns the best candidate, and then the default as its reserve. */
     @Override
     public List<Trial> finalists(List<Trial> ranked) {
@@ -101,7 +101,7 @@ record OneStageContest(
     }
 
     @Override
-    public Optional<Lineup.Continuation> continuation() {
+    public Optional<Selection.Continuation> continuation() {
       return Optional.of(rules);
     }
   }

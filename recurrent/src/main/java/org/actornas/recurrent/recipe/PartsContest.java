@@ -4,9 +4,9 @@ import java.util.List;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.Choice;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.recurrent.training.Choice;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.CellShape;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.plan.Variants;
 
@@ -18,7 +18,7 @@ import org.actornas.runs.plan.Variants;
  */
 record PartsContest(
     Cells cells,
-    ScratchSettings training,
+    TrainingSettings training,
     List<Choice> choices,
     float timeWeight,
     boolean hasPlainLstm)
@@ -36,7 +36,7 @@ record PartsContest(
         variants.all(nodes -> decisions),
         sharedWork,
         tested,
-        new PartsLineup(cells, cost(vocabulary), hasPlainLstm));
+        new PartsSelection(cells, cost(vocabulary), hasPlainLstm));
   }
 
   @Override

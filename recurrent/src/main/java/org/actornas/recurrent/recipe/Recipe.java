@@ -7,11 +7,11 @@ import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.Layout;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.PartsLayout;
-import org.actornas.recurrent.scratch.Choice;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.model.CellShape;
-import org.actornas.recurrent.scratch.model.LstmSize;
-import org.actornas.recurrent.scratch.model.Sizing;
+import org.actornas.recurrent.training.Choice;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.CellShape;
+import org.actornas.recurrent.training.model.LstmSize;
+import org.actornas.recurrent.training.model.Sizing;
 
 /**
  * How a language model is searched and trained. Other code asks {@link #keepsWeights} and the
@@ -22,7 +22,7 @@ import org.actornas.recurrent.scratch.model.Sizing;
  * @param lstm the size of the LSTM with which the winner is compared
  */
 public record Recipe(
-    RecipeName name, Cells cells, ScratchSettings training, LstmSize lstm, Contest contest) {
+    RecipeName name, Cells cells, TrainingSettings training, LstmSize lstm, Contest contest) {
   /**
    * Builds the recipe that some settings amount to.
    *
@@ -34,14 +34,14 @@ public record Recipe(
   public static Recipe of(
       Optional<RecipeName> named,
       Cells cells,
-      ScratchSettings training,
+      TrainingSettings training,
       LstmSize lstm,
       List<Choice> choices,
       float timeWeight,
       StepCost stepCost) {
     if (named.equals(Optional.of(RecipeName.ONE_STAGE))) {
       Sizing keys = training.sizing();
-      ScratchSettings common =
+      TrainingSettings common =
           training.with(
               new Sizing.Common(
                   keys.embedding(), keys.givenHidden().orElse(0), keys.bound(), cells.largest()));

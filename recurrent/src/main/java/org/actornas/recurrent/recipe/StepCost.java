@@ -2,8 +2,8 @@ package org.actornas.recurrent.recipe;
 
 import org.actornas.recurrent.cell.PartModel;
 import org.actornas.recurrent.cell.WeightsShape;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.CellShape;
 
 /**
  * Estimates the time of a training step on a usual device, so that a search can be repeated. A cost
@@ -28,7 +28,7 @@ public enum StepCost {
   /** The kernels of the plain LSTM for each time step. */
   private static final double LAUNCHES_OF_LSTM = 38;
 
-  public double of(CellShape model, ScratchSettings.Sizes minibatch) {
+  public double of(CellShape model, TrainingSettings.Sizes minibatch) {
     return this == CPU
         ? work(model)
         : work(model) / CORES_OF_GPU

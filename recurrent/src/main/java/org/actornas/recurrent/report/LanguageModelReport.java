@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.recurrent.form.Cells;
-import org.actornas.recurrent.scratch.BitsPerByte;
+import org.actornas.recurrent.training.BitsPerByte;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.text.corpus.Quality;
 

@@ -2,11 +2,11 @@ package org.actornas.recurrent.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Optional;
-import org.actornas.recurrent.scratch.BitsPerByte;
+import org.actornas.recurrent.training.BitsPerByte;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of training a run's best cell from scratch, as in its result.json.
+ * The result of training a run's model, as in its result.json.
  *
  * @param epochs the number of training epochs; the last one may be incomplete
  * @param outOfTime whether the time budget ended the training

@@ -12,11 +12,11 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.recurrent.cell.CellWeights;
 import org.actornas.recurrent.cell.GraphScope;
 import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.export.ServingModel;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.inference.ExportedModel;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.export.ServingModel;
-import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.CellShape;
 import org.actornas.tensorflow.Precision;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.text.corpus.Corpus;
@@ -30,7 +30,7 @@ import org.tensorflow.types.TInt32;
 
 /** Times the graphs that an export writes, with one set of untrained weights for all cells. */
 final class TimedModels implements ProbeTiming.Stopwatch, AutoCloseable {
-  private final ScratchSettings settings;
+  private final TrainingSettings settings;
   private final Corpus corpus;
   private final WeightsShape sizes;
   private final LongSupplier nanoTime;
@@ -43,7 +43,7 @@ final class TimedModels implements ProbeTiming.Stopwatch, AutoCloseable {
   /**
    * @param shape the shape of any cell of the size to time
    */
-  TimedModels(CellShape shape, ScratchSettings settings, Corpus corpus, SessionSettings worker) {
+  TimedModels(CellShape shape, TrainingSettings settings, Corpus corpus, SessionSettings worker) {
     this.corpus = corpus;
     this.settings = settings;
     this.sizes = shape.sizes();

@@ -16,8 +16,8 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.model.CellShape;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.CellShape;
 import org.actornas.runs.json.JsonText;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.text.corpus.Corpus;
@@ -39,7 +39,7 @@ public final class TokenTimesFile {
   public static synchronized TokenTimes load(
       Path runs,
       Cells cells,
-      ScratchSettings settings,
+      TrainingSettings settings,
       Corpus corpus,
       SessionSettings session,
       Runnable progress) {
@@ -81,7 +81,7 @@ public final class TokenTimesFile {
   }
 
   private static String name(
-      Cells cells, ScratchSettings.Sizes sizes, WeightsShape model, SessionSettings session) {
+      Cells cells, TrainingSettings.Sizes sizes, WeightsShape model, SessionSettings session) {
     return String.format(
         Locale.ROOT,
         "token-times-%s-%s-%s-n%d-e%d-h%d-v%d-b%d-t%d.json",

@@ -1,4 +1,4 @@
-/** Trains cells from scratch and writes their checkpoints, logs and curves. */
+/** The training of one model: its settings, its trainer, its checkpoints and its scores. */
 @NullMarked
 package org.actornas.recurrent.training;
 

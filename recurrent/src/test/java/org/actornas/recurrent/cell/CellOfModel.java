@@ -9,11 +9,11 @@ import org.actornas.protocol.weights.BlockName;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.SharedModel;
-import org.actornas.recurrent.scratch.model.CellModel;
-import org.actornas.recurrent.scratch.model.CellModel.Weights;
-import org.actornas.recurrent.scratch.model.CellShape;
-import org.actornas.recurrent.scratch.model.FloatArray;
-import org.actornas.recurrent.scratch.model.WeightSet;
+import org.actornas.recurrent.training.model.CellModel;
+import org.actornas.recurrent.training.model.CellModel.Weights;
+import org.actornas.recurrent.training.model.CellShape;
+import org.actornas.recurrent.training.model.FloatArray;
+import org.actornas.recurrent.training.model.WeightSet;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.text.corpus.Minibatch;
 

@@ -45,14 +45,14 @@ import org.actornas.recurrent.model.SharedModel;
 import org.actornas.recurrent.recipe.PartsCost;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.StepCost;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.model.LstmSize;
-import org.actornas.recurrent.scratch.model.SgdMethod;
 import org.actornas.recurrent.speed.TimeCost;
 import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.speed.TokenTimes;
-import org.actornas.recurrent.training.CellTrainee;
-import org.actornas.recurrent.training.Trainings;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.lease.TrainableModel;
+import org.actornas.recurrent.training.lease.Trainings;
+import org.actornas.recurrent.training.model.LstmSize;
+import org.actornas.recurrent.training.model.SgdMethod;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
@@ -366,7 +366,7 @@ class WorkerEngineTest {
 
   @Test
   void a_cell_is_trained_from_scratch_without_the_shared_weights() {
-    Work.TrainFromScratch work = Work.TrainFromScratch.retraining(List.of(CHAIN));
+    Work.TrainModel work = Work.TrainModel.retraining(List.of(CHAIN));
     AtomicInteger nearlyDone = new AtomicInteger();
     Part sameWord = new Part("same word", new int[40]);
     Corpus easy = new Corpus("easy", CORPUS.vocabulary(), sameWord, sameWord, sameWord);
@@ -378,9 +378,9 @@ class WorkerEngineTest {
             progress,
             bench(easy),
             Optional.empty())) {
-      Outcome.Evaluated before = engine.trainFromScratch(work, nearlyDone::incrementAndGet);
+      Outcome.Evaluated before = engine.trainModel(work, nearlyDone::incrementAndGet);
       engine.install(initial(CHAIN));
-      Outcome.Evaluated after = engine.trainFromScratch(work, () -> {});
+      Outcome.Evaluated after = engine.trainModel(work, () -> {});
 
       assertThat(after).isEqualTo(before);
       assertThat(before.numbers("perplexity").get(0)).isBetween(1.0, (double) VOCABULARY);
@@ -395,7 +395,7 @@ class WorkerEngineTest {
     scratchRate = 1e6f;
     try (WorkerEngine engine = engine()) {
       Outcome.Evaluated outcome =
-          engine.trainFromScratch(Work.TrainFromScratch.retraining(List.of(CHAIN)), () -> {});
+          engine.trainModel(Work.TrainModel.retraining(List.of(CHAIN)), () -> {});
 
       assertThat(outcome.numbers("perplexity")).containsExactly(Double.POSITIVE_INFINITY);
     }
@@ -407,9 +407,7 @@ class WorkerEngineTest {
       Thread.currentThread().interrupt();
 
       assertThatThrownBy(
-              () ->
-                  engine.trainFromScratch(
-                      Work.TrainFromScratch.retraining(List.of(CHAIN)), () -> {}))
+              () -> engine.trainModel(Work.TrainModel.retraining(List.of(CHAIN)), () -> {}))
           .isInstanceOf(CancellationException.class);
     } finally {
       Thread.interrupted(); // clears the interrupt flag for later tests
@@ -437,9 +435,7 @@ class WorkerEngineTest {
       assertThat(engine.score(new Work.Score(List.of(CHAIN, STAR)), 0, () -> {}).numbers(time))
           .containsExactly(20.0, 10.0);
       assertThat(
-              engine
-                  .trainFromScratch(Work.TrainFromScratch.retraining(List.of(CHAIN)), () -> {})
-                  .numbers(time))
+              engine.trainModel(Work.TrainModel.retraining(List.of(CHAIN)), () -> {}).numbers(time))
           .containsExactly(20.0);
     }
   }
@@ -456,16 +452,16 @@ class WorkerEngineTest {
         false);
   }
 
-  private CellTrainee.Bench bench(Corpus corpus) {
-    return new CellTrainee.Bench(
+  private TrainableModel.Bench bench(Corpus corpus) {
+    return new TrainableModel.Bench(
         Recipe.of(
             Optional.empty(),
             new Cells(MODEL.shape().nodes(), MODEL.shape().nodeForm(), CellOutput.LEAVES),
-            new ScratchSettings(
-                new ScratchSettings.Sizes(HIDDEN, HIDDEN, BATCH, STEPS),
+            new TrainingSettings(
+                new TrainingSettings.Sizes(HIDDEN, HIDDEN, BATCH, STEPS),
                 new Regularization(new Dropouts(0, 0, 0, 0, 0), Penalties.NONE, 25, 0.25f),
-                new ScratchSettings.Descent(scratchRate, new SgdMethod(0.1f)),
-                new ScratchSettings.Limits(2, 0, Optional.empty()),
+                new TrainingSettings.Descent(scratchRate, new SgdMethod(0.1f)),
+                new TrainingSettings.Limits(2, 0, Optional.empty()),
                 2,
                 11),
             LstmSize.SAME_PARAMETERS,

@@ -7,14 +7,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import org.actornas.recurrent.export.BestCellFolder;
 import org.actornas.recurrent.form.ArchitectureText;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.ScratchTrainer;
-import org.actornas.recurrent.scratch.SmallTraining;
-import org.actornas.recurrent.scratch.TrainedCell;
-import org.actornas.recurrent.scratch.TrainingListener;
-import org.actornas.recurrent.scratch.export.BestCellFolder;
+import org.actornas.recurrent.training.SmallTraining;
+import org.actornas.recurrent.training.TrainedCell;
+import org.actornas.recurrent.training.Trainer;
+import org.actornas.recurrent.training.TrainingListener;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.text.corpus.Split;
 import org.junit.jupiter.api.AfterAll;
@@ -41,8 +41,8 @@ class CopyingModelTest {
   @BeforeAll
   void export(@TempDir Path best) throws IOException {
     RecurrentCell cell = ArchitectureText.parse(architecture()).architecture();
-    try (ScratchTrainer trainer =
-        new ScratchTrainer(
+    try (Trainer trainer =
+        new Trainer(
             SmallTraining.bounded(),
             cell,
             NodeForm.HIGHWAY,

@@ -13,9 +13,9 @@ import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.Layout;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.SmallTraining;
-import org.actornas.recurrent.scratch.model.LstmSize;
-import org.actornas.recurrent.scratch.model.Sizing;
+import org.actornas.recurrent.training.SmallTraining;
+import org.actornas.recurrent.training.model.LstmSize;
+import org.actornas.recurrent.training.model.Sizing;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,7 +52,7 @@ class OneStageContestTest {
             StepCost.CPU);
     List<Trial> both = List.of(candidate(model, perplexity), candidate(DEFAULT, 100));
 
-    assertThat(recipe.contest().variants(1400, 1, 1, 1).lineup().finalists(both))
+    assertThat(recipe.contest().variants(1400, 1, 1, 1).selection().finalists(both))
         .isEqualTo(wins ? both : both.subList(1, 2));
   }
 

@@ -12,7 +12,7 @@ import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.scratch.SmallTraining;
+import org.actornas.recurrent.training.SmallTraining;
 import org.actornas.runs.json.JsonText;
 import org.actornas.tensorflow.SessionSettings;
 import org.junit.jupiter.api.Test;

@@ -13,12 +13,12 @@ import java.util.Set;
  * @param closing about how many minibatches of a finalist take as long as its last tests; 0 if that
  *     is unknown
  */
-public record Variants(List<Variant> all, double cost, double closing, Lineup lineup) {
+public record Variants(List<Variant> all, double cost, double closing, Selection selection) {
   public static final Variants NONE = new Variants(List.of(), 1, 0);
 
   /** Variants of candidates that enter by their rank. */
   public Variants(List<Variant> all, double cost, double closing) {
-    this(all, cost, closing, Lineup.RANKED);
+    this(all, cost, closing, Selection.RANKED);
   }
 
   public Variants {

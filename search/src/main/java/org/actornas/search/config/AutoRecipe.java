@@ -71,7 +71,7 @@ record AutoRecipe(Config given, SettingsReader reader) {
 
   /** Lets a size on the command line lift the bound of a stored run, and the other way round. */
   static Config reconciled(Config stored, Config commandLine) {
-    String bound = "nas." + ScratchKeys.PARAMETERS.path();
+    String bound = "nas." + TrainingKeys.PARAMETERS.path();
     String hidden = "nas.from-scratch.hidden-size";
     boolean setsBound = ProgramDefaults.sets(commandLine, bound);
     // the note explains the sizes with which the run began
@@ -108,8 +108,8 @@ record AutoRecipe(Config given, SettingsReader reader) {
   }
 
   private boolean applies() {
-    if (sets(ScratchKeys.PARAMETERS.path())) {
-      return ScratchKeys.PARAMETERS.read(reader).orElse(1) > 0;
+    if (sets(TrainingKeys.PARAMETERS.path())) {
+      return TrainingKeys.PARAMETERS.read(reader).orElse(1) > 0;
     }
     return !sets(SIZES + " model.embedding-size finals.yardstick " + OF_SGD)
         && !countsTime()

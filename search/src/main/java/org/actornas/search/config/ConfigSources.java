@@ -209,7 +209,7 @@ public final class ConfigSources {
    */
   public ConfigSources withModelOf(Path path) {
     Config run = valuesOf(path);
-    if (ScratchKeys.PARAMETERS
+    if (TrainingKeys.PARAMETERS
                 .read(new SettingsReader(run.withFallback(AddedKeys.VALUES), new ArrayList<>()))
                 .orElse(0)
             > 0

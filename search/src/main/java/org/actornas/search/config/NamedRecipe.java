@@ -58,7 +58,7 @@ final class NamedRecipe {
         (Optional<RecipeName> name, ProblemKind kind) ->
             name.isEmpty() || kind.reads(ProblemKind.Keys.CORPUS),
         "expected auto with nas.evaluation.kind = %s: only the language model has recipes");
-    String bound = ScratchKeys.PARAMETERS.path();
+    String bound = TrainingKeys.PARAMETERS.path();
     String parts = SearchKeys.PARTS.path();
     rule(
         keys,

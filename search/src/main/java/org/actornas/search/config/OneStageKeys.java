@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.recurrent.recipe.StepCost;
-import org.actornas.recurrent.scratch.model.LstmSize;
+import org.actornas.recurrent.training.model.LstmSize;
 
 /**
  * The keys that only the recipe one-stage has or lacks, and the demo commands that get this recipe.
@@ -66,7 +66,7 @@ final class OneStageKeys {
    * Returns the defaults that a bound changes. A model that contained its text would not be small.
    */
   static Config withinBound(SettingsReader given) {
-    return NamedRecipe.in(given).equals(NAME) && ScratchKeys.PARAMETERS.read(given).orElse(0) > 0
+    return NamedRecipe.in(given).equals(NAME) && TrainingKeys.PARAMETERS.read(given).orElse(0) > 0
         ? ConfigFactory.parseMap(
             Map.of(
                 LOOKUP,
@@ -89,7 +89,7 @@ final class OneStageKeys {
    */
   static Config reconciled(Config merged, Config commandLine) {
     Config result = merged;
-    if (ProgramDefaults.sets(commandLine, "nas." + ScratchKeys.PARAMETERS.path())) {
+    if (ProgramDefaults.sets(commandLine, "nas." + TrainingKeys.PARAMETERS.path())) {
       for (Map.Entry<String, ConfigValue> key :
           withinBound(new SettingsReader(merged, new ArrayList<>())).entrySet()) {
         result =
@@ -159,7 +159,7 @@ final class OneStageKeys {
             : "needs --recipe one-stage, but the recipe is %s");
     keys.compare(
         "from-scratch.hidden-size",
-        ScratchKeys.PARAMETERS.path(),
+        TrainingKeys.PARAMETERS.path(),
         (Integer hidden, Integer bound) -> !isOneStage || hidden > 0 || bound > 0,
         "expected at least 1 with nas.from-scratch.parameters = %s, because there is no bound to fill");
   }

@@ -51,7 +51,7 @@ public enum PrecisionChoice {
                 config.precision() == AUTO
                     && config.finals().budget() > 0
                     && config.trainedHidden() < LARGE
-                    && config.scratch().sizing().roughHidden() >= LARGE);
+                    && config.training().sizing().roughHidden() >= LARGE);
   }
 
   /**

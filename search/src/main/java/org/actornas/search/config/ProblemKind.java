@@ -63,7 +63,7 @@ public abstract class ProblemKind {
   /** The hidden size H of the model that is trained during the search. */
   protected int trainedHidden(SearchConfig config) {
     return config.recipe().keepsWeights()
-        ? config.scratch().sizing().roughHidden()
+        ? config.training().sizing().roughHidden()
         : config.model().hidden();
   }
 

@@ -115,7 +115,7 @@ final class RecipeNote {
   private RecipeName nameOf(Config given) {
     SettingsReader keys = Reference.reader(given.withFallback(defaults(given)), layers.resolving);
     return RecipeName.of(
-        ScratchKeys.PARAMETERS.read(keys).orElseThrow() > 0,
+        TrainingKeys.PARAMETERS.read(keys).orElseThrow() > 0,
         SearchKeys.PARTS.read(keys).orElseThrow());
   }
 

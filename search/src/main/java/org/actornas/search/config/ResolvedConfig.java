@@ -74,10 +74,10 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
     return with(PrecisionChoice.KEY, Labelled.labelOf(chosen));
   }
 
-  /** Chooses the precision of a training from scratch if it is auto. */
+  /** Chooses the precision of {@code nas train} if it is auto. */
   public ResolvedConfig withTrainingPrecision() {
     return withPrecision(
-        settings.scratch().sizing().givenHidden().orElseGet(settings::trainedHidden));
+        settings.training().sizing().givenHidden().orElseGet(settings::trainedHidden));
   }
 
   /** Makes the paths {@code corpus.path} and {@code run.warm-start} absolute. */

@@ -23,7 +23,7 @@ import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.LanguageModelSettings;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.recipe.Recipe;
-import org.actornas.recurrent.scratch.ScratchSettings;
+import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.Plan;
 import org.actornas.runs.plan.FinalsPlan;
@@ -148,8 +148,8 @@ public record SearchConfig(
     return evaluation.kind().problem(this);
   }
 
-  /** The settings for all training from scratch. */
-  public ScratchSettings scratch() {
+  /** The settings for each training of one model. */
+  public TrainingSettings training() {
     return recipe.training();
   }
 

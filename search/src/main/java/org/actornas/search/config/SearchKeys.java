@@ -44,9 +44,9 @@ import org.actornas.recurrent.model.SharedOptimizer;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.recurrent.recipe.StepCost;
-import org.actornas.recurrent.scratch.Choice;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.model.LstmSize;
+import org.actornas.recurrent.training.Choice;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.LstmSize;
 import org.actornas.runs.plan.Asynchrony;
 import org.actornas.runs.plan.EntropyUse;
 import org.actornas.runs.plan.FinalsPlan;
@@ -151,9 +151,9 @@ final class SearchKeys {
               RecipeKeys.class,
               NamedRecipe.KEY,
               CELLS,
-              ScratchKeys.ALL,
+              TrainingKeys.ALL,
               LSTM,
-              ScratchKeys.CHOICES,
+              TrainingKeys.CHOICES,
               real("search.time-weight", Range.BELOW_ONE),
               OneStageKeys.DEVICE)
           .as(RecipeKeys::recipe);
@@ -403,7 +403,7 @@ final class SearchKeys {
   public record RecipeKeys(
       Optional<RecipeName> named,
       Cells cells,
-      ScratchSettings training,
+      TrainingSettings training,
       LstmSize lstm,
       List<Choice> choices,
       float timeWeight,
@@ -425,7 +425,7 @@ final class SearchKeys {
     NamedRecipe.check(reader);
     OneStageKeys.check(reader);
     SearchRules.check(reader);
-    ScratchKeys.check(reader);
+    TrainingKeys.check(reader);
     ClusterKeys.compare(reader);
     settings.ifPresent(all -> BudgetKeys.check(all, reader));
     settings.ifPresent(all -> StartWith.check(all, reader));

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.actornas.recurrent.form.PartsLayout;
-import org.actornas.recurrent.scratch.model.SgdMethod;
+import org.actornas.recurrent.training.model.SgdMethod;
 
 /**
  * Keys that a recipe does not read, because of the value of another key.
@@ -45,7 +45,7 @@ public record UnusedKeys(List<String> groups, String cause, String value, String
     Map<String, String> causes =
         Map.of(
             OPTIMIZER,
-            config.scratch().method() instanceof SgdMethod ? "sgd" : "adamw",
+            config.training().method() instanceof SgdMethod ? "sgd" : "adamw",
             SearchKeys.PARTS.path(),
             String.valueOf(config.model().cells().layout() instanceof PartsLayout));
     return Stream.concat(

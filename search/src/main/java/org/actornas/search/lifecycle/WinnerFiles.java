@@ -74,7 +74,7 @@ public final class WinnerFiles {
   /** Returns a folder with the files of a state. It has none if the state is lost. */
   private Path unpack(String state) throws IOException {
     Path copies = Files.createDirectories(RunFile.copies(run));
-    Path unpacked = Files.createTempDirectory(copies, Work.TrainFromScratch.PREFIX);
+    Path unpacked = Files.createTempDirectory(copies, Work.TrainModel.PREFIX);
     try {
       FolderShelf.in(copies).load(state, unpacked, () -> {});
     } catch (ZipException e) {
@@ -135,7 +135,7 @@ public final class WinnerFiles {
   public void deleteStates() {
     try {
       for (Path state : Disk.list(RunFile.copies(run))) {
-        if (state.getFileName().toString().startsWith(Work.TrainFromScratch.PREFIX)) {
+        if (state.getFileName().toString().startsWith(Work.TrainModel.PREFIX)) {
           Disk.deleteAll(state);
         }
       }

@@ -17,7 +17,7 @@ import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.work.Report;
-import org.actornas.protocol.work.Work.TrainFromScratch;
+import org.actornas.protocol.work.Work.TrainModel;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Run;
 import org.actornas.runs.SearchFailedException;
@@ -42,8 +42,7 @@ import org.actornas.worker.engine.Workload;
  */
 public record LocalTraining(Path folder, SearchConfig config, Architecture architecture) {
   private static final Pattern STATE =
-      Pattern.compile(
-          TrainFromScratch.PREFIX + "([0-" + TrainFromScratch.MAX_RESTARTS + "])-(\\d{1,9})\\.zip");
+      Pattern.compile(TrainModel.PREFIX + "([0-" + TrainModel.MAX_RESTARTS + "])-(\\d{1,9})\\.zip");
 
   /**
    * Finds the folder of this training, or creates it. Its default name follows from all that
@@ -151,27 +150,25 @@ public record LocalTraining(Path folder, SearchConfig config, Architecture archi
    * @param done receives each work once its state is saved, or its training has diverged
    * @throws java.util.concurrent.CancellationException if the thread was interrupted
    */
-  public void run(BiConsumer<TrainFromScratch, Report> done)
-      throws SearchFailedException, IOException {
+  public void run(BiConsumer<TrainModel, Report> done) throws SearchFailedException, IOException {
     Workload.Seat seat =
         new Workload.Seat(
             config.session(config.workers().device(0)), new AtomicLong(), folder, Optional.empty());
-    TrainFromScratch work = resumed();
+    TrainModel work = resumed();
     try (Engine engine = config.problem().load().engine(seat)) {
       while (true) {
-        Report report = engine.trainFromScratch(work, () -> {}).reports().get(0);
+        Report report = engine.trainModel(work, () -> {}).reports().get(0);
         done.accept(work, report);
         if (!report.hasFailed() && work.until() == work.total()) {
           break;
         }
-        if (report.hasFailed() && work.restarts() == TrainFromScratch.MAX_RESTARTS) {
+        if (report.hasFailed() && work.restarts() == TrainModel.MAX_RESTARTS) {
           throw new SearchFailedException(
               Reason.SEARCH,
               "the training has diverged at each learning rate: " + report.failure());
         }
         Files.deleteIfExists(
-            RunFile.copies(folder)
-                .resolve(TrainFromScratch.state(work.name(), work.from()) + ".zip"));
+            RunFile.copies(folder).resolve(TrainModel.state(work.name(), work.from()) + ".zip"));
         work =
             report.hasFailed() ? work(work.restarts() + 1, 0) : work(work.restarts(), work.until());
       }
@@ -183,29 +180,27 @@ public record LocalTraining(Path folder, SearchConfig config, Architecture archi
           e);
     }
     WinnerFiles files = new WinnerFiles(Fence.take(folder, Disk.local()));
-    if (!files.install(TrainFromScratch.state(work.name(), work.total()))) {
+    if (!files.install(TrainModel.state(work.name(), work.total()))) {
       throw new IOException("its last state in %s is lost".formatted(RunFile.copies(folder)));
     }
     files.deleteStates();
   }
 
-  private TrainFromScratch resumed() throws IOException {
+  private TrainModel resumed() throws IOException {
     return Disk.list(Files.createDirectories(RunFile.copies(folder))).stream()
         .map(file -> STATE.matcher(file.getFileName().toString()))
         .filter(name -> name.matches() && Integer.parseInt(name.group(2)) < minibatches())
         .map(name -> work(Integer.parseInt(name.group(1)), Integer.parseInt(name.group(2))))
-        .max(
-            Comparator.comparingInt(TrainFromScratch::restarts)
-                .thenComparingLong(TrainFromScratch::from))
+        .max(Comparator.comparingInt(TrainModel::restarts).thenComparingLong(TrainModel::from))
         .orElse(work(0, 0));
   }
 
-  private TrainFromScratch work(int restarts, long from) {
+  private TrainModel work(int restarts, long from) {
     FinalsPlan.Stretch next =
         new FinalsPlan(1, minibatches(), minibatches(), config.finals().lease()).next(from, false);
-    return new TrainFromScratch(
+    return new TrainModel(
         List.of(architecture),
-        TrainFromScratch.PREFIX + restarts,
+        TrainModel.PREFIX + restarts,
         false,
         restarts,
         from,

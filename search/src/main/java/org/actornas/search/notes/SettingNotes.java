@@ -17,7 +17,7 @@ import org.actornas.programs.command.CommandPaths;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.command.ProgramSettings.WorkingDirectory;
 import org.actornas.programs.trial.TrialSettings;
-import org.actornas.recurrent.scratch.model.Sizing;
+import org.actornas.recurrent.training.model.Sizing;
 import org.actornas.runs.plan.AuxiliaryTask;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ConfigSources;
@@ -207,7 +207,7 @@ public final class SettingNotes {
         config.text().filter(text -> !text.reading().isRaw()).isPresent(),
         "corpus.documents corpus.files",
         "with --data, but only with --text");
-    Sizing sizing = config.scratch().sizing();
+    Sizing sizing = config.training().sizing();
     if (config.text().isPresent()
         && sizing.bound().isPresent()
         && sizing.givenHidden().isPresent()) {
@@ -372,7 +372,7 @@ public final class SettingNotes {
     return resolved
             .source("nas.from-scratch.hidden-size")
             .equals(resolved.source("nas.model.hidden-size"))
-        && config.scratch().sizing().givenHidden().equals(OptionalInt.of(config.model().hidden()));
+        && config.training().sizing().givenHidden().equals(OptionalInt.of(config.model().hidden()));
   }
 
   /** Whether a key comes from a file that sets most keys, as the config.conf of a run does. */

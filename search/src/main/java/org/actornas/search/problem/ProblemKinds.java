@@ -13,7 +13,7 @@ import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.CorpusWorkload;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.speed.TimeGoal;
-import org.actornas.recurrent.training.Trainings;
+import org.actornas.recurrent.training.lease.Trainings;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
@@ -123,7 +123,7 @@ public final class ProblemKinds {
 
     @Override
     protected int trainedHidden(SearchConfig config) {
-      return config.scratch().sizing().givenHidden().orElse(0);
+      return config.training().sizing().givenHidden().orElse(0);
     }
 
     @Override
@@ -136,7 +136,7 @@ public final class ProblemKinds {
 
     private static Workload load(SearchConfig config) throws SearchFailedException {
       Corpus corpus = config.corpus().load();
-      ConfiguredCorpus.requireForTraining(config.scratch(), config.model().cells(), corpus);
+      ConfiguredCorpus.requireForTraining(config.training(), config.model().cells(), corpus);
       Workload programs = ConfiguredTrials.ofProgram(config);
       return new CorpusWorkload(corpus) {
         @Override

@@ -183,8 +183,7 @@ public final class SearchParts {
 
   /** Returns the blocks of the shared weights that a worker needs for a piece of work. */
   public List<BlockName> blocksOf(Work work) {
-    if (work instanceof Work.TrainFromScratch
-        && supernet().filter(Supernet::isInherited).isEmpty()) {
+    if (work instanceof Work.TrainModel && supernet().filter(Supernet::isInherited).isEmpty()) {
       return hasOpenSupernet() ? List.of(OpenSupernet.DESCRIPTION) : List.of();
     }
     StrategyName strategy = config.run().strategy();

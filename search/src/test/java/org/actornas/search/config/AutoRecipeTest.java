@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.actornas.recurrent.recipe.PartsCost;
-import org.actornas.recurrent.scratch.model.AdamWMethod;
+import org.actornas.recurrent.training.model.AdamWMethod;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,11 +47,11 @@ class AutoRecipeTest {
       throws InvalidConfigException {
     SearchConfig config = with(assignments);
 
-    assertThat(config.scratch().sizing().bound().orElse(0)).isEqualTo(bound);
-    assertThat(config.scratch().sizing().givenHidden().orElse(0)).isEqualTo(hidden);
-    assertThat(config.scratch().sizes().memory()).isEqualTo(bound > 0);
+    assertThat(config.training().sizing().bound().orElse(0)).isEqualTo(bound);
+    assertThat(config.training().sizing().givenHidden().orElse(0)).isEqualTo(hidden);
+    assertThat(config.training().sizes().memory()).isEqualTo(bound > 0);
     assertThat(config.model().cells().nodes()).isEqualTo(nodes);
-    assertThat(config.scratch().method() instanceof AdamWMethod).isEqualTo(adamW);
+    assertThat(config.training().method() instanceof AdamWMethod).isEqualTo(adamW);
     assertThat(
             String.join(" ", config.recipe().contest().choices().stream().map(Enum::name).toList()))
         .isEqualTo(chosen);

@@ -18,8 +18,8 @@ import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.recurrent.recipe.StepCost;
 import org.actornas.recurrent.recipe.TimeCharge;
-import org.actornas.recurrent.scratch.ScratchSettings;
-import org.actornas.recurrent.scratch.model.LstmSize;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.LstmSize;
 import org.actornas.search.lifecycle.FittedDefaults;
 import org.actornas.tensorflow.Device;
 import org.junit.jupiter.api.Test;
@@ -111,13 +111,13 @@ class OneStageKeysTest {
   void a_bound_replaces_the_widths_of_a_stored_run(@TempDir Path run) throws Exception {
     Path file = Files.writeString(run.resolve("config.conf"), demo("run.seed=1").runText());
 
-    ScratchSettings training =
+    TrainingSettings training =
         new ConfigSources()
             .run(file)
             .assignment("from-scratch.parameters=1M")
             .resolve()
             .settings()
-            .scratch();
+            .training();
 
     assertThat(training.shape(RecurrentCell.lstm(Parts.NONE), NodeForm.HIGHWAY, 2000).parameters())
         .isBetween(600_000L, 1_000_000L);
@@ -131,7 +131,7 @@ class OneStageKeysTest {
 
     assertThat(
             Stream.of(brief, longer, wider)
-                .map(one -> one.scratch().sizing().givenHidden().orElseThrow()))
+                .map(one -> one.training().sizing().givenHidden().orElseThrow()))
         .isSorted()
         .doesNotHaveDuplicates();
     assertThat(longer.search().shared().minibatches())
@@ -150,11 +150,11 @@ class OneStageKeysTest {
             line -> assertThat(line).contains("3 CPU cores", "32 x 20"),
             line -> assertThat(line).contains("2 GPUs"));
     assertThat(gpus.recipe().stepCost()).isEqualTo(StepCost.GPU);
-    assertThat(gpus.scratch().sizing().roughHidden())
-        .isGreaterThan(cpus.scratch().sizing().roughHidden());
-    assertThat(gpus.scratch().sizes().batch()).isGreaterThan(32);
-    assertThat(gpus.scratch().descent().learningRate())
-        .isGreaterThan(cpus.scratch().descent().learningRate());
+    assertThat(gpus.training().sizing().roughHidden())
+        .isGreaterThan(cpus.training().sizing().roughHidden());
+    assertThat(gpus.training().sizes().batch()).isGreaterThan(32);
+    assertThat(gpus.training().descent().learningRate())
+        .isGreaterThan(cpus.training().descent().learningRate());
   }
 
   @Test
@@ -165,7 +165,7 @@ class OneStageKeysTest {
             "budget.time=10m search.assumed-device=gpu from-scratch.batch-size=48", lines, "");
 
     assertThat(lines).anyMatch(line -> line.matches("sized for 2 GPUs, .* 48 x 20"));
-    assertThat(config.scratch().descent().learningRate()).isEqualTo(0.007f);
+    assertThat(config.training().descent().learningRate()).isEqualTo(0.007f);
   }
 
   @Test

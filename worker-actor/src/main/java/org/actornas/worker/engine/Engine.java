@@ -77,8 +77,8 @@ public interface Engine extends AutoCloseable {
     default void reached(int rung, Report report) {}
 
     /**
-     * Waits for the other workers that train the same model from scratch, and returns the mean of
-     * their deltas; see {@link JointWeights}.
+     * Waits for the other workers that train the same model, and returns the mean of their deltas;
+     * see {@link JointWeights}.
      *
      * @throws CancellationException if the thread was interrupted
      */
@@ -154,8 +154,8 @@ public interface Engine extends AutoCloseable {
    *
    * @throws CancellationException if the thread was interrupted
    */
-  default Outcome.Evaluated trainFromScratch(Work.TrainFromScratch work, Listener listener) {
-    throw new UnsupportedOperationException("this engine does not train from scratch");
+  default Outcome.Evaluated trainModel(Work.TrainModel work, Listener listener) {
+    throw new UnsupportedOperationException("this engine trains no single model");
   }
 
   /** Does any work other than shared training. */
@@ -166,10 +166,10 @@ public interface Engine extends AutoCloseable {
     if (work instanceof Work.Score score) {
       return score(score, weightsVersion, listener);
     }
-    Work.TrainFromScratch scratch = (Work.TrainFromScratch) work;
-    Outcome.Evaluated done = trainFromScratch(scratch, listener);
+    Work.TrainModel training = (Work.TrainModel) work;
+    Outcome.Evaluated done = trainModel(training, listener);
     // without a report, an assistant's result can never count as that of its task
-    return scratch.assists() ? new Outcome.Evaluated(List.of(), done.tokens(), 0) : done;
+    return training.assists() ? new Outcome.Evaluated(List.of(), done.tokens(), 0) : done;
   }
 
   /** The mean loss of evaluated architectures, for the log; NaN if it is unknown. */

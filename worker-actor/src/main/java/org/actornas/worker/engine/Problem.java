@@ -19,8 +19,8 @@ public interface Problem extends ProblemDefinition {
   }
 
   /**
-   * Whether the problem's {@link Trainee} can train a model together with other workers; see {@link
-   * JointWeights}.
+   * Whether the problem's {@link Trainable} can train a model together with other workers; see
+   * {@link JointWeights}.
    */
   default boolean trainsJointly() {
     return false;

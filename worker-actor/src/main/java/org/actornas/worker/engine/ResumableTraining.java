@@ -28,7 +28,7 @@ public record ResumableTraining(FolderShelf shelf, Path workspace, Runnable prog
    *
    * @throws CancellationException if the thread was interrupted
    */
-  public Report run(Work.TrainFromScratch work, Trainee model) {
+  public Report run(Work.TrainModel work, Trainable model) {
     if (work.isRetraining()) {
       return model.train();
     }
@@ -40,10 +40,7 @@ public record ResumableTraining(FolderShelf shelf, Path workspace, Runnable prog
       Path folder = Files.createTempDirectory(workspace, work.name() + ".");
       try {
         if (work.from() > 0) {
-          load(
-              Work.TrainFromScratch.state(work.name(), work.from()),
-              model,
-              folder.resolve("before"));
+          load(Work.TrainModel.state(work.name(), work.from()), model, folder.resolve("before"));
         }
         Report trained = model.train();
         return work.assists() || model.hasDiverged(trained)
@@ -61,7 +58,7 @@ public record ResumableTraining(FolderShelf shelf, Path workspace, Runnable prog
   }
 
   /** If the state is lost or damaged, the model stays untrained, and so repeats the steps. */
-  private void load(String state, Trainee model, Path folder) throws IOException {
+  private void load(String state, Trainable model, Path folder) throws IOException {
     try {
       shelf.load(state, folder, progress);
       model.load(folder);
@@ -72,7 +69,7 @@ public record ResumableTraining(FolderShelf shelf, Path workspace, Runnable prog
     }
   }
 
-  private Report save(Work.TrainFromScratch work, Trainee model, Report trained, Path folder)
+  private Report save(Work.TrainModel work, Trainable model, Report trained, Path folder)
       throws IOException {
     Files.createDirectory(folder);
     Report report = trained;
@@ -81,7 +78,7 @@ public record ResumableTraining(FolderShelf shelf, Path workspace, Runnable prog
     } else {
       model.save(folder);
     }
-    shelf.save(Work.TrainFromScratch.state(work.name(), work.until()), folder, progress);
+    shelf.save(Work.TrainModel.state(work.name(), work.until()), folder, progress);
     return report;
   }
 }

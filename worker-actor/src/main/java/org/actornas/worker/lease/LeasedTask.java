@@ -82,7 +82,7 @@ public final class LeasedTask {
 
   /** Whether several workers do the work of a lease together. */
   static boolean isJoint(Lease lease) {
-    return lease.work() instanceof Work.TrainFromScratch work && work.share().isPresent();
+    return lease.work() instanceof Work.TrainModel work && work.team().isPresent();
   }
 
   /** The id of the task's cursor; empty unless the task trains shared weights. */

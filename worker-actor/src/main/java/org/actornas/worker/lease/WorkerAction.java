@@ -97,7 +97,7 @@ public sealed interface WorkerAction {
 
   /**
    * Interrupt the engine, because its result is not needed any more. The engine can be interrupted
-   * only while it runs a user's program or trains from scratch. All other work runs to completion.
+   * only while it runs a user's program or trains a model. All other work runs to completion.
    */
   record Interrupt() implements WorkerAction {}
 

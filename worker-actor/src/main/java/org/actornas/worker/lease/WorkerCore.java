@@ -29,11 +29,11 @@ import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.OpenSupernet;
+import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
-import org.actornas.protocol.work.Share;
 import org.actornas.protocol.work.Work;
 import org.actornas.tensorflow.DeviceMemoryException;
 import org.actornas.worker.engine.Engine;
@@ -427,9 +427,9 @@ public final class WorkerCore {
       actions.add(new WorkerAction.Interrupt());
       return;
     }
-    Work.TrainFromScratch work = (Work.TrainFromScratch) task.lease.work();
-    Share share = work.share().orElseThrow();
-    Meeting meeting = new Meeting(work.name(), task.lease.id(), step, share.part(), share.parts());
+    Work.TrainModel work = (Work.TrainModel) task.lease.work();
+    DataParallel team = work.team().orElseThrow();
+    Meeting meeting = new Meeting(work.name(), task.lease.id(), step, team.rank(), team.workers());
     task.stage = Stage.MEETING;
     task.meet = () -> actions.add(new WorkerAction.Average(store.open(task), meeting, deltas));
     task.meet.run();

@@ -36,20 +36,20 @@ class ResumableTrainingTest {
 
   @Test
   void neither_a_retraining_nor_a_diverged_model_is_saved() {
-    assertThat(calls(Work.TrainFromScratch.retraining(List.of()))).containsExactly("train");
+    assertThat(calls(Work.TrainModel.retraining(List.of()))).containsExactly("train");
     result = Report.failed("NaN");
     assertThat(calls(steps(0, 2))).containsExactly("train");
     assertThat(folder).isEmptyDirectory();
   }
 
-  private static Work.TrainFromScratch steps(long from, long until) {
-    return new Work.TrainFromScratch(List.of(), "finals-0", false, 0, from, until, 4);
+  private static Work.TrainModel steps(long from, long until) {
+    return new Work.TrainModel(List.of(), "finals-0", false, 0, from, until, 4);
   }
 
-  private List<String> calls(Work.TrainFromScratch work) {
+  private List<String> calls(Work.TrainModel work) {
     List<String> calls = new ArrayList<>();
-    Trainee model =
-        new Trainee() {
+    Trainable model =
+        new Trainable() {
           @Override
           public void load(Path state) throws IOException {
             calls.add("load " + Files.readString(state.resolve("step")));

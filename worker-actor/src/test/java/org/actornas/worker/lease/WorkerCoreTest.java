@@ -32,10 +32,10 @@ import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
+import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
-import org.actornas.protocol.work.Share;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.EdgeBlocks;
@@ -124,8 +124,8 @@ class WorkerCoreTest {
 
   private static Lease joint(int attempt, int part) {
     Work work =
-        new Work.TrainFromScratch(List.of(CHAIN), "finals-1", false, 0, 0, 100, 100)
-            .sharedAs(new Share(part, 2, 20));
+        new Work.TrainModel(List.of(CHAIN), "finals-1", false, 0, 0, 100, 100)
+            .inTeam(new DataParallel(part, 2, 20));
     return new Lease(new LeaseId(1, attempt, 1), TIMEOUT, work, 0, 0);
   }
 

@@ -1,0 +1,139 @@
+package org.actornas.programs.supernet;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.work.DataParallel;
+import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.Work;
+import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.ExplainedFailureException;
+import org.actornas.worker.engine.JointWeights;
+import org.actornas.worker.engine.Trainable;
+
+/** Trains one architecture from scratch, at a rate that falls linearly to 0. */
+final class TrainableSubnet implements Trainable {
+
+  private static final String BLOCKS = "blocks.bin";
+  private static final int STEPS_PER_REQUEST = 1000;
+
+  private final ProgramModel model;
+  private final SupernetEngine.Settings settings;
+  private final Engine.Listener worker;
+  private final String choices;
+  private final Work.TrainModel work;
+
+  /** At least the blocks that differ from the untrained model's. */
+  private final Map<BlockName, float[]> blocks = new TreeMap<>();
+
+  /** The steps that the loaded blocks have had. */
+  private long from;
+
+  TrainableSubnet(
+      ProgramModel model,
+      SupernetEngine.Settings settings,
+      Work.TrainModel work,
+      Engine.Listener worker) {
+    this.worker = worker;
+    this.model = model;
+    this.settings = settings;
+    this.choices = settings.json().apply(work.architectures().get(0));
+    this.work = work;
+  }
+
+  @Override
+  public void load(Path state) throws IOException {
+    blocks.putAll(BlockFile.read(state.resolve(BLOCKS), settings.progress()));
+    from = work.from();
+  }
+
+  @Override
+  public Report train() {
+    model.hold(blocks);
+    Optional<DataParallel> team = work.team();
+    long steps = team.map(own -> own.steps(work.until() - from)).orElse(work.until() - from);
+    long period = team.map(DataParallel::period).orElse(STEPS_PER_REQUEST);
+    Optional<JointWeights> joint = team.map(any -> join());
+    long dropped = 0;
+    for (long first = 0; first < steps; first += period) {
+      long end = Math.min(steps, first + period);
+      List<ProgramModel.Step> list =
+          LongStream.range(first, end).mapToObj(step -> step(step, steps)).toList();
+      Map<BlockName, float[]> changed = new HashMap<>();
+      try {
+        dropped += model.train(list, joint.isPresent() ? changed::put : blocks::put).dropped();
+      } catch (ProgramModel.DivergedException e) {
+        joint.ifPresent(weights -> weights.meet(from + end, Map.of()));
+        return Report.failed(String.valueOf(e.getMessage()));
+      }
+      if (joint.isPresent()) {
+        blocks.putAll(changed);
+        // without any delta, the others would take the training for diverged
+        changed.computeIfAbsent(
+            new BlockName(model.description().weights().firstKey()), blocks::get);
+        Map<BlockName, float[]> mean = joint.get().meet(from + end, changed);
+        if (mean.isEmpty()) {
+          return Report.failed("The training has diverged on another worker");
+        }
+        blocks.putAll(mean);
+        model.hold(blocks);
+      }
+    }
+    if (10 * dropped > steps) {
+      return Report.failed("The program skipped %d of %d steps".formatted(dropped, steps));
+    }
+    return work.assists()
+        ? Report.of(0, List.of())
+        : settings.report(model.evaluate(choices, Optional.empty()));
+  }
+
+  private JointWeights join() {
+    blocks.putAll(model.dump());
+    Map<BlockName, float[]> weights = new HashMap<>(blocks);
+    weights.keySet().removeIf(model.description()::isState);
+    return new JointWeights(worker, weights, model.description()::columnsOf, 0);
+  }
+
+  /** Returns one of this worker's steps. Workers that share a work take minibatches in turns. */
+  private ProgramModel.Step step(long index, long steps) {
+    long number =
+        work.team().map(own -> (from + index) * own.workers() + own.rank()).orElse(from + index);
+    long done = from + index * (work.until() - from) / steps;
+    return new ProgramModel.Step(number, work.rateFactor() * work.cooling(done), choices);
+  }
+
+  @Override
+  public void save(Path state) throws IOException {
+    BlockFile.write(state.resolve(BLOCKS), blocks, settings.progress());
+  }
+
+  @Override
+  public Report export(Report validated, Path folder) throws IOException {
+    Map<String, Double> numbers =
+        model.export(
+            choices,
+            Files.createDirectories(RunFile.BEST.in(folder)),
+            SupernetResult.numbers(validated, settings.objectives().main()));
+    Report report = settings.report(numbers);
+    if (report.hasFailed()) { // a new training would end in the same way
+      throw new ExplainedFailureException("The saved model is unusable. " + report.failure());
+    }
+    numbers.values().removeIf(value -> !Double.isFinite(value));
+    Files.writeString(
+        RunFile.TRAINING_RESULT.in(folder),
+        new JsonMapper()
+                .writerWithDefaultPrettyPrinter()
+                .writeValueAsString(new SupernetResult(work.total(), numbers))
+            + "\n");
+    return report;
+  }
+}

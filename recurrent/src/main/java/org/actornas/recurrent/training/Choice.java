@@ -1,0 +1,22 @@
+package org.actornas.recurrent.training;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** What the finals may decide about a model, besides its wiring. */
+public enum Choice {
+  NODES,
+  EMBEDDING_SIZE,
+  LEARNING_RATE,
+  DROPOUT;
+
+  /** The name of its number in the settings and the report of a finalist. */
+  public String key() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  Optional<Double> in(Map<String, Double> numbers) {
+    return Optional.ofNullable(numbers.get(key()));
+  }
+}

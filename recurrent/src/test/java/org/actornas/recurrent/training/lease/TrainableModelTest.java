@@ -1,0 +1,130 @@
+package org.actornas.recurrent.training.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.actornas.checkpoint.Identity;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.Work;
+import org.actornas.recurrent.form.CellOutput;
+import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.recipe.ModelNumbers;
+import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.recipe.StepCost;
+import org.actornas.recurrent.training.SmallTraining;
+import org.actornas.recurrent.training.model.LstmSize;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.tensorflow.SessionSettings;
+import org.actornas.worker.engine.Workload;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TrainableModelTest {
+
+  @TempDir private Path run;
+  private final AtomicLong tokens = new AtomicLong();
+  private float rate = 2;
+  private Map<String, Double> chosen = Map.of();
+
+  private Report train(String name, boolean lstm, int restarts, long from, long until) {
+    Recipe recipe =
+        Recipe.of(
+            Optional.empty(),
+            new Cells(2, NodeForm.HIGHWAY, CellOutput.LEAVES),
+            chosen.isEmpty() ? SmallTraining.settings(8, rate, 0) : SmallTraining.bounded(),
+            LstmSize.SAME_PARAMETERS,
+            List.of(),
+            0,
+            StepCost.CPU);
+    Workload.Seat seat =
+        new Workload.Seat(SessionSettings.singleThreaded(), tokens, run, Optional.empty());
+    return new TrainableModel.Bench(
+            recipe,
+            new Trainings(
+                new FinalsPlan.Limits(1, 0, 1, 1), 1, hash -> new Identity(hash, Map.of())),
+            SmallTraining.CORPUS,
+            seat,
+            Optional.empty(),
+            () -> 0)
+        .run(
+            new Work.TrainModel(
+                List.of(Architecture.of(0, 0, 1)),
+                name,
+                lstm,
+                restarts,
+                from,
+                until,
+                150,
+                Report.NamedNumber.all(chosen)),
+            () -> {})
+        .reports()
+        .get(0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void leases_give_the_result_of_one_training_even_if_a_state_is_damaged(boolean lstm)
+      throws IOException {
+    Report whole = train("finals-1", lstm, 0, 0, 150);
+    train("finals-2", lstm, 0, 0, 34); // exactly one epoch
+    train("finals-2", lstm, 0, 34, 120);
+    tokens.set(0);
+
+    assertThat(train("finals-2", lstm, 0, 120, 150)).isEqualTo(whole);
+    assertThat(tokens.get() / 24).isBetween(30L, 32L);
+    assertThat(whole.number(ModelNumbers.TEST)).isLessThan(SmallTraining.WORDS / 2.0);
+
+    Path state = RunFile.copies(run).resolve("finals-2-120.zip");
+    Files.write(state, Arrays.copyOf(Files.readAllBytes(state), 900));
+    assertThat(train("finals-2", lstm, 0, 120, 150)).isEqualTo(whole);
+  }
+
+  @Test
+  void a_diverged_training_saves_nothing_and_a_restart_has_a_lower_rate() {
+    rate = 64;
+
+    assertThat(train("finals-1", false, 0, 0, 60).number("perplexity")).isInfinite();
+    assertThat(RunFile.copies(run)).isEmptyDirectory();
+    assertThat(train("finals-1", false, 3, 0, 150).number(ModelNumbers.LEARNING_RATE)).isEqualTo(1);
+  }
+
+  @Test
+  void an_interrupted_lease_is_cancelled() {
+    Thread.currentThread().interrupt();
+    try {
+      assertThatThrownBy(() -> train("finals-1", false, 0, 0, 60))
+          .isInstanceOf(CancellationException.class);
+    } finally {
+      assertThat(Thread.interrupted()).isTrue();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_variant_fills_the_bound_and_keeps_its_moments_between_leases(boolean lstm) {
+    chosen = Map.of("embedding_size", 4.0, "learning_rate", 0.03125, "dropout", 0.1);
+    Report whole = train("finals-1", lstm, 0, 0, 150);
+    train("finals-2", lstm, 0, 0, 50);
+
+    assertThat(whole.numbersByName())
+        .containsAllEntriesOf(train("finals-2", lstm, 0, 50, 150).numbersByName())
+        .containsAllEntriesOf(chosen)
+        .containsEntry("hidden_size", lstm ? 9.0 : 10.0)
+        .containsEntry("parameters", 600.0);
+    assertThat(whole.number(ModelNumbers.TEST)).isLessThan(SmallTraining.WORDS / 2.0);
+  }
+}
