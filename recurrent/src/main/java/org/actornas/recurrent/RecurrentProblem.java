@@ -31,6 +31,7 @@ import org.actornas.recurrent.training.model.OneStageSupernet;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.plan.FinalStageRules;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.SearchSettings;
@@ -269,7 +270,7 @@ public record RecurrentProblem(
             text.validTokens(),
             (double) scoredMinibatches() * validation.splitStreams() * model.bpttSteps()),
         (double) trainings.retrainingEpochs() * text.trainTokens(),
-        recipe.training().sizes().tokens() * variants(text).cost());
+        recipe.training().sizes().tokens() * finalStage(text).cost());
   }
 
   /** A text that is too short for the settings of a training from scratch has no finals. */
@@ -298,7 +299,7 @@ public record RecurrentProblem(
   }
 
   @Override
-  public Variants variants(CorpusFacts text) {
+  public FinalStageRules finalStage(CorpusFacts text) {
     if (trainings.finals().budget() == 0) {
       return Variants.NONE;
     }

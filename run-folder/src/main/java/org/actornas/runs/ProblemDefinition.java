@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.runs.plan.FinalStageRules;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.TaskSizes;
@@ -59,8 +60,8 @@ public interface ProblemDefinition {
     return Optional.empty();
   }
 
-  /** The sizes and settings that the finals of a search on a text try. */
-  default Variants variants(CorpusFacts corpus) {
+  /** The rules by which a search on a text trains its result. */
+  default FinalStageRules finalStage(CorpusFacts corpus) {
     return Variants.NONE;
   }
 

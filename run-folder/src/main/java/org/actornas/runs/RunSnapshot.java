@@ -89,8 +89,8 @@ public record RunSnapshot(
 
   /** A candidate can enter the finals once for each variant. */
   private long possibleFinalists() {
-    int variants = corpus.map(text -> problem().variants(text).all().size()).orElse(0);
-    return usableCandidates() * Math.max(1, variants);
+    int variants = corpus.map(text -> problem().finalStage(text).variantCount()).orElse(1);
+    return usableCandidates() * variants;
   }
 
   public ProblemDefinition problem() {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.actornas.benchmarks.harness.TemporaryFolder;
 import org.actornas.controller.core.ControllerAction;
-import org.actornas.controller.finals.Finals;
+import org.actornas.controller.finals.TrainedModels;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.trial.Phase;
@@ -56,7 +56,7 @@ record SimulatedSearch(List<Duration> epochs, Effort effort, SearchEnd end) {
     return effort.nanos().getOrDefault(Phase.FINALS, 0L) / 1e9;
   }
 
-  Finals.Result finals() {
+  TrainedModels finals() {
     return ((SearchEnd.Completed) end).finals().orElseThrow();
   }
 

@@ -2,7 +2,7 @@ package org.actornas.controller.core;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.actornas.controller.finals.Finals;
+import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.schedule.SearchSchedule;
 import org.actornas.protocol.trial.Phase;
 
@@ -34,7 +34,7 @@ final class ProgressLog {
         new Step(
             schedule.epoch(),
             Optional.of(schedule.phase()).filter(any -> !schedule.progress().hasEpochsLeft()),
-            schedule.round().map(Finals.Position::round).orElse(0));
+            schedule.round().map(FinalStage.Position::round).orElse(0));
     boolean isDue = now - due >= 0 || logged.filter(before -> !before.equals(step)).isPresent();
     logged = Optional.of(step);
     if (isDue) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
-import org.actornas.controller.finals.Finals;
+import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.lease.LeaseLog;
 import org.actornas.controller.scaling.Advice;
 import org.actornas.controller.scaling.ScalingLog;
@@ -104,7 +104,7 @@ public final class SearchLog {
   }
 
   void searchProgress(
-      Standing standing, Optional<Finals.Position> round, int workers, Advice advice) {
+      Standing standing, Optional<FinalStage.Position> round, int workers, Advice advice) {
     Standing now = ShownObjectives.of(standing);
     Phase phase = Phase.labelled(now.phase());
     double left = now.remainingSeconds();
@@ -112,7 +112,7 @@ public final class SearchLog {
         LogEvent.SEARCH_PROGRESS,
         now.phase(),
         Optional.of(now.epoch()).filter(any -> phase.compareTo(Phase.DERIVATION) < 0),
-        round.map(Finals.Position::round),
+        round.map(FinalStage.Position::round),
         (int) (100 * BudgetUse.fraction(now)),
         known("best", roundedToFourDigits(Metric.best(now.objectives()).of(now))),
         Optional.of(Math.round(left)).filter(any -> !Double.isNaN(left)),

@@ -34,7 +34,7 @@ final class FinalsField {
    * @param found the other candidates, best first
    * @param yardstick the candidate that is the user's yardstick
    */
-  static Finals.Snapshot of(
+  static FinalStage.Snapshot of(
       List<Trial> given,
       List<Trial> found,
       Optional<Trial> yardstick,
@@ -46,7 +46,7 @@ final class FinalsField {
         : withVariants(given, found, usual, pace);
   }
 
-  private static Finals.Snapshot alongFront(
+  private static FinalStage.Snapshot alongFront(
       List<List<Trial>> given,
       List<List<Trial>> found,
       Optional<Trial> yardstick,
@@ -71,28 +71,24 @@ final class FinalsField {
     if (plan.yardsticks() > 0) {
       all.add(Finalist.entering(yardstick.orElse(all.get(0).trial()), true, Optional.empty()));
     }
-    return new Finals.Snapshot(plan, all, List.of(), 0);
+    return new FinalStage.Snapshot(plan, all, List.of(), 0);
   }
 
-  private static Finals.Snapshot withVariants(
+  private static FinalStage.Snapshot withVariants(
       List<Trial> given, List<Trial> found, FinalsPlan usual, FinalsPace pace) {
     Selection selection = pace.variants().selection();
     int least = given.size() + Math.min(1, found.size());
-    List<Finalist> all = new ArrayList<>();
     List<Finalist> models = models(given, selection.finalists(found), pace.variants().all());
     Variants tried =
         new Variants(models.stream().map(one -> one.variant().orElseThrow()).toList(), 1, 0);
-    // Only one model trains on from the shared weights. Any other waits in case that one diverges.
-    boolean trainsOn = selection.continuation().isPresent();
-    int rivals = trainsOn ? 1 : models.size();
-    FinalsPlan plan = pace.begin(usual, Math.min(least, rivals), rivals, tried);
-    all.addAll(trainsOn ? models : models.subList(0, plan.finalists()));
+    FinalsPlan plan = pace.begin(usual, Math.min(least, models.size()), models.size(), tried);
+    List<Finalist> all = new ArrayList<>(models.subList(0, plan.finalists()));
     Trial first = all.get(0).trial();
     Trial yardstick = selection.yardstick().map(first::with).orElse(first);
     for (Variant variant : tried.ofYardstick(plan.yardsticks() == 0 ? 0 : plan.finalists())) {
       all.add(Finalist.entering(yardstick, true, Optional.of(variant)));
     }
-    return new Finals.Snapshot(plan, all, List.of(), 0);
+    return new FinalStage.Snapshot(plan, all, List.of(), 0);
   }
 
   /** Lets the variants take turns. Each takes the best candidate that gives a new model with it. */

@@ -1,6 +1,4 @@
-/**
- * What follows the last epoch: scoring the final candidates, and training the best from scratch.
- */
+/** What follows the last epoch: scoring the final candidates, and training the result. */
 @NullMarked
 package org.actornas.controller.finals;
 

@@ -28,7 +28,7 @@ import org.actornas.checkpoint.FileChanges.Content;
 import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.SavedParts;
 import org.actornas.checkpoint.UnfitFilesException;
-import org.actornas.controller.finals.Finals;
+import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.schedule.SearchSnapshot;
 import org.actornas.protocol.buffer.BufferSnapshot;
@@ -189,7 +189,7 @@ final class SavedSearchFormat {
     Set<String> before = state.identity().settings().keySet();
     Set<String> free = new HashSet<>(before);
     free.addAll(now.settings().keySet());
-    free.removeIf(key -> !key.startsWith(Finals.SETTING));
+    free.removeIf(key -> !key.startsWith(FinalStage.SETTING));
     if (state.search().isInFinals()) {
       free.removeIf(
           key ->

@@ -2,9 +2,7 @@ package org.actornas.controller.scaling;
 
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.function.IntUnaryOperator;
 import org.actornas.controller.finals.StagesLeft;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.trial.Phase;
@@ -62,12 +60,8 @@ final class ClosingTime {
     }
   }
 
-  /**
-   * Returns the estimate, or NaN if no speed is known.
-   *
-   * @param perModel the workers of each model, by the number of models
-   */
-  double nanos(StagesLeft left, int workers, IntUnaryOperator perModel, long now) {
+  /** Returns the estimate, or NaN if no speed is known. */
+  double nanos(StagesLeft left, int workers, long now) {
     double scoring =
         left.races() == 0
             ? 0
@@ -81,11 +75,7 @@ final class ClosingTime {
     double perMinibatch = perStep(Phase.FINALS, sizes.finalsMinibatch());
     double retraining =
         left.retrainings() == 0 ? 0 : turns(left.retrainings(), workers) * perRetraining;
-    double finals =
-        left.rounds().stream()
-            .mapToDouble(
-                round -> perMinibatch * steps(round, workers, perModel.applyAsInt(round.models())))
-            .sum();
+    double finals = left.steps() == 0 ? 0 : left.steps() * perMinibatch;
     double perStep = left.retrainings() > 0 ? perRetraining : perMinibatch;
     double underWay =
         starts.values().stream()
@@ -93,15 +83,6 @@ final class ClosingTime {
             .average()
             .orElse(0);
     return Math.max(0, scoring + retraining + finals - underWay);
-  }
-
-  /** The steps of the busiest worker in a round. */
-  private static double steps(StagesLeft.Round round, int workers, int parts) {
-    LongSummaryStatistics lengths =
-        round.minibatches().stream().mapToLong(Long::longValue).summaryStatistics();
-    double inTurns =
-        turns(round.minibatches().size(), Math.max(1, workers / parts)) * lengths.getAverage();
-    return DataParallel.cost(parts) * Math.max((double) lengths.getMax(), inTurns);
   }
 
   private static double turns(int tasks, int atOnce) {

@@ -344,7 +344,9 @@ final class ParallelTraining implements Scaling {
     if (schedule.phase() == Phase.RETRAINING) {
       return Math.max(1, schedule.openTasks().size());
     }
-    return schedule.phase() == Phase.DERIVATION ? schedule.stagesLeft().races() : usefulInEpoch();
+    return schedule.phase() == Phase.DERIVATION
+        ? schedule.stagesLeft(fastWorkers()).races()
+        : usefulInEpoch();
   }
 
   @Override
@@ -364,8 +366,7 @@ final class ParallelTraining implements Scaling {
 
   @Override
   public double closingNanos(long now) {
-    return closing.nanos(
-        schedule.stagesLeft(), fastWorkers(), models -> partsAmong(fastWorkers(), models), now);
+    return closing.nanos(schedule.stagesLeft(fastWorkers()), fastWorkers(), now);
   }
 
   @Override

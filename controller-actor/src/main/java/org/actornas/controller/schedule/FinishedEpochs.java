@@ -2,7 +2,7 @@ package org.actornas.controller.schedule;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import org.actornas.controller.finals.FinalStages;
+import org.actornas.controller.finals.ClosingPhases;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.buffer.BufferSnapshot;
@@ -81,7 +81,7 @@ public record FinishedEpochs(
                 steps,
                 (long) epochs * settings.controller().steps(),
                 new ControllerSteps.Snapshot(List.of(), List.of())),
-            FinalStages.Snapshot.withCandidates(candidates)),
+            ClosingPhases.Snapshot.withCandidates(candidates)),
         evaluated.stream()
             .filter(line -> line.epoch() == epochs)
             .min(Objectives.PERPLEXITY.bestFirst()),

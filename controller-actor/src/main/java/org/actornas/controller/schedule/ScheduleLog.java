@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.actornas.controller.finals.Finals;
+import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.task.Finalist;
 import org.actornas.controller.task.SearchEvent;
 import org.actornas.controller.task.Task;
@@ -50,7 +50,7 @@ public record ScheduleLog(Supplier<Logger> logger, Function<Architecture, Option
 
   void finalist(
       SearchEvent.ModelTrained event,
-      Finals.Position position,
+      FinalStage.Position position,
       Objective objective,
       boolean failsIfDiverged) {
     Task.ModelTraining task = event.task();

@@ -2,7 +2,7 @@ package org.actornas.controller.schedule;
 
 import java.util.List;
 import java.util.Optional;
-import org.actornas.controller.finals.Finals;
+import org.actornas.controller.finals.TrainedModels;
 import org.actornas.protocol.trial.Trial;
 
 /** How a search ended. */
@@ -14,7 +14,7 @@ public sealed interface SearchEnd {
    * @param best the result of the search, unless the finals have a winner
    * @param candidates the scored candidates; empty if a program evaluates the architectures
    */
-  record Completed(Trial best, List<Trial> candidates, Optional<Finals.Result> finals)
+  record Completed(Trial best, List<Trial> candidates, Optional<TrainedModels> finals)
       implements SearchEnd {
     public Completed {
       candidates = List.copyOf(candidates);

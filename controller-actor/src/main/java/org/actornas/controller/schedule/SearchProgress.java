@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.actornas.controller.finals.FinalStages;
+import org.actornas.controller.finals.ClosingPhases;
 import org.actornas.controller.policy.Baseline;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Next;
@@ -258,7 +258,7 @@ public final class SearchProgress {
 
   SearchSnapshot snapshot(
       SharedTraining.Snapshot training,
-      FinalStages.Snapshot finals,
+      ClosingPhases.Snapshot finals,
       List<Map<Long, Double>> rungs) {
     return new SearchSnapshot(
         new SearchSnapshot.Point(epoch, phase, nextTask, nextArchitecture),

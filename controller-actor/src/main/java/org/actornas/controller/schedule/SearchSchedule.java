@@ -3,7 +3,7 @@ package org.actornas.controller.schedule;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.actornas.controller.finals.Finals;
+import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
@@ -98,7 +98,7 @@ public sealed interface SearchSchedule permits SharedWeightsSchedule, TrialSched
   Optional<Trial> best();
 
   /** The round of the finals; empty outside them. */
-  default Optional<Finals.Position> round() {
+  default Optional<FinalStage.Position> round() {
     return Optional.empty();
   }
 

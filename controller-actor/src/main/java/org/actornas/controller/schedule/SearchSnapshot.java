@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.actornas.controller.finals.ClosingPhases;
 import org.actornas.controller.finals.Derivation;
-import org.actornas.controller.finals.FinalStages;
-import org.actornas.controller.finals.Finals;
+import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.finals.Retraining;
 import org.actornas.controller.task.Subject;
 import org.actornas.protocol.architecture.Architecture;
@@ -16,7 +16,6 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.BudgetUse;
 import org.actornas.runs.plan.SearchSettings;
-import org.actornas.runs.plan.Selection;
 import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochStatistics;
 
@@ -63,16 +62,16 @@ public record SearchSnapshot(
       PolicyProgress.Snapshot policy,
       Derivation.Snapshot derivation,
       Retraining.Snapshot retraining,
-      Optional<Finals.Snapshot> finals) {
+      Optional<FinalStage.Snapshot> finals) {
     static Phases of(
         SharedTraining.Snapshot training,
         PolicyProgress.Snapshot policy,
-        FinalStages.Snapshot last) {
+        ClosingPhases.Snapshot last) {
       return new Phases(training, policy, last.derivation(), last.retraining(), last.finals());
     }
 
-    FinalStages.Snapshot finalStages() {
-      return new FinalStages.Snapshot(derivation, retraining, finals);
+    ClosingPhases.Snapshot closing() {
+      return new ClosingPhases.Snapshot(derivation, retraining, finals);
     }
   }
 
@@ -95,7 +94,7 @@ public record SearchSnapshot(
         point,
         bufferSize,
         statistics,
-        Phases.of(phases.training(), policy, phases.finalStages()),
+        Phases.of(phases.training(), policy, phases.closing()),
         Optional.empty(), // the history gives the best trial
         rungs,
         effort);
@@ -117,14 +116,7 @@ public record SearchSnapshot(
   public boolean allowsAnotherEpoch(SearchSettings settings, Subject subject) {
     Budget budget = settings.budget();
     Objectives objectives = subject.objectives();
-    long longest =
-        subject
-            .finalsRules()
-            .variants()
-            .selection()
-            .continuation()
-            .map(Selection.Continuation::longest)
-            .orElse(Long.MAX_VALUE);
+    long longest = subject.finalsRules().stage().longest();
     if (budget.has(Budget.Part.TIME)
         && phases.finals().stream().anyMatch(done -> done.plan().total() >= longest)) {
       return false; // the text has ended the training, so the time that is left is of no use

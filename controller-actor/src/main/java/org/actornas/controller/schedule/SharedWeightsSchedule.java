@@ -8,9 +8,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.actornas.controller.finals.FinalStages;
-import org.actornas.controller.finals.Finals;
-import org.actornas.controller.finals.FinalsPace;
+import org.actornas.controller.finals.ClosingPhases;
+import org.actornas.controller.finals.FinalStage;
+import org.actornas.controller.finals.StageBudget;
 import org.actornas.controller.finals.StagesLeft;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Next;
@@ -26,7 +26,6 @@ import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.SearchSettings;
-import org.actornas.runs.plan.Selection;
 import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochSummary;
 
@@ -46,17 +45,6 @@ import org.actornas.runs.results.EpochSummary;
  * do not run out of tasks.
  */
 public final class SharedWeightsSchedule implements SearchSchedule {
-  /**
-   * The percentage of a budget of time after which no epoch begins, if training from scratch
-   * follows.
-   */
-  private static final int PERCENT_BEFORE_FINALS = 25;
-
-  /** The percentage if the winner keeps the shared weights. */
-  private static final int PERCENT_BEFORE_CONTINUATION = 12;
-
-  /** The percentage if only the derivation follows. */
-  private static final int PERCENT_BEFORE_DERIVATION = 85;
 
   private final SearchSettings settings;
   private final Subject subject;
@@ -64,8 +52,9 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   private final SearchProgress progress;
   private final PolicyProgress policy;
   private final SharedTraining training;
-  private final FinalsPace pace;
-  private final FinalStages finals;
+  private final StageBudget stageBudget;
+  private final FinalStage finalStage;
+  private final ClosingPhases closing;
   private final Spending spending;
 
   /**
@@ -93,22 +82,10 @@ public final class SharedWeightsSchedule implements SearchSchedule {
             firstPhase());
     this.policy = progress.policy();
     this.training = new SharedTraining(settings, new CursorPool(subject.starts()));
-    this.pace =
-        new FinalsPace(settings, subject.finalsRules().limits(), subject.finalsRules().variants());
-    this.finals = new FinalStages(settings, subject, pace);
-    boolean trainsFromScratch =
-        subject.finals().isPresent() || settings.candidates().retrained() > 0;
-    this.spending =
-        new Spending(
-            settings,
-            subject.objectives(),
-            continuation().isPresent()
-                ? PERCENT_BEFORE_CONTINUATION
-                : trainsFromScratch ? PERCENT_BEFORE_FINALS : PERCENT_BEFORE_DERIVATION);
-  }
-
-  private Optional<Selection.Continuation> continuation() {
-    return subject.finalsRules().variants().selection().continuation();
+    this.stageBudget = new StageBudget(settings);
+    this.finalStage = FinalStage.of(subject, stageBudget);
+    this.closing = new ClosingPhases(settings, subject, finalStage);
+    this.spending = new Spending(settings, subject.objectives(), finalStage.percentForEpochs());
   }
 
   @Override
@@ -119,7 +96,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
       case OVERLAPPED -> trainingIsDue() ? sampleTraining() : nextControllerStep();
       case MEMORY -> progress.sampleForMemory();
       case EPOCH_END -> new Next.EndEpoch(summary());
-      case DERIVATION -> finals.needsCandidates() ? sampleCandidates() : new Next.Wait();
+      case DERIVATION -> closing.needsCandidates() ? sampleCandidates() : new Next.Wait();
       case RETRAINING, FINALS -> new Next.Wait();
       case DONE -> new Next.Finish();
     };
@@ -142,7 +119,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     } else if (event instanceof SearchEvent.EpochEnded ended) {
       return endEpoch(ended);
     }
-    return advanceFinalStages(event);
+    return advanceClosing(event);
   }
 
   // ---- 1. The policy samples a cell for each minibatch, and workers train the shared weights.
@@ -256,7 +233,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   private Effects endEpoch(SearchEvent.EpochEnded event) {
     progress.require(phase() == Phase.EPOCH_END, event);
     if (isLastEpoch()) { // keep the last epoch's metrics for the status
-      progress.enter(finals.phase());
+      progress.enter(closing.phase());
     } else {
       beginNextEpoch();
     }
@@ -280,8 +257,8 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     return epoch() >= settings.mostEpochs() || (!training.isPlannedAhead() && isSpent);
   }
 
-  // ---- 4. The policy samples the final candidates. Workers score them, and train the best ones
-  // from scratch.
+  // ---- 4. The policy samples the final candidates. Workers score them, and the final stage
+  // trains the result.
 
   private Next sampleCandidates() {
     return progress.sample(Next.Purpose.CANDIDATES, settings.candidates().count());
@@ -296,7 +273,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     if (sample.purpose() == Next.Purpose.CANDIDATES) {
       return Next.Guidance.beginningWith(
           Stream.concat(
-                  continuation().map(Selection.Continuation::standard).stream(),
+                  finalStage.requiredCandidates().stream(),
                   StartingPoint.architecturesOf(subject.named(), sample.count()).stream())
               .distinct()
               .limit(sample.count())
@@ -311,11 +288,11 @@ public final class SharedWeightsSchedule implements SearchSchedule {
             .toList());
   }
 
-  private Effects advanceFinalStages(SearchEvent event) {
+  private Effects advanceClosing(SearchEvent event) {
     progress.require(!progress.hasEpochsLeft(), event);
-    Optional<Finals.Position> round = finals.position(); // the event may end it
+    Optional<FinalStage.Position> round = closing.position(); // the event may end it
     Effects effects =
-        finals
+        closing
             .apply(event, epoch(), progress.nextTask())
             .orElseThrow(() -> progress.impossible(event));
     progress.planned(
@@ -323,7 +300,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
         event instanceof SearchEvent.CandidatesSampled sampled
             ? sampled.architectures()
             : List.of());
-    progress.enter(finals.phase());
+    progress.enter(closing.phase());
     Objective objective = subject.objectives().main();
     if (event instanceof SearchEvent.CandidatesScored scored) {
       effects.history().forEach(line -> log.candidate(scored.taskId(), line, objective));
@@ -360,8 +337,8 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   public SearchEnd finished() {
     Optional<Trial> best = best().filter(subject.objectives()::succeeded);
     if (best.isPresent()) {
-      finals.whyNoWinner().ifPresent(log::winnerMissing);
-      return new SearchEnd.Completed(best.get(), scored(), finals.result());
+      closing.whyNoWinner().ifPresent(log::winnerMissing);
+      return new SearchEnd.Completed(best.get(), scored(), closing.result());
     }
     String failure =
         scored().stream()
@@ -388,7 +365,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
 
   @Override
   public Optional<Budget.Part> reviewBudget(Effort spent, int workers) {
-    pace.review(spent, workers, progress.nextArchitecture());
+    stageBudget.review(spent, workers, progress.nextArchitecture());
     spending.review(spent.time(), progress.best());
     endStepsIfDone();
     return spending.reached().filter(part -> part != Budget.Part.TIME); // the finals have the rest
@@ -409,7 +386,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   public List<Task> openTasks() {
     List<Task> open = new ArrayList<>(training.open().toList());
     open.addAll(policy.openTasks());
-    open.addAll(finals.openTasks());
+    open.addAll(closing.openTasks());
     open.sort(Comparator.comparingLong(Task::id));
     return open;
   }
@@ -454,23 +431,23 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     policy.learnFrom(steps);
   }
 
-  public StagesLeft stagesLeft() {
-    return finals.left();
+  public StagesLeft stagesLeft(int workers) {
+    return closing.left(workers);
   }
 
   @Override
-  public Optional<Finals.Position> round() {
-    return finals.position().filter(any -> phase() == Phase.FINALS);
+  public Optional<FinalStage.Position> round() {
+    return closing.position().filter(any -> phase() == Phase.FINALS);
   }
 
   /** The number of models that train in this round of the finals. */
   public int modelsInFinals() {
-    return finals.models();
+    return closing.models();
   }
 
   /** Tells the plan of the finals how many workers each model gets, by the number of models. */
   public void divideFinals(IntUnaryOperator workersPerModel) {
-    pace.divideBy(workersPerModel);
+    stageBudget.divideBy(workersPerModel);
   }
 
   // ---- the state
@@ -482,11 +459,11 @@ public final class SharedWeightsSchedule implements SearchSchedule {
 
   /** The scored candidates, in the order of the history. */
   public List<Trial> scored() {
-    return finals.scored();
+    return closing.scored();
   }
 
   private EpochSummary summary() {
-    return progress.summary(training.tally(), finals.leader().or(this::best));
+    return progress.summary(training.tally(), closing.leader().or(this::best));
   }
 
   @Override
@@ -500,7 +477,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
           standing(
               minibatches + policy.updatesInPhase(),
               settings.shared().minibatches() + settings.controller().steps());
-      case DERIVATION, RETRAINING, FINALS -> standing(finals.done(), finals.total());
+      case DERIVATION, RETRAINING, FINALS -> standing(closing.done(), closing.total());
       case MEMORY, EPOCH_END, DONE -> standing(1, 1);
     };
   }
@@ -512,7 +489,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
 
   @Override
   public SearchSnapshot snapshot() {
-    return progress.snapshot(training.snapshot(), finals.snapshot(), List.of());
+    return progress.snapshot(training.snapshot(), closing.snapshot(), List.of());
   }
 
   @Override
@@ -527,9 +504,9 @@ public final class SharedWeightsSchedule implements SearchSchedule {
       beginNextEpoch();
       return;
     }
-    finals.restore(snapshot.phases().finalStages());
+    closing.restore(snapshot.phases().closing());
     if (phase() == Phase.FINALS) { // the resumed search may have turned them off
-      progress.resumeIn(finals.phase());
+      progress.resumeIn(closing.phase());
     }
   }
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.actornas.controller.finals.FinalStages;
+import org.actornas.controller.finals.ClosingPhases;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
@@ -377,7 +377,7 @@ public final class TrialSchedule implements SearchSchedule {
   public SearchSnapshot snapshot() {
     return progress.snapshot(
         SharedTraining.Snapshot.idle(epoch(), new SharedTraining.Planned(0, 0), 0),
-        FinalStages.Snapshot.NONE,
+        ClosingPhases.Snapshot.NONE,
         halving.snapshot());
   }
 

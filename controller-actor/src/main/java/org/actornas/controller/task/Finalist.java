@@ -1,8 +1,12 @@
 package org.actornas.controller.task;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
@@ -113,5 +117,12 @@ public record Finalist(
         until,
         total,
         settings());
+  }
+
+  /** Groups models by their brackets, in the order of the front. */
+  public static Collection<List<Finalist>> byBracket(Stream<Finalist> finalists) {
+    return finalists
+        .collect(Collectors.groupingBy(Finalist::bracket, TreeMap::new, Collectors.toList()))
+        .values();
   }
 }

@@ -1,12 +1,12 @@
 package org.actornas.controller.task;
 
 import java.util.Optional;
+import org.actornas.runs.plan.FinalStageRules;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.TaskSizes;
-import org.actornas.runs.plan.Variants;
 
 /**
- * How the finals are held.
+ * How the final stage is held.
  *
  * @param limits shape the finals if a budget of time replaces their plan
  * @param yardstick the user's own architecture, if the problem has no standard model
@@ -14,10 +14,10 @@ import org.actornas.runs.plan.Variants;
  */
 public record FinalsRules(
     FinalsPlan.Limits limits,
-    Variants variants,
+    FinalStageRules stage,
     Optional<StartingPoint> yardstick,
     TaskSizes sizes) {
-  public FinalsRules(FinalsPlan.Limits limits, Variants variants) {
-    this(limits, variants, Optional.empty(), TaskSizes.UNKNOWN);
+  public FinalsRules(FinalsPlan.Limits limits, FinalStageRules stage) {
+    this(limits, stage, Optional.empty(), TaskSizes.UNKNOWN);
   }
 }

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -20,14 +19,11 @@ import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Phase;
-import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.Schedule;
-import org.actornas.runs.plan.Selection;
-import org.actornas.runs.plan.Variant;
-import org.actornas.runs.plan.Variants;
+import org.actornas.runs.plan.WinnerRules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -263,25 +259,13 @@ class JointFinalsTest {
    */
   private static TimedTeam continuing(long longest, double guess) {
     Architecture standard = Cells.cells(0, 1).get(0);
-    Selection selection =
-        new Selection() {
-          @Override
-          public List<Trial> finalists(List<Trial> ranked) {
-            return ranked.subList(0, 2);
-          }
-
-          @Override
-          public Optional<Continuation> continuation() {
-            return Optional.of(new Continuation(standard, longest));
-          }
-        };
     return new TimedTeam(
         99,
         WITH_GRADIENTS,
         OptionalInt.empty(),
         new Budget(0, Duration.ofSeconds(10_000), OptionalDouble.empty(), false),
         Schedule.ALTERNATING,
-        new Variants(List.of(new Variant(0, standard.size(), List.of())), guess, 0, selection),
+        new WinnerRules(standard, ranked -> ranked.subList(0, 2), List.of(), guess, 0, longest),
         1,
         1,
         1,

@@ -36,6 +36,7 @@ import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.plan.Asynchrony;
 import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.FinalStageRules;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.Schedule;
@@ -124,7 +125,7 @@ final class TimedTeam {
       OptionalInt stepsPerUpdate,
       Budget budget,
       Schedule schedule,
-      Variants variants,
+      FinalStageRules variants,
       double... workers) {
     boolean overlaps = schedule == Schedule.OVERLAPPED;
     SearchSettings search =

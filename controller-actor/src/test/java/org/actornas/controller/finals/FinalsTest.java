@@ -13,7 +13,6 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.actornas.controller.schedule.SmallSchedule;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.SearchEvent;
 import org.actornas.controller.task.Task;
@@ -26,7 +25,6 @@ import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.FinalsPlan;
-import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Selection;
 import org.actornas.runs.plan.Variant;
 import org.actornas.runs.plan.Variants;
@@ -38,13 +36,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FinalsTest {
 
   private static final FinalsPlan PLAN = new FinalsPlan(5, 50, 1000, 300);
-  private static final FinalsPace PACE = pace(Variants.NONE);
+  private static final SmallFinals PACE = pace(Variants.NONE);
 
-  private static FinalsPace pace(Variants variants) {
-    return new FinalsPace(
-        SmallSchedule.of(1, 1, 1, 1, new SearchSettings.Candidates(9, 1, 0)),
-        new FinalsPlan.Limits(1, 0.2f, 5, 300),
-        variants);
+  private static SmallFinals pace(Variants variants) {
+    return new SmallFinals(new FinalsPlan.Limits(1, 0.2f, 5, 300), variants);
   }
 
   private final List<Trial> history = new ArrayList<>();
@@ -60,7 +55,7 @@ class FinalsTest {
 
   private static Optional<Finals> among(
       List<Trial> scored, Objectives objectives, FinalsPlan plan) {
-    return Finals.among(scored, List.of(), Optional.empty(), objectives, plan, PACE);
+    return PACE.among(scored, List.of(), Optional.empty(), objectives, plan);
   }
 
   /** Plays the finals in a random order, and restores them from a snapshot after each task. */
@@ -79,7 +74,7 @@ class FinalsTest {
   }
 
   private Finals play(
-      Finals finals, FinalsPace pace, long seed, ToDoubleFunction<Task.ModelTraining> perplexity) {
+      Finals finals, SmallFinals pace, long seed, ToDoubleFunction<Task.ModelTraining> perplexity) {
     long next = finals.plan(0).size();
     Random random = new Random(seed);
     while (!finals.openTasks().isEmpty()) {
@@ -94,7 +89,7 @@ class FinalsTest {
       next += effects.tasks().size();
       history.addAll(effects.history());
       done.add(task);
-      finals = new Finals(Objectives.PERPLEXITY, pace, finals.snapshot());
+      finals = pace.restored(Objectives.PERPLEXITY, finals.snapshot());
     }
     return finals;
   }
@@ -158,7 +153,7 @@ class FinalsTest {
 
   @Test
   void only_the_earlier_states_of_a_finalist_are_outdated() {
-    Finals.Snapshot end = play(1, FinalsTest::reversed).snapshot();
+    FinalStage.Snapshot end = play(1, FinalsTest::reversed).snapshot();
 
     assertThat(
             Stream.of(
@@ -281,19 +276,28 @@ class FinalsTest {
       throws Exception {
     Objectives own =
         new Objectives(new Objective("perplexity", Objective.Goal.MIN, -1), Objectives.Span.STAGE);
-    Finals finals = among(List.of(candidate(0, 0)), own, PLAN.withYardstick(false)).orElseThrow();
+    SmallFinals program = new SmallFinals(PACE.limits(), Variants.NONE, SmallFinals.OF_PROGRAM);
+    Finals finals =
+        program
+            .among(
+                List.of(candidate(0, 0)),
+                List.of(),
+                Optional.empty(),
+                own,
+                PLAN.withYardstick(false))
+            .orElseThrow();
     JsonMapper json = new JsonMapper();
     long next = finals.plan(0).size();
     while (!finals.openTasks().isEmpty()) {
       Task.ModelTraining task = finals.openTasks().get(0);
       Report report = next == 1 ? Report.failed("not finite") : timed(30, 40);
       history.addAll(
-          finals.finish(new SearchEvent.ModelTrained(task, "w", report), next++, true).history());
-      Finals.Snapshot saved = finals.snapshot();
+          finals.finish(new SearchEvent.ModelTrained(task, "w", report), next++).history());
+      FinalStage.Snapshot saved = finals.snapshot();
       FinalsPlan plan = json.readValue(json.writeValueAsString(saved.plan()), FinalsPlan.class);
       finals =
-          new Finals(
-              own, PACE, new Finals.Snapshot(plan, saved.all(), saved.open(), saved.round()));
+          program.restored(
+              own, new FinalStage.Snapshot(plan, saved.all(), saved.open(), saved.round()));
     }
 
     assertThat(json.writeValueAsString(PLAN)).doesNotContain("yardstick");
@@ -313,13 +317,12 @@ class FinalsTest {
             candidate(3, 3).with(Objective.PERPLEXITY.report(Double.POSITIVE_INFINITY, 0)));
 
     Finals finals =
-        Finals.among(
+        PACE.among(
                 scored,
                 List.of(Architecture.of(3), Architecture.of(2)),
                 Optional.empty(),
                 Objectives.PERPLEXITY,
-                new FinalsPlan(1, 2, 2, 50),
-                PACE)
+                new FinalsPlan(1, 2, 2, 50))
             .orElseThrow();
 
     assertThat(finals.plan(0))
@@ -348,12 +351,12 @@ class FinalsTest {
             return Optional.of(Architecture.of(9));
           }
         };
-    FinalsPace pace = pace(new Variants(List.of(variant(0, 1, 1)), 1, 0, selection));
+    SmallFinals pace = pace(new Variants(List.of(variant(0, 1, 1)), 1, 0, selection));
     List<Trial> scored = List.of(candidate(0, 0), candidate(1, 1), candidate(2, 2));
 
     Finals finals =
         play(
-            Finals.among(scored, List.of(), Optional.empty(), Objectives.PERPLEXITY, PLAN, pace)
+            pace.among(scored, List.of(), Optional.empty(), Objectives.PERPLEXITY, PLAN)
                 .orElseThrow(),
             pace,
             1,
@@ -392,13 +395,8 @@ class FinalsTest {
 
     Finals finals =
         play(
-            Finals.among(
-                    scored,
-                    List.of(),
-                    Optional.empty(),
-                    Objectives.PERPLEXITY,
-                    PLAN,
-                    pace(variants))
+            pace(variants)
+                .among(scored, List.of(), Optional.empty(), Objectives.PERPLEXITY, PLAN)
                 .orElseThrow(),
             seed,
             task ->
@@ -408,7 +406,7 @@ class FinalsTest {
                             - (task.finalist().yardstick() ? 3 : 2.1))
                     + task.finalist().variant().orElseThrow().number() / 100.0);
 
-    Finals.Result result = finals.result().orElseThrow();
+    TrainedModels result = finals.result().orElseThrow();
     assertThat(result.numbers(Objective.PERPLEXITY, List.of()).models())
         .extracting(one -> one.architecture() + ":" + one.minibatches())
         .containsExactly("7:1000", "7:200", "7:100", "8:50", "7 0:50", ":1000", ":200", ":100");

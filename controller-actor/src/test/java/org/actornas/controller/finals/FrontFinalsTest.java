@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
-import org.actornas.controller.schedule.SmallSchedule;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Finalist;
 import org.actornas.controller.task.SearchEvent;
@@ -21,7 +20,6 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.plan.FinalsPlan;
-import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
 import org.junit.jupiter.api.Test;
 
@@ -45,13 +43,13 @@ class FrontFinalsTest {
   }
 
   /** Restores the finals from a snapshot after each task. */
-  private Finals.Result play(
+  private TrainedModels play(
       FinalsPlan.Front front, Optional<Architecture> yardstick, int diverging) {
-    FinalsPace pace =
-        new FinalsPace(
-            SmallSchedule.of(1, 1, 1, 1, new SearchSettings.Candidates(9, 1, 0)),
+    SmallFinals pace =
+        new SmallFinals(
             new FinalsPlan.Limits(1, 0.2f, 2, 300, OptionalInt.empty(), List.of(), front),
-            Variants.NONE);
+            Variants.NONE,
+            SmallFinals.OF_PROGRAM);
     List<Trial> scored =
         IntStream.range(0, 9)
             .mapToObj(
@@ -63,8 +61,7 @@ class FrontFinalsTest {
                         new Trial.Origin(1, "w", 0, 0)))
             .toList();
     FinalsPlan plan = new FinalsPlan(2, 50, 200, 300).withYardstick(yardstick.isPresent());
-    Finals finals =
-        Finals.among(scored, List.of(), yardstick, OBJECTIVES, plan, pace).orElseThrow();
+    Finals finals = pace.among(scored, List.of(), yardstick, OBJECTIVES, plan).orElseThrow();
     long next = finals.plan(0).size();
     while (!finals.openTasks().isEmpty()) {
       Task.ModelTraining task = finals.openTasks().get(0);
@@ -73,10 +70,10 @@ class FrontFinalsTest {
           size == diverging && task.until() == 200
               ? Report.failed("NaN")
               : report(20 - size - 3 * (size % 2), size);
-      Effects effects = finals.finish(new SearchEvent.ModelTrained(task, "w", trained), next, true);
+      Effects effects = finals.finish(new SearchEvent.ModelTrained(task, "w", trained), next);
       next += effects.tasks().size();
       history.addAll(effects.history());
-      finals = new Finals(OBJECTIVES, pace, finals.snapshot());
+      finals = pace.restored(OBJECTIVES, finals.snapshot());
     }
     assertThat(finals.done())
         .isLessThanOrEqualTo(finals.total())
@@ -86,7 +83,7 @@ class FrontFinalsTest {
 
   @Test
   void the_models_are_spread_over_the_front_with_both_ends() {
-    Finals.Result result = play(new FinalsPlan.Front(3, List.of()), Optional.empty(), -1);
+    TrainedModels result = play(new FinalsPlan.Front(3, List.of()), Optional.empty(), -1);
 
     assertThat(result.winners()).extracting(Finalist::number).containsExactly(7L, 3L, 0L);
     assertThat(history.stream().filter(OBJECTIVES::isWinner))
@@ -108,7 +105,7 @@ class FrontFinalsTest {
 
   @Test
   void each_bound_gets_a_model_and_the_yardstick_is_trained_as_long() {
-    Finals.Result result =
+    TrainedModels result =
         play(new FinalsPlan.Front(3, List.of(2.0, 6.0, -1.0)), Optional.of(Architecture.of(8)), -1);
 
     assertThat(result.winners())

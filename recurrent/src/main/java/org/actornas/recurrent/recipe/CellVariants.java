@@ -1,7 +1,5 @@
 package org.actornas.recurrent.recipe;
 
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -89,17 +87,14 @@ record CellVariants(Contest contest, Cells cells, TrainingSettings usual, int vo
     }
     values.put(
         Choice.LEARNING_RATE.key(),
-        rounded(usual.descent().learningRate() * (decides(Choice.LEARNING_RATE) ? one.rate : 1)));
+        Choice.LEARNING_RATE
+            .at(usual.descent().learningRate() * (decides(Choice.LEARNING_RATE) ? one.rate : 1))
+            .value());
     if (decides(Choice.DROPOUT)) {
       double rate = usual.regularization().dropouts().output();
-      values.put(Choice.DROPOUT.key(), rounded(rate + one.dropout * (1 - rate)));
+      values.put(Choice.DROPOUT.key(), Choice.DROPOUT.at(rate + one.dropout * (1 - rate)).value());
     }
     return values;
-  }
-
-  /** Removes the digits that a float gains as a double. */
-  private static double rounded(double value) {
-    return new BigDecimal(value).round(new MathContext(6)).doubleValue();
   }
 
   private boolean decides(Choice choice) {

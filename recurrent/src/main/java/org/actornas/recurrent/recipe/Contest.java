@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.actornas.recurrent.training.Choice;
 import org.actornas.runs.FinalsResult;
+import org.actornas.runs.plan.FinalStageRules;
 import org.actornas.runs.plan.FinalsPlan;
-import org.actornas.runs.plan.Variants;
 
 /** Who enters the finals, in which variants, and how their results are shown. */
 public sealed interface Contest permits CellContest, PartsContest, OneStageContest {
@@ -23,7 +23,7 @@ public sealed interface Contest permits CellContest, PartsContest, OneStageConte
    *     training
    * @param longest the minibatches that from-scratch.epochs allows
    */
-  Variants variants(int vocabulary, double sharedWork, double tested, long longest);
+  FinalStageRules variants(int vocabulary, double sharedWork, double tested, long longest);
 
   /** Divides the budget; see {@link FinalsPlan#of}. */
   default Optional<FinalsPlan> plan(FinalsPlan.Limits limits, double searched, long longest) {

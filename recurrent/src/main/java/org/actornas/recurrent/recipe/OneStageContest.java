@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.recurrent.form.Cells;
@@ -14,8 +15,7 @@ import org.actornas.recurrent.training.Choice;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.plan.FinalsPlan;
-import org.actornas.runs.plan.Selection;
-import org.actornas.runs.plan.Variants;
+import org.actornas.runs.plan.WinnerRules;
 
 /**
  * The finals of a search whose best candidate trains on from the shared weights, without a rival.
@@ -52,16 +52,15 @@ record OneStageContest(
   }
 
   @Override
-  public Variants variants(int vocabulary, double sharedWork, double tested, long longest) {
-    int decisions = cells.space().size();
-    Selection.Continuation continuation =
-        new Selection.Continuation(
-            cells.architecture(cells.layout().standard().orElseThrow()), longest);
-    return new Variants(
-        new CellVariants(this, cells, training, vocabulary).all(nodes -> decisions),
+  public WinnerRules variants(int vocabulary, double sharedWork, double tested, long longest) {
+    Architecture standard = cells.architecture(cells.layout().standard().orElseThrow());
+    return new WinnerRules(
+        standard,
+        new BestCandidate(cells, cost(vocabulary), standard)::finalists,
+        List.of(Choice.LEARNING_RATE.at(training.descent().learningRate())),
         1,
         tested / 2 / training.sizes().tokens(),
-        new BestCandidate(cells, cost(vocabulary), continuation));
+        longest);
   }
 
   @Override
@@ -77,11 +76,9 @@ record OneStageContest(
     return new OneStageFinals(finals, cells);
   }
 
-  private record BestCandidate(Cells cells, TimeCharge cost, Selection.Continuation rules)
-      implements Selection {
+  private record BestCandidate(Cells cells, TimeCharge cost, Architecture standard) {
     /** Returns the best candidate, and then the default as its reserve. */
-    @Override
-    public List<Trial> finalists(List<Trial> ranked) {
+    List<Trial> finalists(List<Trial> ranked) {
       return Stream.concat(
               ranked.stream().min(Comparator.comparingDouble(this::value)).stream(),
               ranked.stream().filter(this::isDefault).limit(1))
@@ -90,7 +87,7 @@ record OneStageContest(
     }
 
     private boolean isDefault(Trial trial) {
-      return cells.cell(trial.architecture()).equals(cells.cell(rules.standard()));
+      return cells.cell(trial.architecture()).equals(cells.cell(standard));
     }
 
     private double value(Trial trial) {
@@ -98,11 +95,6 @@ record OneStageContest(
       return Objective.PERPLEXITY.of(trial.result())
           * cost.handicap(model)
           * (isDefault(trial) ? 1 : MARGIN);
-    }
-
-    @Override
-    public Optional<Selection.Continuation> continuation() {
-      return Optional.of(rules);
     }
   }
 }

@@ -1,8 +1,11 @@
 package org.actornas.recurrent.training;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.actornas.protocol.work.Report;
 
 /** What the finals may decide about a model, besides its wiring. */
 public enum Choice {
@@ -18,5 +21,11 @@ public enum Choice {
 
   Optional<Double> in(Map<String, Double> numbers) {
     return Optional.ofNullable(numbers.get(key()));
+  }
+
+  /** Returns this setting with a value, without the digits that a float gains as a double. */
+  public Report.NamedNumber at(double value) {
+    return new Report.NamedNumber(
+        key(), new BigDecimal(value).round(new MathContext(6)).doubleValue());
   }
 }

@@ -16,6 +16,7 @@ import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.training.SmallTraining;
 import org.actornas.recurrent.training.model.LstmSize;
 import org.actornas.recurrent.training.model.Sizing;
+import org.actornas.runs.plan.WinnerRules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,7 +53,7 @@ class OneStageContestTest {
             StepCost.CPU);
     List<Trial> both = List.of(candidate(model, perplexity), candidate(DEFAULT, 100));
 
-    assertThat(recipe.contest().variants(1400, 1, 1, 1).selection().finalists(both))
+    assertThat(((WinnerRules) recipe.contest().variants(1400, 1, 1, 1)).choice().apply(both))
         .isEqualTo(wins ? both : both.subList(1, 2));
   }
 

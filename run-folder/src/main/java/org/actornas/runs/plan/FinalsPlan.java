@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * remaining rounds take it and the yardstick to the end.
  *
  * @param finalists the most candidates of a bracket in the first round
- * @param rounds with a budget of time, only those that have begun; see {@code FinalsPace}
+ * @param rounds with a budget of time, only those that have begun
  * @param lease the most minibatches in one lease
  * @param yardsticks the number of standard models, of which the rounds also leave one. A checkpoint
  *     shows this by its finalists
@@ -183,6 +183,11 @@ public record FinalsPlan(
     return new FinalsPlan(count, first, Math.max(total(), first << halvings(count)), lease)
         .withYardsticks(yardsticks)
         .withBrackets(brackets);
+  }
+
+  /** The plan for some finalists whose rounds a budget of time has yet to give. */
+  public FinalsPlan unplanned(int count) {
+    return new FinalsPlan(count, List.of(), lease, yardsticks, 0, brackets);
   }
 
   public FinalsPlan withYardstick(boolean has) {

@@ -30,17 +30,4 @@ public interface Selection {
   default Optional<Architecture> yardstick() {
     return Optional.empty();
   }
-
-  /**
-   * The finals of a winner that keeps the shared weights.
-   *
-   * @param standard the default architecture, which is always a candidate
-   * @param longest the most minibatches of the winner, however much time is left
-   */
-  record Continuation(Architecture standard, long longest) {}
-
-  /** Empty if the finalists train from scratch. */
-  default Optional<Continuation> continuation() {
-    return Optional.empty();
-  }
 }

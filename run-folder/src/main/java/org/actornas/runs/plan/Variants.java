@@ -13,7 +13,8 @@ import java.util.Set;
  * @param closing about how many minibatches of a finalist take as long as its last tests; 0 if that
  *     is unknown
  */
-public record Variants(List<Variant> all, double cost, double closing, Selection selection) {
+public record Variants(List<Variant> all, double cost, double closing, Selection selection)
+    implements FinalStageRules {
   public static final Variants NONE = new Variants(List.of(), 1, 0);
 
   /** Variants of candidates that enter by their rank. */
@@ -23,6 +24,23 @@ public record Variants(List<Variant> all, double cost, double closing, Selection
 
   public Variants {
     all = List.copyOf(all);
+  }
+
+  @Override
+  public int variantCount() {
+    return Math.max(1, all.size());
+  }
+
+  /** More epochs give other finalists, so time is always of use. */
+  @Override
+  public long longest() {
+    return Long.MAX_VALUE;
+  }
+
+  /** Further workers would save a finalist hardly any steps. */
+  @Override
+  public int mostWorkers() {
+    return 8;
   }
 
   /** Returns a variant for each of the settings that this many finalists have. */

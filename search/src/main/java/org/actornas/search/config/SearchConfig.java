@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.actornas.checkpoint.Identity;
 import org.actornas.controller.core.ControllerSettings.Checkpoints;
-import org.actornas.controller.finals.Finals;
+import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.task.StartingPoint;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.trial.TrialSettings;
@@ -525,8 +525,8 @@ public record SearchConfig(
     Map<String, String> implied = AddedKeys.texts();
     if (evaluation.kind().reads(Keys.RETRAINING)) {
       settings(List.of("nas.from-scratch", "nas.finals.yardstick", "nas.finals.choose"))
-          .forEach((key, value) -> settings.put(Finals.SETTING + key, value));
-      Map.copyOf(implied).forEach((key, value) -> implied.put(Finals.SETTING + key, value));
+          .forEach((key, value) -> settings.put(FinalStage.SETTING + key, value));
+      Map.copyOf(implied).forEach((key, value) -> implied.put(FinalStage.SETTING + key, value));
     }
     return new Identity(corpusHash, settings, implied).ignoring(PROGRAM_CONDITIONS);
   }

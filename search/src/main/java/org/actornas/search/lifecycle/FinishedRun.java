@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.Controller;
-import org.actornas.controller.finals.Finals;
+import org.actornas.controller.finals.TrainedModels;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.controller.task.Finalist;
 import org.actornas.protocol.architecture.Architecture;
@@ -96,7 +96,7 @@ public final class FinishedRun {
     if (ended.how() instanceof SearchEnd.Completed end
         && parts.supernet().isPresent()
         && problem.schedule().budget().has(Budget.Part.TIME)) {
-      writePlan(ended.epochs(), end.finals().map(Finals.Result::plan));
+      writePlan(ended.epochs(), end.finals().map(TrainedModels::plan));
     }
     Summary summary = summary(ended, preparing);
     writeFacts(summary, started, workers, devices);

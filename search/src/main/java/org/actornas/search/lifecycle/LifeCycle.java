@@ -17,7 +17,7 @@ import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
-import org.actornas.controller.finals.Finals;
+import org.actornas.controller.finals.FinalStage;
 import org.actornas.runs.Run;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
@@ -323,7 +323,7 @@ public final class LifeCycle {
     if (Correction.isWanted(run.path(), stored, now)) {
       fixed.removeAll(SearchConfig.CORRECTABLE);
     }
-    fixed.removeIf(key -> key.startsWith(Finals.SETTING) || stored.agreesWith(now, key));
+    fixed.removeIf(key -> key.startsWith(FinalStage.SETTING) || stored.agreesWith(now, key));
     if (!fixed.isEmpty()) {
       List<String> keys = List.copyOf(fixed);
       String values =

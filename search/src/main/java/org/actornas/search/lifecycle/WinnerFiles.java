@@ -13,7 +13,7 @@ import java.util.zip.ZipException;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.controller.finals.Finals;
+import org.actornas.controller.finals.TrainedModels;
 import org.actornas.controller.task.Finalist;
 import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.work.Work;
@@ -38,7 +38,7 @@ public final class WinnerFiles {
    *
    * @return false if the winner's saved state is lost, so that the run has no model
    */
-  boolean install(Finals.Result result, FinalsResult numbers, ProblemDefinition problem)
+  boolean install(TrainedModels result, FinalsResult numbers, ProblemDefinition problem)
       throws IOException {
     Files.createDirectories(RunFile.BEST.in(run));
     fence.write(

@@ -32,6 +32,7 @@ import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.plan.EntropyUse;
+import org.actornas.runs.plan.FinalStageRules;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.runs.plan.Variants;
 import org.actornas.search.config.SearchConfig;
@@ -49,11 +50,6 @@ import org.slf4j.LoggerFactory;
 
 /** Creates the parts of a search from its configuration and its {@link Workload}. */
 public final class SearchParts {
-  /** Further workers would save a model of the finals hardly any steps. */
-  private static final int MOST_PER_MODEL = 8;
-
-  /** A winner that keeps the shared weights has all workers to itself. */
-  private static final int MOST_PER_WINNER = 16;
 
   private final SearchConfig config;
   private final Problem problem;
@@ -250,7 +246,7 @@ public final class SearchParts {
             problem.resultRules(),
             new FinalsRules(
                 config.finals(),
-                corpusFacts().map(problem::variants).orElse(Variants.NONE),
+                finalStage(),
                 config.yardstickPoint(),
                 corpusFacts().map(problem::sizes).orElseGet(problem::sizes))),
         new LeaseDesk.Rules(
@@ -268,6 +264,10 @@ public final class SearchParts {
                     random(),
                     config.evaluation().program()::allowsMoreTime))
             : Optional.empty());
+  }
+
+  private FinalStageRules finalStage() {
+    return corpusFacts().map(problem::finalStage).orElse(Variants.NONE);
   }
 
   private Team team() {
@@ -289,11 +289,7 @@ public final class SearchParts {
         config.weights().compression(),
         weightsBytes(),
         new Team.PerModel(
-            problem.trainsJointly()
-                ? workers
-                    .perModel()
-                    .orElse(config.recipe().keepsWeights() ? MOST_PER_WINNER : MOST_PER_MODEL)
-                : 1,
+            problem.trainsJointly() ? workers.perModel().orElse(finalStage().mostWorkers()) : 1,
             config.weights().averagesGradients()));
   }
 

@@ -8,30 +8,28 @@ import java.util.Optional;
 import java.util.Set;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.SearchEvent;
-import org.actornas.controller.task.StartingPoint;
 import org.actornas.controller.task.Subject;
 import org.actornas.controller.task.Task;
-import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.SearchSettings;
 
 /**
  * What follows the last epoch: the {@link Derivation} of a result from the final candidates, the
- * {@link Retraining} of some of them, and the {@link Finals}. A stage with nothing to do is left
- * out.
+ * {@link Retraining} of some of them, and the {@link FinalStage}. A phase with nothing to do is
+ * left out.
  */
-public final class FinalStages {
+public final class ClosingPhases {
   private final SearchSettings.Candidates settings;
   private final boolean hasFixedWeights;
   private final Derivation derivation;
-  private final FinalsPace pace;
+
   private final Retraining retraining;
   private final Subject subject;
-  private Optional<Finals> finals = Optional.empty();
+  private final FinalStage stage;
 
-  public FinalStages(SearchSettings search, Subject subject, FinalsPace pace) {
-    this.pace = pace;
+  public ClosingPhases(SearchSettings search, Subject subject, FinalStage stage) {
+    this.stage = stage;
     this.subject = subject;
     this.settings = search.candidates();
     this.hasFixedWeights = search.hasFixedWeights();
@@ -69,42 +67,26 @@ public final class FinalStages {
       List<Task> tasks = new ArrayList<>();
       if (derivation.isDone()) {
         tasks.addAll(retraining.plan(scored(), nextTask));
-        finals =
-            subject
-                .finals()
-                .flatMap(
-                    plan ->
-                        Finals.among(
-                            different(),
-                            entrants(),
-                            subject.finalsRules().yardstick().map(StartingPoint::architecture),
-                            subject.objectives(),
-                            plan,
-                            pace));
-        finals.ifPresent(begun -> tasks.addAll(begun.plan(nextTask + tasks.size())));
+        if (subject.finals().isPresent()) {
+          stage.begin(different());
+        }
+        finals().ifPresent(begun -> tasks.addAll(begun.plan(nextTask + tasks.size())));
       }
       return Optional.of(new Effects(tasks, lines, List.of()));
     } else if (event instanceof SearchEvent.ModelTrained trained) {
       if (retraining.finish(trained.task())) {
         return Optional.of(Effects.ofHistory(List.of(trained.trial()), List.of()));
       }
-      return finals
-          .filter(begun -> begun.isOpen(trained.task().id()))
-          .map(
-              begun ->
-                  begun.finish(trained, nextTask, subject.resultRules().failureIsDivergence()));
+      return stage.isOpen(trained.task().id())
+          ? Optional.of(stage.finish(trained, nextTask))
+          : Optional.empty();
     }
     return Optional.empty();
   }
 
-  /**
-   * The architectures that enter whatever their rank is. Only one model can keep the shared
-   * weights.
-   */
-  private List<Architecture> entrants() {
-    return pace.variants().selection().continuation().isPresent()
-        ? List.of()
-        : subject.startWith().stream().map(StartingPoint::trained).toList();
+  /** The final stage, once it has begun. */
+  private Optional<FinalStage> finals() {
+    return Optional.of(stage).filter(FinalStage::hasBegun);
   }
 
   /** With fixed weights, candidates with equal results are one model, of which the first enters. */
@@ -118,37 +100,34 @@ public final class FinalStages {
         : scored();
   }
 
-  public Optional<Finals.Position> position() {
-    return finals.map(Finals::position);
+  public Optional<FinalStage.Position> position() {
+    return finals().map(FinalStage::position);
   }
 
   public Optional<Trial> leader() {
-    return finals.flatMap(Finals::leader);
+    return stage.leader();
   }
 
-  public StagesLeft left() {
+  public StagesLeft left(int workers) {
     if (phase() != Phase.DERIVATION) {
       return new StagesLeft(
-          0, 0, retraining.openTasks().size(), finals.map(Finals::roundsLeft).orElse(List.of()));
+          0, 0, retraining.openTasks().size(), stage.hasBegun() ? stage.stepsLeft(workers) : 0);
     }
     int unscored = settings.count() - scored().size();
     return new StagesLeft(
         (unscored - 1) / settings.raceSize() + 1,
         (double) settings.passes() * unscored / settings.count(),
         settings.retrained(),
-        subject
-            .finals()
-            .map(plan -> StagesLeft.rounds(plan.trying(pace.variants()), 0))
-            .orElse(List.of()));
+        subject.finals().isPresent() ? stage.stepsLeft(workers) : 0);
   }
 
   /** The number of models that train in this round of the finals; 0 outside them. */
   public int models() {
-    return finals.map(Finals::models).orElse(0);
+    return finals().map(FinalStage::models).orElse(0);
   }
 
-  public Optional<Finals.Result> result() {
-    return finals.flatMap(Finals::result);
+  public Optional<TrainedModels> result() {
+    return stage.result();
   }
 
   /** Says why a finished search has no winner although it should have finals. */
@@ -156,7 +135,7 @@ public final class FinalStages {
     if (subject.finals().isEmpty() || result().isPresent()) {
       return Optional.empty();
     }
-    if (finals.isPresent()) {
+    if (stage.hasBegun()) {
       return Optional.of("each finalist has diverged or failed, so there is no trained model");
     }
     return scored().stream().map(Trial::result).anyMatch(subject.objectives()::accepts)
@@ -168,7 +147,7 @@ public final class FinalStages {
   public List<Task> openTasks() {
     List<Task> open = new ArrayList<>(derivation.openTasks());
     open.addAll(retraining.openTasks());
-    finals.ifPresent(begun -> open.addAll(begun.openTasks()));
+    open.addAll(stage.openTasks());
     return open;
   }
 
@@ -180,7 +159,7 @@ public final class FinalStages {
   /** The number of candidates in the current stage; in the finals, of minibatches. */
   public int total() {
     if (phase() == Phase.FINALS) {
-      return finals.orElseThrow().total();
+      return stage.total();
     }
     return phase() == Phase.DERIVATION ? settings.count() : retraining.planned();
   }
@@ -188,7 +167,7 @@ public final class FinalStages {
   /** How many of the {@link #total} are done. */
   public int done() {
     if (phase() == Phase.FINALS) {
-      return finals.orElseThrow().done();
+      return stage.done();
     }
     return phase() == Phase.DERIVATION ? scored().size() : total() - retraining.openTasks().size();
   }
@@ -197,7 +176,7 @@ public final class FinalStages {
   public record Snapshot(
       Derivation.Snapshot derivation,
       Retraining.Snapshot retraining,
-      Optional<Finals.Snapshot> finals) {
+      Optional<FinalStage.Snapshot> finals) {
     public static final Snapshot NONE = withCandidates(List.of());
 
     /** The stages of a search that has only scored these candidates. */
@@ -210,7 +189,8 @@ public final class FinalStages {
   }
 
   public Snapshot snapshot() {
-    return new Snapshot(derivation.snapshot(), retraining.snapshot(), finals.map(Finals::snapshot));
+    return new Snapshot(
+        derivation.snapshot(), retraining.snapshot(), finals().map(FinalStage::snapshot));
   }
 
   public void restore(Snapshot stages) {
@@ -218,13 +198,12 @@ public final class FinalStages {
     retraining.restore(stages.retraining());
     // Finals keep the plan with which they began, but can be turned off until the winner is
     // trained.
-    finals =
-        stages
-            .finals()
-            .filter(
-                saved ->
-                    subject.finals().isPresent()
-                        || saved.open().stream().allMatch(task -> task.finalist().yardstick()))
-            .map(saved -> new Finals(subject.objectives(), pace, saved));
+    stages
+        .finals()
+        .filter(
+            saved ->
+                subject.finals().isPresent()
+                    || saved.open().stream().allMatch(task -> task.finalist().yardstick()))
+        .ifPresent(stage::restore);
   }
 }

@@ -1,0 +1,130 @@
+package org.actornas.controller.finals;
+
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.function.IntUnaryOperator;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.work.DataParallel;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.results.Effort;
+
+/** The time and the workers that a {@link FinalStage} has. Times are in seconds. */
+public final class StageBudget {
+  /** The last round takes at most this share of the budget. */
+  private static final double LAST_ROUND = 0.15;
+
+  /** The time to start the program and to write the result, which no phase counts. */
+  private static final double START_AND_END = 5;
+
+  /** A trial takes about as long as this many steps of training. */
+  private static final double STEPS_PER_TRIAL = 2;
+
+  private static final double SHORTEST_STEP = 1e-6;
+
+  private final SearchSettings settings;
+  private Effort effort = Effort.NONE;
+  private int workers = 1;
+  private long architectures;
+  private IntUnaryOperator workersPerModel = models -> 1;
+
+  public StageBudget(SearchSettings settings) {
+    this.settings = settings;
+  }
+
+  /** Takes the number of workers that each model gets, by the number of models. */
+  public void divideBy(IntUnaryOperator workersPerModel) {
+    this.workersPerModel = workersPerModel;
+  }
+
+  /**
+   * Notes the cost of the search so far, and the workers that are present.
+   *
+   * @param sampled the number of architectures that the search has sampled
+   */
+  public void review(Effort spent, int present, long sampled) {
+    architectures = sampled;
+    effort = spent;
+    workers = Math.max(1, present);
+  }
+
+  int workers() {
+    return workers;
+  }
+
+  /** The steps that each worker of a team takes for a minibatch, while so many models train. */
+  double stepsPerMinibatch(int models) {
+    return DataParallel.cost(workersPerModel.applyAsInt(models));
+  }
+
+  /**
+   * The steps of the busiest worker while some models train.
+   *
+   * @param minibatches what each of them lacks
+   * @param models the models among which the workers are divided, including those that are done
+   */
+  double steps(List<Long> minibatches, int models, int available) {
+    LongSummaryStatistics lengths =
+        minibatches.stream().mapToLong(Long::longValue).summaryStatistics();
+    double inTurns = Math.ceil((double) minibatches.size() / available) * lengths.getAverage();
+    return stepsPerMinibatch(models) * Math.max((double) lengths.getMax(), inTurns);
+  }
+
+  /**
+   * Guesses the time of a worker's step from the epochs.
+   *
+   * @param cost how many minibatches of shared training take as long as that step
+   */
+  double guessedPace(double cost) {
+    return Math.max(
+        SHORTEST_STEP,
+        settings.hasFixedWeights()
+            ? workers * spent(Phase.CONTROLLER) / Math.max(1, architectures) / STEPS_PER_TRIAL
+            : workers
+                * cost
+                * (spent(Phase.SHARED) + spent(Phase.OVERLAPPED))
+                / Math.max(1, effort.minibatches()));
+  }
+
+  /** The time of a step, if the latest round of a plan has ended after so many. */
+  double paceSince(FinalsPlan plan, double steps) {
+    return Math.max(SHORTEST_STEP, (spent() - plan.plannedAt()) / steps);
+  }
+
+  /** The time of a pass over the validation data. */
+  double validation() {
+    return spent(Phase.DERIVATION) / Math.max(1, settings.candidates().passes());
+  }
+
+  /** Whether the search has a budget of time. */
+  boolean hasTime() {
+    return time() > 0;
+  }
+
+  /** Whether candidates are retrained before the stage, which takes from its time. */
+  boolean hasRetraining() {
+    return settings.candidates().retrained() > 0;
+  }
+
+  /** The time for training, if the last tests of the trained models take so long. */
+  double left(double tests) {
+    return time() - spent() - Math.min(START_AND_END + tests, 0.2 * time());
+  }
+
+  /** Whether the training must end with the next round. */
+  boolean isLate(double left) {
+    return !hasTime() || left <= LAST_ROUND * time();
+  }
+
+  private double time() {
+    return settings.budget().time().toMillis() / 1e3;
+  }
+
+  double spent() {
+    return effort.time().toMillis() / 1e3;
+  }
+
+  private double spent(Phase phase) {
+    return effort.nanos().getOrDefault(phase, 0L) / 1e9;
+  }
+}

@@ -1,0 +1,77 @@
+package org.actornas.controller.finals;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.controller.task.Finalist;
+import org.actornas.controller.task.StartingPoint;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.runs.FinalsResult;
+import org.actornas.runs.plan.FinalsPlan;
+
+/**
+ * The end of a {@link FinalStage} that has a winner.
+ *
+ * @param winners the winner of each bracket, the best first. The yardstick may be the winner
+ * @param yardstick empty if there is none, or if it diverged each time
+ * @param plan the rounds as they took place
+ * @param all every model that took part
+ */
+public record TrainedModels(
+    List<Finalist> winners, Optional<Finalist> yardstick, FinalsPlan plan, List<Finalist> all) {
+  public Finalist winner() {
+    return winners.get(0);
+  }
+
+  /** The folder of a finalist's model within the run; empty if it is not trained to the end. */
+  public String folder(Finalist one) {
+    int place = winners.indexOf(one);
+    return place < 0 ? "" : place == 0 ? RunFile.BEST.toString() : RunFile.frontModel(place + 1);
+  }
+
+  private FinalsResult.Entrant entrant(Finalist one, Objective main, List<StartingPoint> starts) {
+    return new FinalsResult.Entrant(
+        one.trial().architecture().text(),
+        starts.stream()
+            .filter(start -> start.architecture().equals(one.trial().architecture()))
+            .map(StartingPoint::name)
+            .findFirst()
+            .orElse(""),
+        one.bracket(),
+        folder(one),
+        one.done(),
+        withMain(one, main),
+        one.leader().orElse(Double.NaN));
+  }
+
+  /** A reward is not among the numbers of its report. */
+  private static Map<String, Double> withMain(Finalist one, Objective main) {
+    Map<String, Double> numbers = one.trial().result().numbersByName();
+    numbers.putIfAbsent(main.name(), main.of(one.trial().result()));
+    return numbers;
+  }
+
+  public FinalsResult numbers(Objective main, List<StartingPoint> starts) {
+    Finalist winner = winner();
+    return new FinalsResult(
+        plan.contenders(0),
+        winner.done(),
+        winner.trial().result().numbersByName(),
+        yardstick.map(one -> withMain(one, main)).orElse(Map.of()),
+        all.stream()
+            .filter(one -> one.variant().isPresent() && (one.done() > 0 || one.restarts() > 0))
+            .map(
+                one ->
+                    new FinalsResult.Model(
+                        one.yardstick() ? "" : one.trial().architecture().text(),
+                        one.yardstick(),
+                        one.done(),
+                        one.trial().result().numbersByName()))
+            .toList(),
+        all.stream()
+            .filter(one -> one.variant().isEmpty() && !one.yardstick())
+            .map(one -> entrant(one, main, starts))
+            .toList());
+  }
+}

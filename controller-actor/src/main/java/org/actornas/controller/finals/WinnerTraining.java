@@ -1,0 +1,147 @@
+package org.actornas.controller.finals;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import org.actornas.controller.task.Finalist;
+import org.actornas.controller.task.Subject;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.Variant;
+import org.actornas.runs.plan.WinnerRules;
+
+/**
+ * Trains the winner of a search on from the shared weights, with all workers. It has no rival. A
+ * reserve waits in case it diverges, and a yardstick may train beside it.
+ *
+ * <p>With a budget of time, each round is one lease, so that the plan follows the workers that come
+ * and go. Times are in seconds.
+ */
+final class WinnerTraining extends FinalStage {
+  private static final int PERCENT_FOR_EPOCHS = 12;
+
+  /**
+   * A lease may have waited for a lost worker or for a model that began again. So the median pace
+   * of this many counts.
+   */
+  private static final int PACES = 3;
+
+  private static final int SHORTEST_LEASE = FinalsPlan.SHORTEST_ROUND;
+
+  private final WinnerRules rules;
+  private final StageBudget budget;
+  private final Queue<Double> latestPaces = new ArrayDeque<>();
+
+  WinnerTraining(Subject subject, WinnerRules rules, StageBudget budget) {
+    super(subject);
+    this.rules = rules;
+    this.budget = budget;
+  }
+
+  @Override
+  public int percentForEpochs() {
+    return PERCENT_FOR_EPOCHS;
+  }
+
+  @Override
+  public List<Architecture> requiredCandidates() {
+    return List.of(rules.standard());
+  }
+
+  @Override
+  Snapshot enter(List<Trial> scored, List<Trial> ranked) {
+    List<Finalist> models = new ArrayList<>();
+    for (Trial chosen : rules.choice().apply(ranked)) {
+      Variant variant = new Variant(models.size(), chosen.architecture().size(), rules.settings());
+      models.add(Finalist.entering(chosen, false, Optional.of(variant)));
+    }
+    if (plan.yardsticks() > 0) {
+      models.add(Finalist.entering(models.get(0).trial(), true, models.get(0).variant()));
+    }
+    return new Snapshot(
+        budget.hasTime() ? withNextLease(plan.unplanned(1)) : plan.among(1), models, List.of(), 0);
+  }
+
+  @Override
+  List<Finalist> field() {
+    return contenders().limit(1).toList();
+  }
+
+  @Override
+  List<Finalist> winners() {
+    return field();
+  }
+
+  /** Notes the pace of the lease. */
+  @Override
+  void endRound() {
+    long minibatches = plan.goal(round) - plan.goal(round - 1);
+    latestPaces.add(budget.paceSince(plan, steps(minibatches, budget.workers())));
+    if (latestPaces.size() > PACES) {
+      latestPaces.remove();
+    }
+  }
+
+  @Override
+  FinalsPlan extended() {
+    return withNextLease(plan);
+  }
+
+  /** If a resumed search has dropped its budget of time, the planned total stays. */
+  private FinalsPlan withNextLease(FinalsPlan before) {
+    long done = before.goal(before.rounds().size() - 1);
+    double pace =
+        latestPaces.isEmpty()
+            ? budget.guessedPace(rules.cost())
+            : latestPaces.stream().sorted().toList().get((latestPaces.size() - 1) / 2);
+    double left = budget.left(rules.closing() * pace);
+    long affordable =
+        budget.hasTime()
+            ? Math.round(left / pace / steps(1, budget.workers()))
+            : before.total() - done;
+    long rest = Math.max(SHORTEST_LEASE, Math.min(rules.longest() - done, affordable));
+    long length = nextLength(before.rounds().size(), done, rest, budget.isLate(left));
+    return before.plus(new FinalsPlan.Stretch(done + length, done + rest), budget.spent());
+  }
+
+  /**
+   * The first leases are short, because the speed of a process that has just started says little.
+   */
+  private long nextLength(int leases, long done, long rest, boolean isLate) {
+    boolean isLast = isLate || rest <= 2 * SHORTEST_LEASE;
+    if (isLast && !isLate && leases < PACES - 1) {
+      return rest / 4;
+    }
+    long wanted =
+        isLast
+            ? rest
+            : Math.max(SHORTEST_LEASE, done == 0 ? rest / 8 : Math.min(3 * done, rest / 2));
+    long length = Math.min(wanted, leaseLength());
+    return rest - length < SHORTEST_LEASE ? rest : length;
+  }
+
+  /** A team gets more minibatches, so that its leases last as long as one worker's. */
+  @Override
+  int leaseLength() {
+    return (int) (plan.lease() / budget.stepsPerMinibatch(models()));
+  }
+
+  @Override
+  double stepsLeft(int workers) {
+    return hasBegun()
+        ? budget.steps(
+            running().map(one -> plan.total() - one.done()).filter(rest -> rest > 0).toList(),
+            models(),
+            workers)
+        : steps(plan.total(), workers);
+  }
+
+  /** The steps of the busiest worker for some minibatches of the winner and of any yardstick. */
+  private double steps(long minibatches, int workers) {
+    return budget.steps(Collections.nCopies(models(), minibatches), models(), workers);
+  }
+}
