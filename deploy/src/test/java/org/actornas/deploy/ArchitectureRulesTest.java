@@ -22,21 +22,33 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.actornas.checkpoint.Disk;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.recurrent.recipe.RecipeName;
+import org.actornas.search.problem.ProblemKinds;
+import org.actornas.search.warmstart.WarmStart;
+import org.junit.jupiter.api.Test;
 
 /** The allowed dependencies between modules, and what the pure core must not use. */
 @AnalyzeClasses(
@@ -56,6 +68,7 @@ class ArchitectureRulesTest {
 
   private static final String AKKA = "akka..";
   private static final String API = "org.actornas.api";
+  private static final String ONE_STAGE = "org.actornas.recurrent.recipe.onestage";
   private static final DescribedPredicate<JavaClass> PUBLISHED =
       resideInAPackage(API).or(resideOutsideOfPackages("org.actornas..", AKKA, "com.typesafe.."));
 
@@ -255,6 +268,65 @@ class ArchitectureRulesTest {
           .haveRawReturnType(PUBLISHED)
           .andShould()
           .haveRawParameterTypes(allElements(PUBLISHED));
+
+  /**
+   * Other code asks the recipe, or the final stage. A warm start names the recipe in its advice.
+   */
+  @ArchTest
+  static final ArchRule only_the_configuration_knows_which_recipe_is_one_stage =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(ONE_STAGE, "org.actornas.search.config")
+          .and()
+          .doNotBelongToAnyOf(RecipeName.class, WarmStart.class)
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage(ONE_STAGE)
+          .orShould()
+          .accessField(RecipeName.class, "ONE_STAGE");
+
+  @ArchTest
+  static final ArchRule the_final_stage_is_chosen_once =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage(ONE_STAGE)
+          .and()
+          .haveNameNotMatching(".*\\.(FinalStage|WinnerTraining)")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(".*\\.(WinnerRules|WinnerTraining)");
+
+  /** A further question should become a method of the recipe, or of the final stage. */
+  @Test
+  void at_most_twelve_lines_ask_whether_a_search_has_one_stage() throws IOException {
+    Pattern question =
+        Pattern.compile(
+            "keepsWeights\\(\\)|trainsOn\\(\\)|continuation\\(\\)|shared\\.isPresent|instanceof (OneStage|WinnerRules)|RecipeName\\.ONE_STAGE"
+                + "|OneStageKeys\\.isName|(::|\\.)isInherited|standard\\(\\)\\.is(Present|Empty)");
+    List<String> lines = new ArrayList<>();
+    for (Path module : Disk.list(Path.of(".."))) {
+      if (Files.isDirectory(module.resolve("src/main/java"))) {
+        try (Stream<Path> files = Files.walk(module.resolve("src/main/java"))) {
+          for (Path file : files.filter(Files::isRegularFile).toList()) {
+            Files.readAllLines(file).stream()
+                .filter(question.asPredicate())
+                .forEach(line -> lines.add(file.getFileName() + ": " + line.strip()));
+          }
+        }
+      }
+    }
+
+    assertThat(lines).hasSizeBetween(1, 12);
+  }
+
+  /** The kind of search scratch does train each cell from scratch. */
+  @ArchTest
+  static final ArchRule no_training_is_named_after_its_first_weights =
+      noClasses()
+          .that()
+          .doNotBelongToAnyOf(ProblemKinds.class)
+          .should()
+          .haveSimpleNameContaining("Scratch");
 
   @ArchTest
   static final ArchRule packages_have_no_cycles =

@@ -13,6 +13,7 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.recipe.ModelNumbers;
 import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.recipe.Wording;
 import org.actornas.recurrent.training.BitsPerByte;
 import org.actornas.recurrent.training.model.LstmSize;
 import org.actornas.runs.CorpusFacts;
@@ -24,12 +25,8 @@ import org.actornas.text.corpus.Quality;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/**
- * Judges the best cell of a search by its text, and puts the result into words and JSON.
- *
- * @param scoresPart whether the final candidates read only a part of the validation split
- */
-record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, boolean scoresPart) {
+/** Judges the best cell of a search by its text, and puts the result into words and JSON. */
+record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, Wording wording) {
   static final String TOKENS = "tokens";
   private static final String FROM_SCRATCH = "from scratch";
 
@@ -58,12 +55,12 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, boolean
         recipe,
         summary.best(),
         text,
-        recipe.keepsWeights() && summary.result().problem().finals(text).isPresent());
+        recipe.wording(summary.result().problem().finals(text).isPresent()));
   }
 
-  static String measuredOn(Trial trial, boolean scoresPart) {
-    if (scoresPart && trial.stage() == Phase.DERIVATION) {
-      return "a part of the validation split";
+  static String measuredOn(Trial trial, Wording wording) {
+    if (trial.stage() == Phase.DERIVATION) {
+      return wording.samples().scoredOn();
     }
     return isOnMinibatch(trial) ? "one minibatch" : "the whole validation split";
   }
@@ -104,7 +101,7 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, boolean
         .formatted(
             notation(cell),
             PERPLEXITY.text(perplexity()),
-            measuredOn(cell, scoresPart),
+            measuredOn(cell, wording),
             doubt().map(doubt -> "; " + doubt).orElse(""));
   }
 
@@ -121,12 +118,10 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, boolean
     boolean isEarly = best.filter(CellResult::isOnMinibatch).isPresent();
     List<ValueTable.Row> rows = new ArrayList<>();
     Optional<LstmComparison> finals =
-        summary.result().finals().map(recipe.contest()::models).map(LstmComparison::new);
+        summary.result().finals().map(recipe::models).map(LstmComparison::new);
     if (finals.isPresent()) {
       String winner =
-          withBits(
-              recipe.keepsWeights() ? "trained on" : FROM_SCRATCH,
-              finals.get().cell(ModelNumbers.VALID_BITS));
+          withBits(wording.training().label(), finals.get().cell(ModelNumbers.VALID_BITS));
       rows.add(
           finals
               .get()
@@ -151,11 +146,9 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, boolean
             text.rawText().isEmpty() ? "word frequencies only" : "subword frequencies",
             text.unigramPerplexity(),
             isEarly ? "on the whole split" : ""));
-    if (scoresPart) {
-      return new ValueTable(
-          "Validation perplexity",
-          rows,
-          List.of("The samples were compared on a part of the split."));
+    Optional<String> note = wording.samples().summaryNote();
+    if (note.isPresent()) {
+      return new ValueTable("Validation perplexity", rows, List.of(note.get()));
     }
     boolean isEstimated =
         summary.result().problem().schedule().candidates().areEstimated()

@@ -2,19 +2,11 @@ package org.actornas.recurrent;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.UnknownWords;
-import org.actornas.recurrent.cell.WeightsShape;
-import org.actornas.recurrent.form.Cells;
-import org.actornas.recurrent.form.NodeForm;
-import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.training.TrainingSettings;
-import org.actornas.recurrent.training.model.CellShape;
-import org.actornas.recurrent.training.model.Sizing;
+import org.actornas.recurrent.training.TrainingChecks;
 import org.actornas.runs.SearchFailedException;
-import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.text.corpus.Corpus;
 import org.actornas.text.corpus.CorpusException;
 import org.actornas.text.corpus.CorpusFolder;
@@ -45,6 +37,14 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
   /** The largest size of the vocabulary; 0 for all words. */
   public int maxVocabulary() {
     return reading.maxVocabulary();
+  }
+
+  ConfiguredCorpus withAllWords() {
+    return new ConfiguredCorpus(
+        path,
+        new Reading(
+            0, reading.tokens(), reading.textField(), reading.documents(), reading.listing()),
+        maxScored);
   }
 
   /**
@@ -79,7 +79,7 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
       }
       return maxScored == 0 ? whole : whole.scoringAtMost(maxScored);
     } catch (CorpusException e) {
-      throw unusable(e);
+      throw TrainingChecks.unusable(e);
     }
   }
 
@@ -88,7 +88,7 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
     try {
       return isGlosses() ? GlossCorpus.raw() : RawText.read(Path.of(path), reading);
     } catch (CorpusException e) {
-      throw unusable(e);
+      throw TrainingChecks.unusable(e);
     }
   }
 
@@ -99,7 +99,7 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
           ? RawText.files(Path.of(path), reading)
           : CorpusFolder.files(Path.of(path));
     } catch (CorpusException e) {
-      throw unusable(e);
+      throw TrainingChecks.unusable(e);
     }
   }
 
@@ -117,67 +117,6 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
     } else {
       CorpusFolder.requireFiles(Path.of(path));
     }
-  }
-
-  /**
-   * Checks that a corpus is usable for training from scratch.
-   *
-   * @throws SearchFailedException if the model's weights would be too large with this vocabulary,
-   *     or if a split is too short
-   */
-  public static void requireForTraining(TrainingSettings training, Cells cells, Corpus corpus)
-      throws SearchFailedException {
-    requireModel(
-        training, RecurrentCell.of(new int[2 * cells.nodes() - 1]), cells.nodeForm(), corpus);
-    try {
-      training.requireText(corpus);
-    } catch (CorpusException e) {
-      throw unusable(e.with(corpus.doubt()));
-    }
-  }
-
-  /** Checks that a model of these settings can be built within its bound. */
-  static void requireModel(
-      TrainingSettings training, RecurrentCell model, NodeForm nodeForm, Corpus corpus)
-      throws SearchFailedException {
-    Sizing sizing = training.sizing();
-    int words = corpus.vocabulary().size();
-    requireSizes(
-        "nas.from-scratch",
-        sizing.embeddingFor(words),
-        sizing.givenHidden().orElse(1),
-        nodeForm,
-        corpus);
-    CellShape least = training.shape(model, nodeForm, corpus);
-    if (!sizing.allows(least)) {
-      throw new SearchFailedException(
-          Reason.CONFIGURATION,
-          String.format(
-              Locale.ROOT,
-              "nas.from-scratch.parameters is %,d, but the smallest model for the %,d %s of %s has %,d. Raise --parameters, or lower corpus.vocabulary.max-size or a size that you have set",
-              sizing.bound().orElseThrow(),
-              words,
-              corpus.lexicon().units(),
-              corpus.name(),
-              least.parameters()));
-    }
-  }
-
-  static void requireSizes(
-      String group, int embedding, int hidden, NodeForm nodeForm, Corpus corpus)
-      throws SearchFailedException {
-    Optional<String> problem =
-        WeightsShape.tooLarge(corpus.vocabulary().size(), embedding, hidden, nodeForm);
-    if (problem.isPresent()) {
-      throw new SearchFailedException(
-          Reason.CONFIGURATION,
-          "%s.hidden-size or %s.embedding-size is too large for the %d words of %s: %s"
-              .formatted(group, group, corpus.vocabulary().size(), corpus.name(), problem.get()));
-    }
-  }
-
-  static SearchFailedException unusable(CorpusException e) {
-    return new SearchFailedException(Reason.CORPUS, String.valueOf(e.getMessage()), e);
   }
 
   /** Logs the sizes of a corpus, and warnings if it seems misread or has many unknown words. */

@@ -4,7 +4,6 @@ import java.util.Optional;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.TextFiles;
 import org.actornas.text.corpus.Corpus;
-import org.actornas.text.corpus.Split;
 import org.actornas.worker.engine.Workload;
 
 /** The work of a search whose cells learn from a corpus. */
@@ -14,21 +13,7 @@ public abstract class CorpusWorkload implements Workload {
 
   protected CorpusWorkload(Corpus text) {
     this.text = text;
-    this.facts = factsOf(text);
-  }
-
-  public static CorpusFacts factsOf(Corpus text) {
-    return new CorpusFacts(
-        text.name(),
-        text.hash(),
-        text.tokens(Split.TRAIN).length,
-        text.tokens(Split.VALID).length,
-        text.tokens(Split.TEST).length,
-        text.vocabulary().size(),
-        text.unigramPerplexity(Split.VALID),
-        text.unknownWords(),
-        text.note().filter(any -> text.lexicon().reading().isRaw()).orElse(""),
-        Optional.of(text.repetition().share()));
+    this.facts = text.facts();
   }
 
   public Corpus text() {

@@ -20,6 +20,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.recipe.Wording;
 import org.actornas.recurrent.report.LanguageModelReport;
 import org.actornas.recurrent.report.TrainedBest;
 import org.actornas.recurrent.training.TrainingLength;
@@ -42,39 +43,36 @@ import org.slf4j.Logger;
 
 /** Shows cells that share the weights of a language model, and so have a perplexity and a text. */
 final class LanguageModelPresentation extends CellPresentation {
-  private final LanguageModelSettings model;
+
   private final Recipe recipe;
   private final boolean hasFinals;
+  private final Wording wording;
 
-  LanguageModelPresentation(LanguageModelSettings model, Recipe recipe, boolean hasFinals) {
-    super(model.cells(), Optional.empty());
-    this.model = model;
+  LanguageModelPresentation(Recipe recipe, boolean hasFinals) {
+    super(recipe.cells(), Optional.empty());
+    this.wording = recipe.wording(hasFinals);
     this.recipe = recipe;
     this.hasFinals = hasFinals;
   }
 
-  /** A search without finals, as in a study, retrains its cells from scratch in any recipe. */
-  private boolean trainsOn() {
-    return recipe.keepsWeights() && hasFinals;
-  }
-
   private LstmComparison comparison(FinalsResult finals) {
-    return new LstmComparison(recipe.contest().models(finals));
+    return new LstmComparison(recipe.models(finals));
   }
 
   private Optional<FinalsTable> models(FinalsResult finals) {
-    return recipe.contest().models(finals).table();
+    return recipe.models(finals).table();
   }
 
   @Override
   public ReportAdditions report(Run run) throws IOException {
     Optional<FinalsResult> finals = FinalsResult.read(run.folder());
     return new LanguageModelReport(
-        model.cells(),
+        recipe.cells(),
         RunFacts.read(run.folder())
             .corpus()
             .orElseThrow(() -> new IOException("run.json has no corpus")),
         run.plan().problem().schedule().candidates().areEstimated(),
+        recipe.wording(finals.isPresent()),
         TrainedResult.read(run.folder()),
         finals.map(
             result ->
@@ -105,16 +103,11 @@ final class LanguageModelPresentation extends CellPresentation {
             });
     facts.put("recipe", recipe.name().label());
     facts.put("seed", Long.toString(run.plan().seed()));
-    String whose = recipe.choosesSizes() ? " of the shared model" : "";
-    run.corpus()
-        .filter(any -> recipe.keepsWeights())
-        .ifPresentOrElse(
-            text ->
-                facts.put(
-                    "hidden size",
-                    Integer.toString(recipe.sharedShape(text.vocabulary()).sizes().hidden())),
-            () -> facts.put("hidden size" + whose, Integer.toString(model.hidden())));
-    facts.put("cell nodes" + whose, Integer.toString(model.cells().nodes()));
+    facts.putAll(
+        recipe.sizeFacts(
+            run.corpus()
+                .map(text -> recipe.sharedModel(text.vocabulary()).shape().hidden())
+                .orElseGet(recipe.sharedSizes().sizing()::roughHidden)));
     return facts;
   }
 
@@ -124,12 +117,9 @@ final class LanguageModelPresentation extends CellPresentation {
     words.put("best", "best ppl on the whole split");
     words.put("in_controller", " on one minibatch");
     words.put("in_finals", " in the finals");
-    String scored =
-        trainsOn() ? " on a part of the validation split" : " on the whole validation split";
+    String scored = " on " + wording.samples().scoredOn();
     words.put("in_derivation", scored);
-    if (trainsOn()) {
-      words.put("trained", "trained on");
-    }
+    words.put("trained", wording.training().pageLabel());
     words.put(
         "list_note",
         "mean ppl: mean perplexity of the last epoch's cells, each on one minibatch. best ppl: the"
@@ -147,14 +137,12 @@ final class LanguageModelPresentation extends CellPresentation {
         "Cells of the stage controller were evaluated on one minibatch each, candidates of the stage"
             + " derivation"
             + scored
-            + ", and those of the stages retraining and finals after"
-            + (trainsOn() ? " their own training" : " training from scratch")
+            + ", and those of the stages retraining and finals after "
+            + wording.training().ofFinalists()
             + ". Perplexities are comparable only within a stage and an epoch,"
             + " so the finalists and the final candidates rank first, and then the cells of each epoch, the latest"
             + " first."
-            + (recipe.contest().choices().isEmpty()
-                ? ""
-                : " A finalist may have only the first nodes of its candidate. Until its training ends, it is scored on a part of the validation split."));
+            + wording.training().finalistsNote());
     return words;
   }
 
@@ -178,17 +166,17 @@ final class LanguageModelPresentation extends CellPresentation {
 
   @Override
   public Optional<Function<Architecture, String>> notation() {
-    return Optional.of(architecture -> model.cell(architecture).toString());
+    return Optional.of(architecture -> recipe.cells().cell(architecture).toString());
   }
 
   @Override
   public String training() {
-    return trainsOn() ? "training on from the shared weights" : super.training();
+    return "training " + wording.training().origin();
   }
 
   @Override
   public Optional<String> measuredOn(Trial trial) {
-    return Optional.of(CellResult.measuredOn(trial, trainsOn()));
+    return Optional.of(CellResult.measuredOn(trial, wording));
   }
 
   @Override
@@ -206,7 +194,7 @@ final class LanguageModelPresentation extends CellPresentation {
         .or(() -> missingWinner(run))
         .ifPresent(notes::add);
     run.corpus()
-        .flatMap(text -> new CellResult(recipe, run.best(), text, trainsOn()).note())
+        .flatMap(text -> new CellResult(recipe, run.best(), text, wording).note())
         .ifPresent(notes::add);
     run.corpus()
         .flatMap(CorpusFacts::repetition)
@@ -315,7 +303,7 @@ final class LanguageModelPresentation extends CellPresentation {
 
   @Override
   public Map<String, Long> amounts(Effort effort) {
-    long trained = effort.minibatches() * model.batch() * model.bpttSteps();
+    long trained = effort.minibatches() * recipe.sharedSizes().tokens();
     return Map.of(CellResult.TOKENS, trained + effort.evaluatedTokens());
   }
 

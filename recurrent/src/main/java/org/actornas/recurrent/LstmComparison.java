@@ -100,8 +100,7 @@ record LstmComparison(FinalsModels models) {
           bits());
     }
     String test = Objective.PERPLEXITY.text(cell(ModelNumbers.TEST));
-    if (models.keepsWeights()
-        && finals().models().stream().noneMatch(FinalsResult.Model::yardstick)) {
+    if (!models.expectsYardstick()) {
       return String.format(
           Locale.ROOT,
           "The found model has %,.0f parameters and a test perplexity of %s.%s",
@@ -121,9 +120,7 @@ record LstmComparison(FinalsModels models) {
             ? "better than"
             : gain() > 0 ? "not clearly better than" : "not better than",
         rival(),
-        models.keepsWeights()
-            ? "about as much processor time"
-            : String.format(Locale.ROOT, "the same %,d minibatches", finals().minibatches()),
+        models.effort(),
         slowed(),
         test,
         Objective.PERPLEXITY.text(lstm(ModelNumbers.TEST)),

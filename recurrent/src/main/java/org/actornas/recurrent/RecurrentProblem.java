@@ -4,30 +4,22 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.Supernet;
-import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.engine.EngineSettings;
 import org.actornas.recurrent.engine.WorkerEngine;
 import org.actornas.recurrent.form.Cells;
-import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.model.InitialWeights;
-import org.actornas.recurrent.model.ModelSettings;
-import org.actornas.recurrent.model.RecurrentSupernet;
-import org.actornas.recurrent.model.SharedModel;
 import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.recipe.WorkerWeights;
 import org.actornas.recurrent.speed.TimeCost;
 import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.speed.TokenTimes;
 import org.actornas.recurrent.speed.TokenTimesFile;
+import org.actornas.recurrent.training.TrainingChecks;
 import org.actornas.recurrent.training.TrainingSettings;
-import org.actornas.recurrent.training.lease.TrainableModel;
+import org.actornas.recurrent.training.lease.LeaseRunner;
 import org.actornas.recurrent.training.lease.Trainings;
-import org.actornas.recurrent.training.model.CellShape;
-import org.actornas.recurrent.training.model.OneStageModel;
-import org.actornas.recurrent.training.model.OneStageSupernet;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.SearchFailedException;
@@ -48,14 +40,11 @@ import org.actornas.worker.engine.Workload;
 /** Finds the cell with the lowest perplexity in a language model whose weights all cells share. */
 public record RecurrentProblem(
     ConfiguredCorpus corpus,
-    LanguageModelSettings model,
-    Regularization regularization,
     SearchSettings schedule,
     Validation validation,
     Recipe recipe,
     Trainings trainings)
     implements Problem {
-  private static final int FEWEST_SCORED = 8;
 
   /**
    * How cells are evaluated.
@@ -66,18 +55,19 @@ public record RecurrentProblem(
    */
   public record Validation(int batch, int splitStreams, boolean gradients, TimeGoal time) {}
 
-  public RecurrentProblem {
-    model = model.under(recipe);
+  /** Whether the configuration asks for a final stage. */
+  boolean hasFinals() {
+    return trainings.finals().budget() > 0;
   }
 
   @Override
   public SearchSpace space() {
-    return model.cells().space();
+    return recipe.cells().space();
   }
 
   @Override
   public Optional<Architecture> prior() {
-    Cells cells = model.cells();
+    Cells cells = recipe.cells();
     return cells
         .layout()
         .standard()
@@ -91,7 +81,7 @@ public record RecurrentProblem(
 
   @Override
   public boolean revisitsArchitectures() {
-    return recipe.keepsWeights();
+    return recipe.revisitsArchitectures();
   }
 
   @Override
@@ -101,7 +91,7 @@ public record RecurrentProblem(
 
   @Override
   public String json(Architecture architecture) {
-    return model.cells().json(architecture);
+    return recipe.cells().json(architecture);
   }
 
   @Override
@@ -123,77 +113,34 @@ public record RecurrentProblem(
    *     or if a split is too short
    */
   public void requireFit(Corpus text) throws SearchFailedException {
-    ConfiguredCorpus.requireSizes(
-        "nas.model", model.embedding(), model.hidden(), model.cells().nodeForm(), text);
-    int steps = model.bpttSteps();
+    TrainingSettings.Sizes shared = recipe.sharedSizes();
+    TrainingChecks.requireSizes(
+        "nas." + recipe.sharedKeys(), shared.sizing(), recipe.cells().nodeForm(), text);
     try {
       text.requireStreams(
-          Split.TRAIN,
-          recipe.keepsWeights() ? "from-scratch.batch-size" : "model.batch-size",
-          model.batch(),
-          steps);
-      text.requireStreams(Split.VALID, "evaluation.batch-size", validation.batch(), steps);
+          Split.TRAIN, recipe.sharedKeys() + ".batch-size", shared.batch(), shared.steps());
+      text.requireStreams(Split.VALID, "evaluation.batch-size", validation.batch(), shared.steps());
       text.requireStreams(Split.VALID, "evaluation.split-streams", validation.splitStreams(), 1);
     } catch (CorpusException e) {
-      throw ConfiguredCorpus.unusable(e.with(text.doubt()));
+      throw TrainingChecks.unusable(e.with(text.doubt()));
     }
-    if (recipe.keepsWeights()) {
-      ConfiguredCorpus.requireModel(
-          recipe.training(), model.cells().largest(), model.cells().nodeForm(), text);
-    } else if (schedule.candidates().retrained() > 0) {
-      ConfiguredCorpus.requireForTraining(recipe.training(), model.cells(), text);
-    } else if (trainings.finals().budget() > 0) {
-      RecurrentCell least = RecurrentCell.of(new int[2 * recipe.contest().fewestNodes() - 1]);
-      ConfiguredCorpus.requireModel(recipe.training(), least, model.cells().nodeForm(), text);
-    }
-  }
-
-  /** The settings of the shared model for a corpus. */
-  public ModelSettings sharedModel(Corpus text) {
-    if (recipe.keepsWeights()) {
-      return new ModelSettings(
-          recipe.sharedShape(text.vocabulary().size()).sizes(),
-          model.batch(),
-          model.bpttSteps(),
-          recipe.training().regularization());
-    }
-    return new ModelSettings(
-        model.shape(text.vocabulary().size()),
-        model.batch(),
-        model.bpttSteps(),
-        regularization,
-        model.extras().optimizer());
+    recipe.requireModels(text, schedule.candidates().retrained() > 0, hasFinals());
   }
 
   /** Returns the work on a corpus that fits. */
   public CorpusWorkload on(Corpus text) {
-    CounterRandom random = new CounterRandom(recipe.training().seed());
+    int vocabulary = text.vocabulary().size();
     EngineSettings settings =
         new EngineSettings(
-            sharedModel(text),
-            model.cells(),
+            recipe.sharedModel(vocabulary),
+            recipe.cells(),
             validation.batch(),
             new EngineSettings.Scoring(validation.splitStreams(), scoredMinibatches()),
             validation.gradients(),
             new EngineSettings.Reward(
-                schedule.controller().rewardScale(),
-                recipe.contest().cost(text.vocabulary().size())),
-            model.sharesDepth());
-    TrainingSettings training = recipe.training();
-    Supernet supernet =
-        recipe.keepsWeights()
-            ? new OneStageSupernet(
-                recipe.sharedShape(text.vocabulary().size()),
-                settings.model(),
-                training.method(),
-                training.descent().learningRate(),
-                text,
-                random)
-            : new RecurrentSupernet(
-                settings.model(),
-                model.cells().layout(),
-                new InitialWeights(random, model.initialRange()),
-                text.streams(Split.TRAIN, model.batch()).length());
+                schedule.controller().rewardScale(), recipe.charge(vocabulary)),
+            recipe.sharesDepth());
+    Supernet supernet = recipe.supernet(text);
     return new CorpusWorkload(text) {
       @Override
       public Engine engine(Seat seat) {
@@ -202,18 +149,13 @@ public record RecurrentProblem(
           var unused =
               text.index(); // before the first lease, whose time counts as the worker's speed
         }
-        Optional<OneStageModel> kept =
-            supernet instanceof OneStageSupernet net
-                ? Optional.of(new OneStageModel(net, seat.session()))
-                : Optional.empty();
+        WorkerWeights weights = recipe.open(text, seat.session());
         return new WorkerEngine(
             settings,
             text,
-            kept.isPresent()
-                ? kept.get()
-                : new SharedModel(settings.model(), seat.session(), random),
+            weights.network(),
             seat.progress(),
-            new TrainableModel.Bench(recipe, trainings, text, seat, kept, System::nanoTime),
+            new LeaseRunner(recipe, trainings, text, seat, weights, System::nanoTime),
             time);
       }
 
@@ -229,19 +171,9 @@ public record RecurrentProblem(
     };
   }
 
-  /**
-   * A winner that trains on is chosen on half the tokens of an epoch, because the whole split may
-   * take longer than the search.
-   */
   private int scoredMinibatches() {
-    return recipe.keepsWeights() && trainings.finals().budget() > 0
-        ? (int)
-            Math.max(
-                FEWEST_SCORED,
-                (long) schedule.shared().minibatches()
-                    * model.batch()
-                    / 2
-                    / validation.splitStreams())
+    return hasFinals()
+        ? recipe.scoredMinibatches(schedule.shared().minibatches(), validation.splitStreams())
         : Integer.MAX_VALUE;
   }
 
@@ -253,7 +185,7 @@ public record RecurrentProblem(
     TokenTimes times =
         TokenTimesFile.load(
             runs,
-            model.cells(),
+            recipe.cells(),
             recipe.training(),
             text,
             seat.session(),
@@ -263,17 +195,18 @@ public record RecurrentProblem(
 
   @Override
   public TaskSizes sizes(CorpusFacts text) {
+    TrainingSettings.Sizes shared = recipe.sharedSizes();
     return new TaskSizes(
-        (double) model.bpttSteps() * model.batch(),
-        (double) model.bpttSteps() * validation.batch(),
+        (double) shared.tokens(),
+        (double) shared.steps() * validation.batch(),
         Math.min(
             text.validTokens(),
-            (double) scoredMinibatches() * validation.splitStreams() * model.bpttSteps()),
+            (double) scoredMinibatches() * validation.splitStreams() * shared.steps()),
         (double) trainings.retrainingEpochs() * text.trainTokens(),
         recipe.training().sizes().tokens() * finalStage(text).cost());
   }
 
-  /** A text that is too short for the settings of a training from scratch has no finals. */
+  /** A text that is too short for the settings of a training has no finals. */
   @Override
   public Optional<FinalsPlan> finals(CorpusFacts text) {
     TrainingSettings settings = recipe.training();
@@ -286,9 +219,8 @@ public record RecurrentProblem(
     double searched =
         (double) schedule.epochs()
             * schedule.shared().minibatches()
-            * model.batch()
-            * model.bpttSteps();
-    return recipe.contest().plan(trainings.finals(), searched / sizes.tokens(), longest(text));
+            * recipe.sharedSizes().tokens();
+    return recipe.plan(trainings.finals(), searched / sizes.tokens(), longest(text));
   }
 
   /** The minibatches of all passes that a training may make over a text. */
@@ -300,22 +232,16 @@ public record RecurrentProblem(
 
   @Override
   public FinalStageRules finalStage(CorpusFacts text) {
-    if (trainings.finals().budget() == 0) {
-      return Variants.NONE;
-    }
-    RecurrentCell any = RecurrentCell.of(new int[2 * model.cells().nodes() - 1]);
-    double weights = (double) new CellShape(any, model.shape(text.vocabulary())).parameters();
-    return recipe
-        .contest()
-        .variants(
-            text.vocabulary(),
-            weights * model.batch() * model.bpttSteps(),
-            2.0 * text.validTokens() + text.testTokens(),
-            longest(text));
+    // the last tests read the validation split twice, and at twice the speed of training
+    double closing =
+        (2.0 * text.validTokens() + text.testTokens()) / 2 / recipe.training().sizes().tokens();
+    return hasFinals()
+        ? recipe.finalStage(text.vocabulary(), closing, longest(text))
+        : Variants.NONE;
   }
 
   @Override
   public Presentation presentation() {
-    return new LanguageModelPresentation(model, recipe, trainings.finals().budget() > 0);
+    return new LanguageModelPresentation(recipe, hasFinals());
   }
 }

@@ -4,17 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.recipe.FinalsModels;
-import org.actornas.recurrent.recipe.Recipe;
-import org.actornas.recurrent.recipe.StepCost;
 import org.actornas.recurrent.training.Choice;
 import org.actornas.recurrent.training.SmallTraining;
-import org.actornas.recurrent.training.model.LstmSize;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.FinalsResult.Model;
 import org.junit.jupiter.api.Test;
@@ -59,15 +55,10 @@ class FinalsModelsTest {
 
   /** Shows some finals as those of cells without parts. */
   static FinalsModels models(FinalsResult finals) {
-    return Recipe.of(
-            Optional.empty(),
+    return SmallRecipes.retraining(
             new Cells(4, NodeForm.HIGHWAY, CellOutput.LEAVES),
             SmallTraining.bounded(),
-            LstmSize.SAME_PARAMETERS,
-            List.of(Choice.values()),
-            0,
-            StepCost.CPU)
-        .contest()
+            List.of(Choice.values()))
         .models(finals);
   }
 

@@ -63,7 +63,7 @@ public final class OneStageProcess {
     JsonNode random = search(text, seed, runs, "random");
     SearchConfig config = settings(runs, seed);
     Corpus corpus = config.corpus().load();
-    Cells cells = config.model().cells();
+    Cells cells = config.recipe().cells();
     SplittableRandom draws = new SplittableRandom(seed);
     List<RecurrentCell> samples =
         Stream.generate(

@@ -113,8 +113,8 @@ final class GroundTruth {
     try (Trainer trainer =
         new Trainer(
             config.training(),
-            config.model().cell(cell),
-            config.model().cells().nodeForm(),
+            config.recipe().cells().cell(cell),
+            config.recipe().cells().nodeForm(),
             corpus,
             SessionSettings.singleThreaded(),
             System::nanoTime)) {

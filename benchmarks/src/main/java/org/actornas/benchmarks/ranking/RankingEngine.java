@@ -79,7 +79,7 @@ final class RankingEngine implements Engine {
 
   /** The keys of a cell's own matrices in {@link #edges}. */
   private Map<BlockName, String> keys(Architecture architecture) {
-    RecurrentCell cell = parts.config().model().cell(architecture);
+    RecurrentCell cell = parts.config().recipe().cells().cell(architecture);
     Map<BlockName, String> keys = new HashMap<>();
     for (int node = 1; perActivation && node < cell.nodes(); node++) {
       BlockName edge = CellBlocks.edge(cell.parent(node), node);

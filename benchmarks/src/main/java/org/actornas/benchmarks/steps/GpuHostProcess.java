@@ -53,7 +53,7 @@ final class GpuHostProcess {
     CellShape shape =
         new CellShape(
             RecurrentCell.of(cells(parts, 1).get(0).decisions()),
-            config.model().shape(config.corpus().maxVocabulary()));
+            config.recipe().sharedModel(config.corpus().maxVocabulary()).shape());
     int[] words = new int[batch * scratch.sizes().steps()];
     Minibatch text = new Minibatch(scratch.sizes().steps(), batch, words, words);
     float[] state = new float[batch * shape.sizes().hidden()];

@@ -10,7 +10,7 @@ import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
-import org.actornas.recurrent.recipe.StepCost;
+import org.actornas.recurrent.speed.CostModel;
 import org.actornas.recurrent.training.Trainer;
 import org.actornas.recurrent.training.TrainingListener;
 import org.actornas.recurrent.training.TrainingSettings;
@@ -37,7 +37,7 @@ final class GpuOneStageProcess {
     SearchConfig large = config(arguments[0], 256);
     var unused = Gpus.open(large.session(GPU), large.gpuMath());
     Corpus corpus = large.corpus().load();
-    RecurrentCell usual = large.model().cells().layout().standard().orElseThrow();
+    RecurrentCell usual = large.recipe().cells().layout().standard().orElseThrow();
     RecurrentCell plain = RecurrentCell.lstm(Parts.NONE);
     List<Result> results = new ArrayList<>(List.of(measure(small, usual, corpus)));
     for (RecurrentCell model :
@@ -96,7 +96,7 @@ final class GpuOneStageProcess {
               "%s, %d streams".formatted(model, settings.sizes().batch()))
           .with("parameters", (double) trainer.shape().parameters())
           .with("launches", launches)
-          .with("estimated launches", StepCost.launches(trainer.shape(), settings.sizes().steps()))
+          .with("estimated launches", CostModel.launches(trainer.shape(), settings.sizes().steps()))
           .with("tokens/s", Arrays.stream(times.seconds()[0]).map(time -> tokens / time).toArray());
     }
   }

@@ -29,6 +29,7 @@ import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.SharedModel;
+import org.actornas.recurrent.recipe.retrain.RetrainingRecipe;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.tensorflow.Device;
@@ -136,14 +137,15 @@ public final class StepProcess implements AutoCloseable {
    */
   private StepProcess(Size size, int threads, Precision precision) {
     SearchConfig config = size.config(threads, precision);
-    WeightsShape shape = config.model().shape(size.vocabulary());
+    RetrainingRecipe recipe = (RetrainingRecipe) config.recipe();
+    WeightsShape shape = recipe.model().shape(size.vocabulary());
     CounterRandom random = new CounterRandom(config.run().seed());
     this.size = size;
     this.session = config.session(Device.CPU);
     this.product = new MatrixProduct(new SessionSettings(Device.CPU, cores(), 1));
     this.model =
         new SharedModel(
-            new ModelSettings(shape, size.batch(), size.steps(), config.regularization()),
+            new ModelSettings(shape, size.batch(), size.steps(), recipe.regularization()),
             session,
             random);
     this.architectures =
@@ -157,7 +159,7 @@ public final class StepProcess implements AutoCloseable {
             session);
     this.minibatch = size.randomText();
     this.carry = new float[size.batch() * size.hidden()];
-    new InitialWeights(random, config.model().initialRange())
+    new InitialWeights(random, recipe.model().initialRange())
         .of(shape)
         .forEach(block -> model.write(block.name(), block.values()));
   }

@@ -13,11 +13,12 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.protocol.work.DataParallel;
 import org.actornas.recurrent.ConfiguredCorpus;
-import org.actornas.recurrent.TextRules;
 import org.actornas.recurrent.cell.Dropouts;
 import org.actornas.recurrent.export.BaseModel;
+import org.actornas.recurrent.fit.OpenKeys;
+import org.actornas.recurrent.fit.TextRules;
 import org.actornas.recurrent.form.ArchitectureJson;
-import org.actornas.recurrent.recipe.StepCost;
+import org.actornas.recurrent.speed.CostModel;
 import org.actornas.recurrent.training.TrainingCheckpoints;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.recurrent.training.model.SgdMethod;
@@ -37,7 +38,7 @@ import org.actornas.text.corpus.Split;
  * @param seen its files that the first text has had too
  */
 record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus, TextFiles seen) {
-  private static final String TRAINING = "nas.from-scratch.";
+  private static final String TRAINING = OpenKeys.TRAINING;
 
   /** The factor on the learning rate. At its first rate, a model overfits a short text at once. */
   private static final float SLOWER = 0.3f;
@@ -128,7 +129,7 @@ record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus, TextFile
 
   /** A short text cannot fill the large minibatch that a search has chosen for GPUs. */
   private static ResolvedConfig withMinibatch(ResolvedConfig config, Corpus corpus) {
-    if (config.settings().recipe().stepCost() != StepCost.GPU
+    if (config.settings().recipe().device() != CostModel.GPU
         || isGiven(config, TRAINING + "batch-size")) {
       return config;
     }

@@ -9,9 +9,9 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.InvalidArchitectureException;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.recurrent.LanguageModelSettings;
 import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.form.ArchitectureText;
+import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.search.config.SearchConfig;
@@ -29,9 +29,9 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
 
   /**
    * Returns the cell with its node form. If the input specifies neither the node form nor the
-   * cell's output, both come from {@code model}.
+   * cell's output, both come from {@code cells}.
    */
-  ArchitectureJson or(LanguageModelSettings model) {
+  ArchitectureJson or(Cells cells) {
     return nodeForm
         .map(form -> new ArchitectureJson(architecture, form))
         .orElseGet(
@@ -40,10 +40,8 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
                     architecture.parts().lstm()
                         ? architecture
                         : new RecurrentCell(
-                            architecture.architecture(),
-                            model.cells().output(),
-                            architecture.parts()),
-                    model.cells().nodeForm()));
+                            architecture.architecture(), cells.output(), architecture.parts()),
+                    cells.nodeForm()));
   }
 
   /**
@@ -140,7 +138,7 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
       return false;
     }
     SearchConfig settings = GivenRun.settings(run);
-    return !settings.space().equals(settings.model().cells().space());
+    return !settings.space().equals(settings.recipe().cells().space());
   }
 
   private static GivenArchitecture file(Path file, ExitCode wrong) throws CommandException {

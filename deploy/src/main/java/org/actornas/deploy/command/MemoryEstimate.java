@@ -1,7 +1,6 @@
 package org.actornas.deploy.command;
 
-import org.actornas.protocol.weights.BlockSize;
-import org.actornas.recurrent.LanguageModelSettings;
+import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.text.corpus.Corpus;
 
@@ -36,29 +35,26 @@ final class MemoryEstimate {
    * @param tokens the number of tokens in all splits
    */
   static long bytes(SearchConfig settings, int words, long tokens) {
-    LanguageModelSettings model = settings.model();
-
-    double positions = (double) model.batch() * model.bpttSteps();
+    ModelSettings model = settings.recipe().sharedModel(words);
+    double positions = (double) model.batch() * model.steps();
     double step =
         positions
             * (VALUES_A_WORD * words
-                + VALUES_A_UNIT * model.cells().nodes() * (double) model.hidden());
+                + VALUES_A_UNIT
+                    * settings.recipe().cells().nodes()
+                    * (double) model.shape().hidden());
     int workers = settings.workers().count();
     // Besides the copies in the heap, each worker has the model's variables.
     double floats =
-        weights(settings, words) * (double) (copiesInHeap(settings) + workers) + step * workers;
+        settings.recipe().sharedParameters(words) * (double) (copiesInHeap(settings) + workers)
+            + step * workers;
     return (long) (FIXED + Float.BYTES * floats) + Corpus.BYTES_TO_READ_A_TOKEN * tokens;
   }
 
   /** Estimates the part of the memory that must fit into Java's heap, in bytes. */
   static long heapBytes(SearchConfig settings, int words) {
-    return 256 * MIB + Float.BYTES * weights(settings, words) * copiesInHeap(settings);
-  }
-
-  private static long weights(SearchConfig settings, int words) {
-    return settings.model().shape(words).blocks().values().stream()
-        .mapToLong(BlockSize::size)
-        .sum();
+    return 256 * MIB
+        + Float.BYTES * settings.recipe().sharedParameters(words) * copiesInHeap(settings);
   }
 
   private static int copiesInHeap(SearchConfig settings) {

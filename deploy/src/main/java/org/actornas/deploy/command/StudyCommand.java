@@ -16,8 +16,8 @@ import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.study.StudyRun;
 import org.actornas.deploy.terminal.Countdown;
-import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.CorpusWorkload;
+import org.actornas.recurrent.training.TrainingChecks;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.plan.StrategyName;
@@ -101,8 +101,8 @@ final class StudyCommand implements Callable<Integer> {
     Optional<Corpus> corpus =
         workload instanceof CorpusWorkload cells ? Optional.of(cells.text()) : Optional.empty();
     if (corpus.isPresent() && (!noTraining || resolved.settings().study().retrainedCells() > 0)) {
-      ConfiguredCorpus.requireForTraining(
-          resolved.settings().training(), resolved.settings().model().cells(), corpus.get());
+      TrainingChecks.require(
+          resolved.settings().training(), resolved.settings().recipe().cells(), corpus.get());
     }
     // A scratch search has trained its best cell already.
     noTraining |= corpus.isEmpty() || workload.supernet().isEmpty();

@@ -63,7 +63,7 @@ final class StudyOptions {
     for (String text : strategies.isEmpty() ? study.strategies() : strategies) {
       methods.add(method(text.strip()));
     }
-    if (!settings.model().cells().layout().hasGradients()
+    if (!settings.recipe().cells().layout().hasGradients()
         && methods.stream().map(Method::name).anyMatch(StrategyName::learnsFromGradients)) {
       throw new CommandException(
           ExitCode.CONFIGURATION,

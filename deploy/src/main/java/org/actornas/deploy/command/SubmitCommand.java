@@ -190,10 +190,10 @@ final class SubmitCommand implements Callable<Integer> {
     return run;
   }
 
-  /** Returns the device of each worker that can take a new search, if its recipe asks for them. */
+  /** Returns the device of each worker that can take a new search, if it has a text to fit. */
   private static List<List<Device>> devices(ClusterClient client, ResolvedConfig search)
       throws ClusterException, InterruptedException {
-    if (!search.settings().recipe().keepsWeights()) {
+    if (search.settings().text().isEmpty()) {
       return List.of();
     }
     return client.status("").nodes().stream()

@@ -30,6 +30,7 @@ import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.speed.TokenTimesFile;
 import org.actornas.recurrent.training.TrainedCell;
+import org.actornas.recurrent.training.TrainingChecks;
 import org.actornas.recurrent.training.TrainingListener;
 import org.actornas.recurrent.training.standalone.CellTraining;
 import org.actornas.recurrent.training.standalone.TrainingPlan;
@@ -308,10 +309,10 @@ final class TrainCommand implements Callable<Integer> {
     SearchConfig settings = resolved.settings();
     if (!isBest() || run == null) {
       ArchitectureJson cell =
-          GivenArchitecture.read(String.valueOf(architecture)).or(settings.model());
+          GivenArchitecture.read(String.valueOf(architecture)).or(settings.recipe().cells());
       return inOwnFolder(resolved, cell, settings.corpus().load(), Optional.empty());
     }
-    ArchitectureJson cell = GivenArchitecture.best(run).or(settings.model());
+    ArchitectureJson cell = GivenArchitecture.best(run).or(settings.recipe().cells());
     if (!Run.isTraining(run)) {
       noteOtherSize(run, resolved);
     }
@@ -329,7 +330,7 @@ final class TrainCommand implements Callable<Integer> {
 
   private Assignment fineTuning(Path run, ResolvedConfig resolved)
       throws CommandException, SearchFailedException {
-    ArchitectureJson cell = GivenArchitecture.best(run).or(resolved.settings().model());
+    ArchitectureJson cell = GivenArchitecture.best(run).or(resolved.settings().recipe().cells());
     FineTuning next = FineTuning.of(run, resolved, cell);
     log(
         "the model of %s goes on from its weights with %s, and %1$s stays as it is"
@@ -339,7 +340,7 @@ final class TrainCommand implements Callable<Integer> {
 
   private static void requireFit(SearchConfig settings, ArchitectureJson cell, Corpus corpus)
       throws SearchFailedException {
-    ConfiguredCorpus.requireForTraining(
+    TrainingChecks.require(
         settings.training(),
         new Cells(cell.architecture().nodes(), cell.nodeForm(), cell.architecture().output()),
         corpus);
@@ -381,15 +382,17 @@ final class TrainCommand implements Callable<Integer> {
     } catch (InvalidConfigException e) {
       return; // the options repair or replace the stored configuration
     }
+    OptionalInt searched = stored.recipe().sharedSizes().sizing().givenHidden();
     if (stored.problem() instanceof RecurrentProblem
-        && !stored.recipe().keepsWeights()
+        && searched.isPresent()
         && trained.isPresent()
-        && stored.model().hidden() != trained.getAsInt()) {
+        && !searched.equals(trained)) {
       err.printf(
           Locale.ROOT,
-          "note: the search used model.hidden-size = %d, but the training uses"
+          "note: the search used %s.hidden-size = %d, but the training uses"
               + " from-scratch.hidden-size = %d (%s)%n",
-          stored.model().hidden(),
+          stored.recipe().sharedKeys(),
+          searched.getAsInt(),
           trained.getAsInt(),
           training.source("nas.from-scratch.hidden-size"));
     }

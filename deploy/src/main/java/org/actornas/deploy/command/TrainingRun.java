@@ -18,6 +18,7 @@ import org.actornas.deploy.terminal.TrainingSummary.Origin;
 import org.actornas.recurrent.TrainedResult;
 import org.actornas.recurrent.export.BaseModel;
 import org.actornas.recurrent.export.TrainingResult;
+import org.actornas.recurrent.recipe.Wording;
 import org.actornas.recurrent.training.Choice;
 import org.actornas.recurrent.training.EndReason;
 import org.actornas.recurrent.training.TrainingCheckpoints;
@@ -60,19 +61,15 @@ final class TrainingRun {
   /** The weights at which the model of a run has begun. */
   static Origin origin(Path run) {
     if (BaseModel.isIn(run)) {
-      return Files.exists(RunFile.TEXT_FILES.in(RunFile.BASE.in(run)))
-          ? Origin.MODEL_OF_SAME_FILES
-          : Origin.OTHER_MODEL;
+      return Origin.ofModel(Files.exists(RunFile.TEXT_FILES.in(RunFile.BASE.in(run))));
     }
-    return hasKeptWeights(run) ? Origin.SHARED_WEIGHTS : Origin.RANDOM;
-  }
-
-  private static boolean hasKeptWeights(Path run) {
     try {
-      return Files.exists(RunFile.FINALS_RESULT.in(run))
-          && LifeCycle.stored(run).settings().recipe().keepsWeights();
+      return Origin.of(
+          Files.exists(RunFile.FINALS_RESULT.in(run))
+              ? LifeCycle.stored(run).settings().recipe().wording(true)
+              : Wording.FROM_SCRATCH);
     } catch (InvalidConfigException | SearchFailedException e) {
-      return false; // the result can be shown without its configuration
+      return Origin.of(Wording.FROM_SCRATCH); // the result can be shown without its configuration
     }
   }
 

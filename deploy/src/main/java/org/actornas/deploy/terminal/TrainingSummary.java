@@ -15,6 +15,7 @@ import org.actornas.protocol.status.UnknownWords;
 import org.actornas.recurrent.export.TrainingResult;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.recipe.Wording;
 import org.actornas.recurrent.training.BitsPerByte;
 import org.actornas.recurrent.training.EndReason;
 import org.actornas.recurrent.training.TrainingLength;
@@ -32,20 +33,23 @@ import org.actornas.text.corpus.Quality;
 public record TrainingSummary(
     RecurrentCell cell, TrainingResult result, Optional<Limits> limits, Path run, Origin origin) {
   /** The weights at which a training began. */
-  public enum Origin {
-    RANDOM,
-    SHARED_WEIGHTS,
-    OTHER_MODEL,
-    /** Another model, whose text has shared a file with this one. */
-    MODEL_OF_SAME_FILES
+  public record Origin(String heading, boolean isFineTuned, boolean repeatsFiles) {
+    /** Another model. Its text may have shared a file with this one. */
+    public static Origin ofModel(boolean repeatsFiles) {
+      return new Origin("trained model", true, repeatsFiles);
+    }
+
+    /** A search, or random weights. */
+    public static Origin of(Wording wording) {
+      return new Origin(wording.training().heading(), false, false);
+    }
   }
 
   public static final String CONTAINS_TEXT =
       "The model contains its training text, so share it only with those who may read the text.";
 
   public List<String> lines(TerminalProbe probe) {
-    String heading =
-        origin == Origin.RANDOM ? "trained from scratch   " : "trained model          ";
+    String heading = "%-23s".formatted(origin.heading());
     List<String> lines = new ArrayList<>(probe.wrapped(List.of(heading + cell)));
     lines.add(
         number("validation", PERPLEXITY.text(result.validPerplexity()))
@@ -116,7 +120,7 @@ public record TrainingSummary(
             quality().or(this::shortness),
             Optional.of(
                     "The first model has trained on a part of this text, which may now be in the validation and test splits. So the scores are too good.")
-                .filter(any -> origin == Origin.MODEL_OF_SAME_FILES),
+                .filter(any -> origin.repeatsFiles()),
             result.repetition().flatMap(Repetition::warning),
             Optional.ofNullable(result.unknownWords()).flatMap(UnknownWords::warning))
         .flatMap(Optional::stream)
@@ -127,7 +131,7 @@ public record TrainingSummary(
   private Optional<String> shortness() {
     return result
         .length()
-        .filter(any -> origin == Origin.RANDOM || origin == Origin.SHARED_WEIGHTS)
+        .filter(any -> !origin.isFineTuned())
         .flatMap(TrainingLength::doubt)
         .map(doubt -> doubt + " " + longer());
   }

@@ -20,7 +20,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.actornas.protocol.weights.BlockSize;
 import org.actornas.search.config.ClusterConfig;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.SearchConfig;
@@ -212,8 +211,7 @@ class KubernetesManifestTest {
   void the_heaps_hold_the_preset_paper(String example) throws Exception {
     KubernetesManifest manifest = KubernetesManifest.read(example);
     SearchConfig paper = new ConfigSources().preset("paper").resolve().settings();
-    long weights =
-        paper.model().shape(10_000).blocks().values().stream().mapToLong(BlockSize::size).sum();
+    long weights = paper.recipe().sharedParameters(10_000);
 
     // six copies for rounds, and two pushes
     assertThat(heapBytes(manifest.core())).isGreaterThan(8 * weights * Float.BYTES);

@@ -138,7 +138,7 @@ class NasTest {
     SearchRequest request = started.get(0);
     assertThat(request.run().id()).isEqualTo("mine");
     assertThat(request.run().path()).isEqualTo(runs.resolve("all").resolve("mine"));
-    assertThat(request.settings().model().hidden()).isEqualTo(200);
+    assertThat(request.settings().recipe().sharedSizes().sizing().roughHidden()).isEqualTo(200);
     assertThat(request.settings().corpus().path()).isEqualTo(data.toString());
     assertThat(request.settings().workers().count()).isEqualTo(3);
     assertThat(request.settings().search().epochs()).isEqualTo(2);

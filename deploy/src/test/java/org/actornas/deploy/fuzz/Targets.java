@@ -170,7 +170,13 @@ final class Targets {
     Path run = StoredRuns.named("journal").folder().resolve("stored/killed");
     String name = "weights-00000000000000000000.log";
     WeightsShape shape =
-        new ConfigSources().run(run.resolve("config.conf")).resolve().settings().model().shape(24);
+        new ConfigSources()
+            .run(run.resolve("config.conf"))
+            .resolve()
+            .settings()
+            .recipe()
+            .sharedModel(24)
+            .shape();
     Supernet supernet =
         new RecurrentSupernet(
             new ModelSettings(shape, 1, 1, Regularization.none(1, 1)),

@@ -3,7 +3,7 @@ package org.actornas.recurrent.engine;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.ModelSettings;
-import org.actornas.recurrent.recipe.TimeCharge;
+import org.actornas.recurrent.speed.TimeCharge;
 
 /**
  * The settings of a worker's engine.

@@ -42,4 +42,9 @@ public record Cells(int nodes, NodeForm nodeForm, CellOutput output, Layout layo
     return RecurrentCell.lstm(layout.sharedParts())
         .withLayer(Architecture.of(new int[2 * nodes - 1]));
   }
+
+  /** Says how many nodes a cell has if it may have so few, as in "up to 4 nodes". */
+  public String depth(int fewest) {
+    return (fewest < nodes ? "up to " : "") + nodes + (nodes == 1 ? " node" : " nodes");
+  }
 }

@@ -20,13 +20,13 @@ import org.actornas.runs.FinalsResult;
 import org.actornas.runs.FinalsResult.Model;
 
 /** Describes the finalists and the LSTMs of finals that have tried several settings. */
-public abstract sealed class FinalsModels permits CellFinals, PartsFinals {
+public abstract class FinalsModels {
   static final String NONE = "-";
   private static final String CAPTION =
       "Each row is a model of the finals, and * marks %s. Early ppl is the perplexity on a part of the validation split, after the same short training for all. That test also gives the rough time in microseconds (us). Batches counts the minibatches until the model left the finals.";
 
   /** A number of a model, with its short name for the table and its full name for a sentence. */
-  record Column(String key, String head, String name, DoubleFunction<String> format) {
+  public record Column(String key, String head, String name, DoubleFunction<String> format) {
     boolean isIn(Model model) {
       return Double.isFinite(model.number(key));
     }
@@ -44,7 +44,7 @@ public abstract sealed class FinalsModels permits CellFinals, PartsFinals {
           "us/token",
           "microseconds per token",
           time -> String.format(Locale.ROOT, "%.1f", time));
-  static final Column EARLY =
+  protected static final Column EARLY =
       new Column(
           ModelNumbers.EARLY_PERPLEXITY,
           "early ppl",
@@ -66,13 +66,13 @@ public abstract sealed class FinalsModels permits CellFinals, PartsFinals {
    * @param starred the models that the table marks
    * @param lastHeads the heads of the columns after the minibatches
    */
-  record Words(String finalist, String starred, List<String> lastHeads) {}
+  public record Words(String finalist, String starred, List<String> lastHeads) {}
 
   private final FinalsResult finals;
   private final Cells cells;
   private final Words words;
 
-  FinalsModels(FinalsResult finals, Cells cells, Words words) {
+  protected FinalsModels(FinalsResult finals, Cells cells, Words words) {
     this.finals = finals;
     this.cells = cells;
     this.words = words;
@@ -85,31 +85,33 @@ public abstract sealed class FinalsModels permits CellFinals, PartsFinals {
   /** The finalist that was trained to the end, if the controller has decided the whole of it. */
   public abstract Optional<Model> found();
 
-  /**
-   * Whether the winner has trained on from the shared weights, which the yardstick makes up for by
-   * its time.
-   */
-  public boolean keepsWeights() {
-    return false;
+  /** Whether the winner was to be compared with an LSTM. */
+  public boolean expectsYardstick() {
+    return true;
   }
 
-  String caption() {
+  /** Says how much training the winner and the LSTM have had, in words that follow "after". */
+  public String effort() {
+    return String.format(Locale.ROOT, "the same %,d minibatches", finals.minibatches());
+  }
+
+  protected String caption() {
     return CAPTION.formatted(words.starred());
   }
 
   /** Returns a model with the numbers that can be compared with those of the others. */
-  abstract Model comparable(Model model);
+  protected abstract Model comparable(Model model);
 
   /** Whether a column of the settings and sizes is worth its room. */
-  abstract boolean shows(Column column, List<Model> models);
+  protected abstract boolean shows(Column column, List<Model> models);
 
   /** Returns the values under the {@link Words#lastHeads}. */
-  abstract List<String> lastValues(Model model);
+  protected abstract List<String> lastValues(Model model);
 
-  abstract String name(Model model);
+  protected abstract String name(Model model);
 
   /** The words between "The best" and the settings of a finalist. */
-  abstract String introduction(Model finalist);
+  protected abstract String introduction(Model finalist);
 
   /** Returns the model of a finalist, which is no yardstick. */
   public final RecurrentCell cell(Model model) {
@@ -143,11 +145,15 @@ public abstract sealed class FinalsModels permits CellFinals, PartsFinals {
         caption(),
         head,
         models.stream().map(model -> row(model, columns)).toList(),
-        Stream.of(
-                chart("Perplexity against parameters", PARAMETERS, models),
-                chart("Perplexity against time per token", TIME, models))
-            .filter(chart -> !chart.groups().isEmpty() && !keepsWeights())
-            .toList());
+        charts(models));
+  }
+
+  protected List<FinalsTable.Chart> charts(List<Model> models) {
+    return Stream.of(
+            chart("Perplexity against parameters", PARAMETERS, models),
+            chart("Perplexity against time per token", TIME, models))
+        .filter(chart -> !chart.groups().isEmpty())
+        .toList();
   }
 
   final boolean isChosen(Model model) {

@@ -9,8 +9,8 @@ import org.actornas.runs.FinalsResult;
 import org.actornas.runs.FinalsResult.Model;
 
 /** Shows finalists with parts by their text, and leaves out the settings that all have. */
-sealed class PartsFinals extends FinalsModels permits OneStageFinals {
-  PartsFinals(FinalsResult finals, Cells cells) {
+public class PartsFinals extends FinalsModels {
+  public PartsFinals(FinalsResult finals, Cells cells) {
     super(
         finals,
         cells,
@@ -27,7 +27,7 @@ sealed class PartsFinals extends FinalsModels permits OneStageFinals {
 
   /** A single LSTM skips the short rounds, so its first test comes after a longer training. */
   @Override
-  Model comparable(Model model) {
+  protected Model comparable(Model model) {
     if (!model.yardstick() || finals().models().stream().filter(Model::yardstick).count() > 1) {
       return model;
     }
@@ -38,17 +38,17 @@ sealed class PartsFinals extends FinalsModels permits OneStageFinals {
 
   /** The names need the room. The time comes last, where a narrow terminal leaves it out. */
   @Override
-  boolean shows(Column column, List<Model> models) {
+  protected boolean shows(Column column, List<Model> models) {
     return !column.equals(TIME) && models.stream().map(column::text).distinct().count() > 1;
   }
 
   @Override
-  List<String> lastValues(Model model) {
+  protected List<String> lastValues(Model model) {
     return List.of(isChosen(model) ? FINAL.text(model) : NONE, TIME.text(model));
   }
 
   @Override
-  String name(Model model) {
+  protected String name(Model model) {
     if (model.yardstick()) {
       return "plain LSTM";
     }
@@ -56,7 +56,7 @@ sealed class PartsFinals extends FinalsModels permits OneStageFinals {
   }
 
   @Override
-  String introduction(Model finalist) {
+  protected String introduction(Model finalist) {
     return "finalist, " + name(finalist) + ", has";
   }
 }

@@ -1,133 +1,150 @@
 package org.actornas.recurrent.recipe;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import org.actornas.recurrent.cell.PartModel;
+import org.actornas.protocol.weights.Supernet;
+import org.actornas.recurrent.fit.ExpectedWorkers;
+import org.actornas.recurrent.fit.Fit;
+import org.actornas.recurrent.fit.FitRemarks;
+import org.actornas.recurrent.fit.FitRequest;
 import org.actornas.recurrent.form.Cells;
-import org.actornas.recurrent.form.Layout;
 import org.actornas.recurrent.form.PartKind;
-import org.actornas.recurrent.form.PartsLayout;
-import org.actornas.recurrent.training.Choice;
+import org.actornas.recurrent.model.ModelSettings;
+import org.actornas.recurrent.speed.CostModel;
+import org.actornas.recurrent.speed.TimeCharge;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.recurrent.training.model.CellShape;
 import org.actornas.recurrent.training.model.LstmSize;
-import org.actornas.recurrent.training.model.Sizing;
+import org.actornas.runs.FinalsResult;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.plan.FinalStageRules;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.Corpus;
 
 /**
- * How a language model is searched and trained. Other code asks {@link #keepsWeights} and the
- * components: the {@link Layout} of the cells, the {@link Sizing} and the {@link TrainingMethod} of
- * the training, and the {@link Contest}.
- *
- * @param training the settings for all training from scratch
- * @param lstm the size of the LSTM with which the winner is compared
+ * How a language model is searched and trained. The configuration builds it once, and it answers
+ * all that depends on it. The methods stand in the order of a search.
  */
-public record Recipe(
-    RecipeName name, Cells cells, TrainingSettings training, LstmSize lstm, Contest contest) {
-  /**
-   * Builds the recipe that some settings amount to.
-   *
-   * @param named the name that the user has given; empty if the settings give it
-   * @param choices what the finals decide besides the wiring
-   * @param timeWeight how much a model is charged for the time of its parts
-   * @param stepCost the device that the recipe one-stage assumes
-   */
-  public static Recipe of(
-      Optional<RecipeName> named,
-      Cells cells,
-      TrainingSettings training,
-      LstmSize lstm,
-      List<Choice> choices,
-      float timeWeight,
-      StepCost stepCost) {
-    if (named.equals(Optional.of(RecipeName.ONE_STAGE))) {
-      Sizing keys = training.sizing();
-      TrainingSettings common =
-          training.with(
-              new Sizing.Common(
-                  keys.embedding(), keys.givenHidden().orElse(0), keys.bound(), cells.largest()));
-      return new Recipe(
-          RecipeName.ONE_STAGE,
-          cells,
-          common,
-          lstm,
-          new OneStageContest(cells, common, timeWeight, stepCost, lstm != LstmSize.NONE));
-    }
-    boolean hasParts = cells.layout() instanceof PartsLayout;
-    return new Recipe(
-        named.orElseGet(() -> RecipeName.of(training.sizing().bound().isPresent(), hasParts)),
-        cells,
-        training,
-        lstm,
-        hasParts
-            ? new PartsContest(
-                cells, training, choices, timeWeight, training.sizing().sizesLstmAlike(lstm))
-            : new CellContest(cells, training, choices));
-  }
+public interface Recipe {
+  RecipeName name();
 
-  /** Returns the LSTM with which a model is compared. */
-  public CellShape lstmBeside(CellShape model) {
-    return training.sizing().lstmBeside(model, lstm);
-  }
+  Cells cells();
 
-  /**
-   * Whether the winner keeps the shared weights, which then have the sizes and the method of its
-   * training.
-   */
-  public boolean keepsWeights() {
-    return contest instanceof OneStageContest;
-  }
+  /** The settings for each training of one model. */
+  TrainingSettings training();
 
-  /** The kind of device whose speed the estimates assume. */
-  public StepCost stepCost() {
-    return contest instanceof OneStageContest oneStage ? oneStage.stepCost() : StepCost.CPU;
-  }
+  /** The size of the LSTM with which the winner is compared. */
+  LstmSize lstm();
 
-  /** Returns the shape of shared weights that the winner {@linkplain #keepsWeights keeps}. */
-  public CellShape sharedShape(int vocabulary) {
-    return new CellShape(
-        cells.largest(),
-        training.shape(cells.largest(), cells.nodeForm(), vocabulary).sizes(),
-        true);
-  }
+  /** The groups of keys that no resume may change, besides those of every search. */
+  List<String> fixedKeys();
 
   /** Whether a model of the search may contain its training text. */
-  public boolean mayLookUp() {
-    return cells.layout().sharedParts().size(PartKind.LOOKUP) > 0;
+  default boolean mayLookUp() {
+    return cells().layout().sharedParts().size(PartKind.LOOKUP) > 0;
   }
+
+  // ---- the sizes
+
+  /** The kind of device that the configuration assumes. */
+  CostModel device();
+
+  /** The defaults that follow from the workers alone, by the whole names of their keys. */
+  Map<String, Object> defaultsFor(ExpectedWorkers workers);
 
   /** Whether size, vocabulary and regularization may follow from the text. */
-  public boolean fitsToText() {
-    return keepsWeights() || training.sizing().bound().isPresent();
-  }
+  boolean fitsToText();
 
-  /** Whether finalists may have other sizes than the configuration gives. */
-  public boolean choosesSizes() {
-    return !contest.choices().isEmpty() || training.sizing().givenHidden().isEmpty();
-  }
+  Fit fit(FitRequest request);
+
+  /** The cores for which a worker's threads are chosen, if so many workers could fill a machine. */
+  int coresPerWorker(int cores, int workers);
 
   /**
-   * Whether a model may read earlier tokens again, and so predicts the beginning of a stream badly.
+   * Checks that the models which the search will train can be built for a text.
+   *
+   * @param retrains whether the search retrains some of its candidates
+   * @throws SearchFailedException if not
    */
-  public boolean remembersTokens() {
-    return !PartModel.remembered(cells.layout().sharedParts()).isEmpty();
+  void requireModels(Corpus text, boolean retrains, boolean hasFinals) throws SearchFailedException;
+
+  // ---- the search
+
+  /** The sizes of shared training. */
+  TrainingSettings.Sizes sharedSizes();
+
+  /** The group of the keys that give the {@link #sharedSizes}, without {@code nas.}. */
+  String sharedKeys();
+
+  ModelSettings sharedModel(int vocabulary);
+
+  /** The number of shared weights. */
+  long sharedParameters(int vocabulary);
+
+  Supernet supernet(Corpus text);
+
+  /** Opens a worker's copy of the shared weights. */
+  WorkerWeights open(Corpus text, SessionSettings session);
+
+  /** Whether the first nodes of each cell are trained as a cell too. */
+  boolean sharesDepth();
+
+  /** Whether a strategy may propose an architecture again. */
+  boolean revisitsArchitectures();
+
+  /** The charge for a model's time, in its reward and in the choice of the winner. */
+  TimeCharge charge(int vocabulary);
+
+  // ---- the final stage
+
+  /** The fewest nodes that a trained cell may have. */
+  int fewestNodes();
+
+  /** The most minibatches on which the final candidates are compared before a final stage. */
+  int scoredMinibatches(int sharedMinibatches, int splitStreams);
+
+  /** Divides the budget; see {@link FinalsPlan#of}. */
+  Optional<FinalsPlan> plan(FinalsPlan.Limits limits, double searched, long longest);
+
+  /**
+   * Returns the rules of the final stage.
+   *
+   * @param closing about how many minibatches of a model take as long as its last tests
+   * @param longest the minibatches that from-scratch.epochs allows
+   */
+  FinalStageRules finalStage(int vocabulary, double closing, long longest);
+
+  /** Returns the LSTM with which a model is compared. */
+  default CellShape lstmBeside(CellShape model) {
+    return training().sizing().lstmBeside(model, lstm());
   }
 
-  /** Describes the components for people, as in "cells of 12 nodes, 64 hidden units, SGD". */
-  public String description() {
-    Layout layout = cells.layout();
-    return (keepsWeights()
-            ? "one LSTM%4$s and a residual cell of %1$s%2$d node%3$s, %5$s"
-            : "cells of %s%d node%s%s, %s")
-        .formatted(
-            contest.fewestNodes() < cells.nodes() ? "up to " : "",
-            cells.nodes(),
-            cells.nodes() == 1 ? "" : "s",
-            layout.wording().qualifier(),
-            trainingDescription());
-  }
+  /** The minibatches of the yardstick for each one of the winner. */
+  double yardstickLength(CellShape winner, CellShape yardstick);
+
+  // ---- what the user reads
+
+  /** Describes the recipe for people, as in "cells of 12 nodes, 64 hidden units, SGD". */
+  String description();
 
   /** Describes what applies to the training of one given model. */
-  public String trainingDescription() {
-    return training.sizing().description() + ", " + training.method().title();
+  default String trainingDescription() {
+    return training().sizing().description() + ", " + training().method().title();
   }
+
+  FitRemarks remarks(FitRequest request, Fit fit);
+
+  /**
+   * The sizes that a run's page lists, by name and in their order.
+   *
+   * @param hidden H of the shared model
+   */
+  Map<String, String> sizeFacts(int hidden);
+
+  /** A search without finals, as in a study, retrains its cells from scratch in any recipe. */
+  Wording wording(boolean hasFinals);
+
+  FinalsModels models(FinalsResult finals);
 }

@@ -1,4 +1,4 @@
-/** How a language model is searched and trained: the recipe, and the contest of its finals. */
+/** How a language model is searched and trained: what all recipes answer. */
 @NullMarked
 package org.actornas.recurrent.recipe;
 

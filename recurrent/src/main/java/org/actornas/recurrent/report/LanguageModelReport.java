@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.recipe.Wording;
 import org.actornas.recurrent.training.BitsPerByte;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.text.corpus.Quality;
@@ -31,24 +32,27 @@ public final class LanguageModelReport extends CellReport {
   private final Cells cells;
   private final CorpusFacts corpus;
   private final boolean estimated;
+  private final Wording wording;
   private final Optional<Comparison> comparison;
   private final Optional<TrainedBest> trained;
 
   /**
    * @param estimated whether some candidates may have only an estimated perplexity
-   * @param trained the result of the best cell; empty if it was not fully trained from scratch
+   * @param trained the result of the best cell; empty if it was not fully trained
    * @param comparison how the winner of the finals compares with the LSTM
    */
   public LanguageModelReport(
       Cells cells,
       CorpusFacts corpus,
       boolean estimated,
+      Wording wording,
       Optional<TrainedBest> trained,
       Optional<Comparison> comparison) {
     super(cells, Optional.of(corpus));
     this.cells = cells;
     this.corpus = corpus;
     this.estimated = estimated;
+    this.wording = wording;
     this.trained = trained;
     this.comparison = comparison;
   }
@@ -62,7 +66,7 @@ public final class LanguageModelReport extends CellReport {
     texts.put(Passage.SCALE, "Perplexity is per " + corpus.unit() + "; lower is better.");
     comparison.ifPresent(result -> texts.put(Passage.RESULT, result.sentence()));
     trained.ifPresentOrElse(
-        best -> texts.put(Passage.TRAINED, fromScratch(best)),
+        best -> texts.put(Passage.TRAINED, afterTraining(best)),
         () ->
             texts.put(
                 Passage.NOT_TRAINED,
@@ -96,19 +100,15 @@ public final class LanguageModelReport extends CellReport {
     return texts;
   }
 
-  private boolean keepsWeights() {
-    return comparison.isPresent() && cells.layout().standard().isPresent();
-  }
-
   @Override
   public Optional<FinalsTable> finals() {
     return comparison.flatMap(Comparison::models);
   }
 
-  private String fromScratch(TrainedBest best) {
+  private String afterTraining(TrainedBest best) {
     return "After training %s for %s, the cell reaches a test perplexity of %s (validation %s).%s%s"
         .formatted(
-            keepsWeights() ? "on from the shared weights" : "from scratch",
+            wording.training().origin(),
             best.epochs() == 1 ? "1 epoch" : best.epochs() + " epochs",
             PERPLEXITY.text(best.testPerplexity()),
             PERPLEXITY.text(best.validPerplexity()),
@@ -132,15 +132,15 @@ public final class LanguageModelReport extends CellReport {
     facts.put("corpus", corpus.name());
     facts.put("corpus SHA-256", corpus.hash());
     facts.putAll(corpus.shown());
-    if (keepsWeights()) {
-      facts.put(
-          "perplexity of the sampled cells",
-          "measured or estimated on a part of the validation split; nas study scores all of it");
-    } else if (estimated) {
-      facts.put(
-          "perplexity of the sampled cells",
-          "estimated for cells that could not win; with search.race-size = 1, all are measured");
-    }
+    wording
+        .samples()
+        .reportNote()
+        .or(
+            () ->
+                Optional.of(
+                        "estimated for cells that could not win; with search.race-size = 1, all are measured")
+                    .filter(any -> estimated))
+        .ifPresent(note -> facts.put("perplexity of the sampled cells", note));
     return facts;
   }
 

@@ -1,4 +1,7 @@
-/** The time that a cell takes for a token, as an objective or a constraint. */
+/**
+ * The time of a model: estimated for its training, and measured for a token as an objective or a
+ * constraint.
+ */
 @NullMarked
 package org.actornas.recurrent.speed;
 

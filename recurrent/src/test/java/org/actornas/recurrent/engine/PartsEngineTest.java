@@ -26,7 +26,7 @@ import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.SharedModel;
-import org.actornas.recurrent.recipe.PartsCost;
+import org.actornas.recurrent.recipe.retrain.PartsCost;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.text.corpus.Corpus;
 import org.actornas.text.corpus.Vocabulary;

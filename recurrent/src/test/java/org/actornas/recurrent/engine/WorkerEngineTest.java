@@ -29,6 +29,7 @@ import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
+import org.actornas.recurrent.SmallRecipes;
 import org.actornas.recurrent.cell.CellBlocks;
 import org.actornas.recurrent.cell.Dropouts;
 import org.actornas.recurrent.cell.MinibatchScore;
@@ -42,16 +43,13 @@ import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.SharedModel;
-import org.actornas.recurrent.recipe.PartsCost;
-import org.actornas.recurrent.recipe.Recipe;
-import org.actornas.recurrent.recipe.StepCost;
+import org.actornas.recurrent.recipe.retrain.PartsCost;
 import org.actornas.recurrent.speed.TimeCost;
 import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.speed.TokenTimes;
 import org.actornas.recurrent.training.TrainingSettings;
-import org.actornas.recurrent.training.lease.TrainableModel;
+import org.actornas.recurrent.training.lease.LeaseRunner;
 import org.actornas.recurrent.training.lease.Trainings;
-import org.actornas.recurrent.training.model.LstmSize;
 import org.actornas.recurrent.training.model.SgdMethod;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.tensorflow.Device;
@@ -376,7 +374,7 @@ class WorkerEngineTest {
             easy,
             new SharedModel(MODEL, SessionSettings.singleThreaded(), RANDOM),
             progress,
-            bench(easy),
+            leases(easy),
             Optional.empty())) {
       Outcome.Evaluated before = engine.trainModel(work, nearlyDone::incrementAndGet);
       engine.install(initial(CHAIN));
@@ -426,7 +424,7 @@ class WorkerEngineTest {
             CORPUS,
             new SharedModel(MODEL, SessionSettings.singleThreaded(), RANDOM),
             progress,
-            bench(CORPUS),
+            leases(CORPUS),
             Optional.of(cost))) {
       engine.install(initial(CHAIN, STAR));
 
@@ -452,10 +450,9 @@ class WorkerEngineTest {
         false);
   }
 
-  private TrainableModel.Bench bench(Corpus corpus) {
-    return new TrainableModel.Bench(
-        Recipe.of(
-            Optional.empty(),
+  private LeaseRunner leases(Corpus corpus) {
+    return new LeaseRunner(
+        SmallRecipes.retraining(
             new Cells(MODEL.shape().nodes(), MODEL.shape().nodeForm(), CellOutput.LEAVES),
             new TrainingSettings(
                 new TrainingSettings.Sizes(HIDDEN, HIDDEN, BATCH, STEPS),
@@ -464,15 +461,12 @@ class WorkerEngineTest {
                 new TrainingSettings.Limits(2, 0, Optional.empty()),
                 2,
                 11),
-            LstmSize.SAME_PARAMETERS,
-            List.of(),
-            0,
-            StepCost.CPU),
+            List.of()),
         new Trainings(new FinalsPlan.Limits(1, 0, 1, 1), 2, hash -> new Identity(hash, Map.of())),
         corpus,
         new Workload.Seat(
             SessionSettings.singleThreaded(), progress, Path.of("unused"), Optional.empty()),
-        Optional.empty(),
+        SmallRecipes.withoutSharedWeights(),
         () -> 0);
   }
 
@@ -490,7 +484,7 @@ class WorkerEngineTest {
         CORPUS,
         new SharedModel(settings.model(), new SessionSettings(device, 1, 1), RANDOM),
         progress,
-        bench(CORPUS),
+        leases(CORPUS),
         Optional.empty());
   }
 

@@ -36,6 +36,7 @@ import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.recipe.Wording;
 import org.actornas.runs.CorpusFacts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,7 @@ class CellReportTest {
         new Cells(nodes, NodeForm.HIGHWAY, CellOutput.LEAVES),
         corpus,
         false,
+        Wording.FROM_SCRATCH,
         best,
         Optional.empty());
   }

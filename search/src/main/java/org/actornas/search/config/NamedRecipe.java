@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.actornas.recurrent.TextFit;
+import org.actornas.recurrent.fit.OpenKeys;
 import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.runs.plan.StrategyName;
 
@@ -147,7 +147,7 @@ final class NamedRecipe {
         if (!unused.contains(key) || isSame(config.merged(), defaults, key)) {
           continue;
         }
-        boolean isFitted = key.equals(TextFit.DECAY); // whatever the optimizer is
+        boolean isFitted = key.equals(OpenKeys.DECAY); // whatever the optimizer is
         if (ProgramDefaults.sets(layers.commandLine(), key)
             || (fileCounts && !isFitted && ProgramDefaults.sets(layers.file, key))) {
           problems.add(

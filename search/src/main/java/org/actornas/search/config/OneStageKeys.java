@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.recurrent.recipe.RecipeName;
-import org.actornas.recurrent.recipe.StepCost;
+import org.actornas.recurrent.speed.CostModel;
 import org.actornas.recurrent.training.model.LstmSize;
 
 /**
@@ -19,8 +19,9 @@ import org.actornas.recurrent.training.model.LstmSize;
  */
 final class OneStageKeys {
   static final String FILE = "one-stage-defaults.conf";
+  private static final RecipeName NAME = RecipeName.ONE_STAGE;
 
-  static final Key<StepCost> DEVICE = Key.choice("search.assumed-device", StepCost.class);
+  static final Key<CostModel> DEVICE = Key.choice("search.assumed-device", CostModel.class);
 
   static final List<UnusedKeys> UNUSED =
       List.of(
@@ -49,24 +50,30 @@ final class OneStageKeys {
           "policy.architectures-per-step",
           "finals.rounds");
 
+  /** The values of the lookup, of averaged gradients and of the device that need this recipe. */
+  private static final Set<Object> OWN_VALUES = Set.of(true, CostModel.GPU);
+
   private static final Set<LstmSize> YARDSTICKS = Set.of(LstmSize.NONE, LstmSize.SAME_TIME);
-  private static final Optional<RecipeName> NAME = Optional.of(RecipeName.ONE_STAGE);
+
   private static final String RECIPE = "nas." + NamedRecipe.KEY.path();
   private static final String YARDSTICK = "nas." + SearchKeys.LSTM.path();
   private static final String LOOKUP = "nas." + SearchKeys.LOOKUP.path();
 
   private OneStageKeys() {}
 
+  static boolean isName(Optional<RecipeName> named) {
+    return named.equals(Optional.of(NAME));
+  }
+
   private static UnusedKeys unused(String remedy, String... groups) {
-    return new UnusedKeys(
-        List.of(groups), NamedRecipe.KEY.path(), RecipeName.ONE_STAGE.label(), remedy);
+    return new UnusedKeys(List.of(groups), NamedRecipe.KEY.path(), NAME.label(), remedy);
   }
 
   /**
    * Returns the defaults that a bound changes. A model that contained its text would not be small.
    */
   static Config withinBound(SettingsReader given) {
-    return NamedRecipe.in(given).equals(NAME) && TrainingKeys.PARAMETERS.read(given).orElse(0) > 0
+    return isName(NamedRecipe.in(given)) && TrainingKeys.PARAMETERS.read(given).orElse(0) > 0
         ? ConfigFactory.parseMap(
             Map.of(
                 LOOKUP,
@@ -81,7 +88,7 @@ final class OneStageKeys {
 
   /** Whether a stored run has this recipe. */
   static boolean isIn(Config run) {
-    return run.hasPath(RECIPE) && run.getString(RECIPE).equals(RecipeName.ONE_STAGE.label());
+    return run.hasPath(RECIPE) && run.getString(RECIPE).equals(NAME.label());
   }
 
   /**
@@ -109,16 +116,11 @@ final class OneStageKeys {
   static Config ofDemo(Config given, SettingsReader reader, Optional<Config> earlier) {
     boolean applies =
         ProgramDefaults.sets(given, RECIPE)
-            ? NamedRecipe.in(reader).equals(NAME)
+            ? isName(NamedRecipe.in(reader))
             : suits(given, reader) && earlier.stream().allMatch(OneStageKeys::isIn);
     return applies
         ? ConfigFactory.parseMap(
-            Map.of(
-                RECIPE,
-                RecipeName.ONE_STAGE.label(),
-                YARDSTICK,
-                Labelled.labelOf(LstmSize.SAME_TIME)),
-            FILE)
+            Map.of(RECIPE, NAME.label(), YARDSTICK, Labelled.labelOf(LstmSize.SAME_TIME)), FILE)
         : ConfigFactory.empty();
   }
 
@@ -137,19 +139,14 @@ final class OneStageKeys {
   }
 
   static void check(SettingsReader keys) {
-    for (Key<Boolean> key : List.of(SearchKeys.LOOKUP, SearchKeys.GRADIENTS)) {
+    boolean isOneStage = keys.has(NamedRecipe.KEY.path(), Optional.of(NAME));
+    for (Key<?> key : List.of(SearchKeys.LOOKUP, SearchKeys.GRADIENTS, DEVICE)) {
       keys.compare(
           key.path(),
           NamedRecipe.KEY.path(),
-          (Boolean isOn, Optional<RecipeName> name) -> !isOn || name.equals(NAME),
+          (Object value, Optional<RecipeName> name) -> isOneStage || !OWN_VALUES.contains(value),
           "needs --recipe one-stage, but the recipe is %s");
     }
-    keys.compare(
-        DEVICE.path(),
-        NamedRecipe.KEY.path(),
-        (StepCost device, Optional<RecipeName> name) -> device == StepCost.CPU || name.equals(NAME),
-        "needs --recipe one-stage, but the recipe is %s");
-    boolean isOneStage = keys.has(NamedRecipe.KEY.path(), NAME);
     keys.compare(
         SearchKeys.LSTM.path(),
         NamedRecipe.KEY.path(),

@@ -62,9 +62,7 @@ public abstract class ProblemKind {
 
   /** The hidden size H of the model that is trained during the search. */
   protected int trainedHidden(SearchConfig config) {
-    return config.recipe().keepsWeights()
-        ? config.training().sizing().roughHidden()
-        : config.model().hidden();
+    return config.recipe().sharedSizes().sizing().roughHidden();
   }
 
   public final boolean reads(Keys group) {

@@ -8,7 +8,6 @@ import com.typesafe.config.ConfigValueFactory;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
-import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ProblemKind.Keys;
@@ -85,7 +84,7 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
       boolean chargesTime =
           budget.has(Budget.Part.TIME)
               && SearchKeys.PARTS.read(reader).orElse(false)
-              && !NamedRecipe.in(reader).equals(Optional.of(RecipeName.ONE_STAGE))
+              && !OneStageKeys.isName(NamedRecipe.in(reader))
               && !isGiven(TIME_WEIGHT)
               && !sets(stored, TIME_WEIGHT);
       return withSharedWeights(

@@ -20,8 +20,6 @@ import org.actornas.programs.trial.TrialSettings;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.recurrent.ConfiguredCorpus;
-import org.actornas.recurrent.LanguageModelSettings;
-import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.runs.CodeVersion;
@@ -52,8 +50,6 @@ public record SearchConfig(
     Goals goals,
     List<ConfigObject> startWith,
     Optional<ConfigObject> ownYardstick,
-    LanguageModelSettings model,
-    Regularization regularization,
     SearchSettings search,
     PolicySettings policy,
     Evaluation evaluation,
@@ -228,7 +224,7 @@ public record SearchConfig(
   public boolean searchesCells() {
     ProblemKind kind = evaluation.kind(); // any other kind brings its own space
     return (kind.reads(Keys.CORPUS) || kind.reads(Keys.PROGRAM))
-        && writtenSpace.equals(model.cells().space());
+        && writtenSpace.equals(recipe.cells().space());
   }
 
   /**
@@ -518,10 +514,9 @@ public record SearchConfig(
       retraining.keySet().removeAll(TRAINING_LIMITS);
       settings.putAll(retraining);
     }
-    if (recipe.keepsWeights()) { // the other recipes act only through other keys
-      settings.putAll(settings(List.of("nas.run.recipe", "nas.from-scratch")));
-      settings.keySet().removeAll(TRAINING_LIMITS);
-    }
+    Map<String, String> ofRecipe = settings(recipe.fixedKeys());
+    ofRecipe.keySet().removeAll(TRAINING_LIMITS);
+    settings.putAll(ofRecipe);
     Map<String, String> implied = AddedKeys.texts();
     if (evaluation.kind().reads(Keys.RETRAINING)) {
       settings(List.of("nas.from-scratch", "nas.finals.yardstick", "nas.finals.choose"))
@@ -575,13 +570,10 @@ public record SearchConfig(
     return settings;
   }
 
-  /**
-   * Chooses the threads on one machine. A model of one stage is sized for a number of workers,
-   * which share the cores.
-   */
+  /** Chooses the threads on one machine. */
   Threads threadsOn(int cores) {
-    int sharing = recipe.keepsWeights() ? workers.countToFill(new Threads(1, 1), cores) : 1;
-    return threads.chosen(trainedHidden(), Math.max(1, cores / sharing));
+    int sharing = workers.countToFill(new Threads(1, 1), cores);
+    return threads.chosen(trainedHidden(), recipe.coresPerWorker(cores, sharing));
   }
 
   /** The hidden size H of the model that is trained during the search. */

@@ -30,7 +30,6 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
 import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.recurrent.ConfiguredCorpus;
-import org.actornas.recurrent.LanguageModelSettings;
 import org.actornas.recurrent.cell.Dropouts;
 import org.actornas.recurrent.cell.Normalization;
 import org.actornas.recurrent.cell.Penalties;
@@ -43,7 +42,10 @@ import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.SharedOptimizer;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.RecipeName;
-import org.actornas.recurrent.recipe.StepCost;
+import org.actornas.recurrent.recipe.onestage.OneStageRecipe;
+import org.actornas.recurrent.recipe.retrain.RetrainingRecipe;
+import org.actornas.recurrent.recipe.retrain.SharedModelSettings;
+import org.actornas.recurrent.speed.CostModel;
 import org.actornas.recurrent.training.Choice;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.recurrent.training.model.LstmSize;
@@ -130,9 +132,9 @@ final class SearchKeys {
   private static final Key<List<Decision>> DECISIONS = decisions("search-space.decisions");
   private static final Key<Integer> HIDDEN = whole("model.hidden-size", 1, MAX_SIZE);
 
-  private static final Setting<LanguageModelSettings> MODEL =
+  private static final Setting<SharedModelSettings> MODEL =
       record(
-          LanguageModelSettings.class,
+          SharedModelSettings.class,
           HIDDEN,
           orWhereZero(whole("model.embedding-size", 0, MAX_SIZE), HIDDEN),
           CELLS,
@@ -140,23 +142,11 @@ final class SearchKeys {
           whole("model.bptt-steps", 1, MAX_SIZE),
           real("model.initial-range", Range.POSITIVE),
           record(
-              LanguageModelSettings.Extras.class,
+              SharedModelSettings.Extras.class,
               choice("model.normalization", Normalization.class),
               flag("model.memory"),
               flag("model.share-depth"),
               choice("model.optimizer", SharedOptimizer.class)));
-
-  private static final Setting<Recipe> RECIPE =
-      record(
-              RecipeKeys.class,
-              NamedRecipe.KEY,
-              CELLS,
-              TrainingKeys.ALL,
-              LSTM,
-              TrainingKeys.CHOICES,
-              real("search.time-weight", Range.BELOW_ONE),
-              OneStageKeys.DEVICE)
-          .as(RecipeKeys::recipe);
 
   private static final Setting<Regularization> REGULARIZATION =
       record(
@@ -176,6 +166,18 @@ final class SearchKeys {
           real("regularization.max-hidden-norm", Range.POSITIVE),
           real("regularization.max-gradient-norm", Range.POSITIVE),
           constant(0f));
+
+  private static final Setting<Recipe> RECIPE =
+      record(
+              RecipeKeys.class,
+              NamedRecipe.KEY,
+              record(SharedKeys.class, MODEL, REGULARIZATION),
+              TrainingKeys.ALL,
+              LSTM,
+              TrainingKeys.CHOICES,
+              real("search.time-weight", Range.BELOW_ONE),
+              OneStageKeys.DEVICE)
+          .as(RecipeKeys::recipe);
 
   private static final Setting<MemorySchedule> MEMORY =
       record(
@@ -292,8 +294,6 @@ final class SearchKeys {
           Goals.KEYS,
           StartWith.KEY,
           StartWith.YARDSTICK,
-          MODEL,
-          REGULARIZATION,
           SEARCH,
           POLICY,
           record(
@@ -392,24 +392,30 @@ final class SearchKeys {
   /** The keys that say which decisions a search has. */
   public record LayoutKeys(Optional<RecipeName> named, boolean hasParts, boolean hasLookup) {
     Layout layout() {
-      if (named.equals(Optional.of(RecipeName.ONE_STAGE))) {
+      if (OneStageKeys.isName(named)) {
         return Layout.ofAdditions(hasLookup);
       }
       return hasParts ? Layout.withParts() : Layout.ofCell();
     }
   }
 
+  /** The keys of a shared model that is not the trained one. */
+  public record SharedKeys(SharedModelSettings model, Regularization regularization) {}
+
   /** The keys from which the recipe is built. */
   public record RecipeKeys(
       Optional<RecipeName> named,
-      Cells cells,
+      SharedKeys shared,
       TrainingSettings training,
       LstmSize lstm,
       List<Choice> choices,
       float timeWeight,
-      StepCost stepCost) {
+      CostModel device) {
     Recipe recipe() {
-      return Recipe.of(named, cells, training, lstm, choices, timeWeight, stepCost);
+      return OneStageKeys.isName(named)
+          ? new OneStageRecipe(shared.model().cells(), training, lstm, timeWeight, device)
+          : RetrainingRecipe.of(
+              named, shared.model(), shared.regularization(), training, lstm, choices, timeWeight);
     }
   }
 

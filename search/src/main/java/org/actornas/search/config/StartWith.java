@@ -136,8 +136,8 @@ final class StartWith {
               if (config.searchesCells() && name.equals("cell")) {
                 start.addCell(
                     String.valueOf(value.unwrapped()),
-                    config.model().cells(),
-                    config.recipe().contest().fewestNodes() == 1);
+                    config.recipe().cells(),
+                    config.recipe().fewestNodes() == 1);
               } else if (name.equals(OWN)
                   && value instanceof ConfigObject own
                   && !own.isEmpty()

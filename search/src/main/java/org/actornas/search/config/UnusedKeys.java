@@ -44,13 +44,14 @@ public record UnusedKeys(List<String> groups, String cause, String value, String
   public static List<UnusedKeys> of(SearchConfig config) {
     Map<String, String> causes =
         Map.of(
+            NamedRecipe.KEY.path(),
+            config.recipe().name().label(),
             OPTIMIZER,
             config.training().method() instanceof SgdMethod ? "sgd" : "adamw",
             SearchKeys.PARTS.path(),
-            String.valueOf(config.model().cells().layout() instanceof PartsLayout));
-    return Stream.concat(
-            ALL.stream().filter(unused -> unused.value.equals(causes.get(unused.cause))),
-            OneStageKeys.UNUSED.stream().filter(any -> config.recipe().keepsWeights()))
+            String.valueOf(config.recipe().cells().layout() instanceof PartsLayout));
+    return Stream.concat(ALL.stream(), OneStageKeys.UNUSED.stream())
+        .filter(unused -> unused.value.equals(causes.get(unused.cause)))
         .toList();
   }
 

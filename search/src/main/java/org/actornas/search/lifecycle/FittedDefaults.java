@@ -1,11 +1,17 @@
 package org.actornas.search.lifecycle;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import org.actornas.recurrent.FitLines;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.TextFit;
+import org.actornas.recurrent.fit.ExpectedWorkers;
+import org.actornas.recurrent.fit.OpenKeys;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.PrecisionChoice;
 import org.actornas.search.config.RecipeLines;
@@ -16,14 +22,10 @@ import org.actornas.tensorflow.Device;
 import org.actornas.text.corpus.Reading;
 
 /** Chooses the defaults of a new search that follow from its text, its time and its warm start. */
-public final class FittedDefaults implements TextFit.Keys {
+public final class FittedDefaults {
   private static final String TOKENS = "nas.corpus.tokens";
 
-  private ResolvedConfig config;
-
-  FittedDefaults(ResolvedConfig config) {
-    this.config = config;
-  }
+  private FittedDefaults() {}
 
   /**
    * Returns the fitted configuration.
@@ -34,95 +36,84 @@ public final class FittedDefaults implements TextFit.Keys {
    */
   public static ResolvedConfig of(ResolvedConfig written, int workers, Consumer<String> lines)
       throws SearchFailedException {
-    SearchConfig settings = written.settings();
-    List<Device> devices =
-        IntStream.range(0, workers).mapToObj(settings.workers()::device).toList();
+    SearchConfig.Workers own = written.settings().workers();
+    List<Device> devices = IntStream.range(0, workers).mapToObj(own::device).toList();
     return of(
         written,
-        settings.recipe().keepsWeights()
-            ? counted(List.of(devices), false)
-            : new TextFit.Workers(workers, devices.get(0).isGpu(), false),
+        new ExpectedWorkers(List.of(devices), own.device(0), false),
+        System::nanoTime,
         lines);
   }
 
   /**
-   * Returns the configuration that is fitted to a cluster. Only the recipe one-stage follows its
-   * workers. The others assume a worker each for the winner and the LSTM.
+   * Returns the configuration that is fitted to a cluster.
    *
    * @param nodes the device of each worker that the cluster has now, by node
    */
   public static ResolvedConfig onCluster(
       ResolvedConfig written, List<List<Device>> nodes, Consumer<String> lines)
       throws SearchFailedException {
-    SearchConfig settings = written.settings();
     return of(
         written,
-        settings.recipe().keepsWeights() && !nodes.stream().allMatch(List::isEmpty)
-            ? counted(nodes, true)
-            : new TextFit.Workers(2, settings.workers().device(0).isGpu(), true),
+        new ExpectedWorkers(nodes, written.settings().workers().device(0), true),
+        System::nanoTime,
         lines);
   }
 
-  /** Counts each GPU once, and the CPUs only if there is no GPU, beside which they add little. */
-  private static TextFit.Workers counted(List<List<Device>> nodes, boolean areRemote) {
-    int gpus =
-        nodes.stream()
-            .mapToInt(node -> (int) node.stream().filter(Device::isGpu).distinct().count())
-            .sum();
-    return new TextFit.Workers(
-        gpus > 0 ? gpus : nodes.stream().mapToInt(List::size).sum(), gpus > 0, areRemote);
-  }
-
-  private static ResolvedConfig of(
-      ResolvedConfig written, TextFit.Workers workers, Consumer<String> lines)
+  static ResolvedConfig of(
+      ResolvedConfig written,
+      ExpectedWorkers workers,
+      LongSupplier nanoTime,
+      Consumer<String> lines)
       throws SearchFailedException {
-    SearchConfig settings = written.settings();
-    FittedDefaults defaults = new FittedDefaults(written);
-    WarmStart.earlier(settings).ifPresent(defaults::follow);
-    Optional<String> fit =
-        settings.problem() instanceof RecurrentProblem
-            ? new TextFit(defaults, System::nanoTime).apply(workers)
-            : Optional.empty();
-    RecipeLines.ofSearch(defaults.config.settings()).forEach(lines);
-    fit.stream().flatMap(String::lines).forEach(lines);
-    fit.flatMap(any -> PrecisionChoice.note(defaults.config.settings())).ifPresent(lines);
-    return defaults.config;
+    ResolvedConfig config =
+        WarmStart.earlier(written.settings())
+            .map(earlier -> following(earlier, written))
+            .orElse(written);
+    List<String> said = List.of();
+    if (config.settings().problem() instanceof RecurrentProblem) {
+      config = with(config, config.settings().recipe().defaultsFor(workers));
+      RecurrentProblem given = problemOf(config);
+      OpenKeys open = new OpenKeys(config::isDefault, config.settings().recipeChoice().isNamed());
+      Optional<TextFit> fit = TextFit.of(given, open, workers, nanoTime);
+      config = with(config, fit.map(TextFit::values).orElse(Map.of()));
+      said =
+          fit.isPresent()
+              ? FitLines.of(fit.get(), given, problemOf(config))
+              : FitLines.whyNone(given, open);
+    }
+    RecipeLines.ofSearch(config.settings()).forEach(lines);
+    said.forEach(lines);
+    if (!said.isEmpty()) {
+      PrecisionChoice.note(config.settings()).ifPresent(lines);
+    }
+    return config;
   }
 
   /**
    * A warm start needs the nodes and the text of the earlier search, so the demo reads as it did.
    */
-  private void follow(SearchConfig earlier) {
-    if (!areIndependent() || isDefault("nas.run.recipe")) {
-      set("nas.search-space.nodes", earlier.model().cells().nodes());
+  private static ResolvedConfig following(SearchConfig earlier, ResolvedConfig config) {
+    Map<String, Object> values = new LinkedHashMap<>();
+    if (!config.settings().recipeChoice().isNamed() || config.isDefault("nas.run.recipe")) {
+      values.put("nas.search-space.nodes", earlier.recipe().cells().nodes());
     }
-    if (isDefault(TOKENS) && !earlier.corpus().reading().isRaw()) {
-      config = config.with(TOKENS, Reading.Tokens.WORDS.label());
+    if (!earlier.corpus().reading().isRaw()) {
+      values.put(TOKENS, Reading.Tokens.WORDS.label());
     }
+    return with(config, values);
   }
 
-  @Override
-  public RecurrentProblem problem() {
+  /** Changes the keys that the user has not set. */
+  private static ResolvedConfig with(ResolvedConfig written, Map<String, Object> defaults) {
+    ResolvedConfig config = written;
+    for (Map.Entry<String, Object> key : defaults.entrySet()) {
+      config = config.isDefault(key.getKey()) ? config.with(key.getKey(), key.getValue()) : config;
+    }
+    return config;
+  }
+
+  private static RecurrentProblem problemOf(ResolvedConfig config) {
     return (RecurrentProblem) config.settings().problem();
-  }
-
-  @Override
-  public RecurrentProblem problemWith(String key, Number value) {
-    return (RecurrentProblem) config.with(key, value).settings().problem();
-  }
-
-  @Override
-  public boolean isDefault(String key) {
-    return config.isDefault(key);
-  }
-
-  @Override
-  public boolean areIndependent() {
-    return config.settings().recipeChoice().isNamed();
-  }
-
-  @Override
-  public void set(String key, Object value) {
-    config = isDefault(key) ? config.with(key, value) : config;
   }
 }

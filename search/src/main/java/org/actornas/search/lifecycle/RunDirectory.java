@@ -261,8 +261,8 @@ public record RunDirectory(String id, Path path) {
   }
 
   private String otherWay(SearchConfig config) {
-    return config.recipe().keepsWeights() && Files.exists(RunFile.TRAINING_RESULT.in(path))
-        ? " That begins the winner's training again. To train the present model further, use nas train."
+    return Files.exists(RunFile.TRAINING_RESULT.in(path))
+        ? config.recipe().wording(true).extension()
         : "";
   }
 

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -372,7 +371,9 @@ public final class SettingNotes {
     return resolved
             .source("nas.from-scratch.hidden-size")
             .equals(resolved.source("nas.model.hidden-size"))
-        && config.training().sizing().givenHidden().equals(OptionalInt.of(config.model().hidden()));
+        && Objects.equals(
+            config.values().get("nas.from-scratch.hidden-size"),
+            config.values().get("nas.model.hidden-size"));
   }
 
   /** Whether a key comes from a file that sets most keys, as the config.conf of a run does. */

@@ -9,10 +9,10 @@ import org.actornas.programs.ProgramSearch;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.supernet.SupernetProblem;
 import org.actornas.recurrent.CellPresentation;
-import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.CorpusWorkload;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.speed.TimeGoal;
+import org.actornas.recurrent.training.TrainingChecks;
 import org.actornas.recurrent.training.lease.Trainings;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.SearchFailedException;
@@ -63,8 +63,8 @@ public final class ProblemKinds {
     if (config.searchesCells()) {
       return new ProgramProblem(
           search,
-          config.model().cells()::json,
-          new CellPresentation(config.model().cells(), program),
+          config.recipe().cells()::json,
+          new CellPresentation(config.recipe().cells(), program),
           loader);
     }
     Presentation plain =
@@ -87,8 +87,6 @@ public final class ProblemKinds {
     public RecurrentProblem problem(SearchConfig config) {
       return new RecurrentProblem(
           config.corpus(),
-          config.model(),
-          config.regularization(),
           config.search(),
           new RecurrentProblem.Validation(
               config.evaluation().batch(),
@@ -136,7 +134,7 @@ public final class ProblemKinds {
 
     private static Workload load(SearchConfig config) throws SearchFailedException {
       Corpus corpus = config.corpus().load();
-      ConfiguredCorpus.requireForTraining(config.training(), config.model().cells(), corpus);
+      TrainingChecks.require(config.training(), config.recipe().cells(), corpus);
       Workload programs = ConfiguredTrials.ofProgram(config);
       return new CorpusWorkload(corpus) {
         @Override

@@ -21,6 +21,7 @@ import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.recipe.RecipeName;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
@@ -150,11 +151,11 @@ public final class WarmStart {
     }
     SearchConfig before = settings(earlier);
     boolean isSame = EarlierResults.isSame(before.space(), config.space());
-    if (!isSame && !takesResults && before.recipe().keepsWeights()) {
+    if (!isSame && !takesResults && before.recipe().name() == RecipeName.ONE_STAGE) {
       return Optional.of(
           new Nothing(
               "no effect, because that search had other decisions. To take its policy, give --recipe one-stage --set search-space.lookup=%s --set search-space.nodes=%d"
-                  .formatted(before.recipe().mayLookUp(), before.model().cells().nodes())));
+                  .formatted(before.recipe().mayLookUp(), before.recipe().cells().nodes())));
     }
     if (!isSame && !takesResults) {
       throw new IOException("that search had another search space" + wayToSpaceOf(before, config));
@@ -311,14 +312,14 @@ public final class WarmStart {
    * them.
    */
   private static String wayToSpaceOf(SearchConfig before, SearchConfig now) {
-    Cells cells = before.model().cells();
+    Cells cells = before.recipe().cells();
     boolean isNamed = now.recipeChoice().isNamed();
-    if (!cells.layout().equals(now.model().cells().layout())) {
+    if (!cells.layout().equals(now.recipe().cells().layout())) {
       return isNamed && now.recipe().name() != before.recipe().name()
           ? ". It had the recipe " + before.recipe().name().label()
           : ". Set search-space.parts = " + before.values().get("nas.search-space.parts");
     }
-    return isNamed && cells.nodes() != now.model().cells().nodes()
+    return isNamed && cells.nodes() != now.recipe().cells().nodes()
         ? ". Set search-space.nodes = " + cells.nodes()
         : "";
   }

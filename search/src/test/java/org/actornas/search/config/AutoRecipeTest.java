@@ -10,7 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.actornas.recurrent.recipe.PartsCost;
+import org.actornas.recurrent.recipe.retrain.PartsCost;
+import org.actornas.recurrent.recipe.retrain.RetrainingRecipe;
 import org.actornas.recurrent.training.model.AdamWMethod;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,10 +51,13 @@ class AutoRecipeTest {
     assertThat(config.training().sizing().bound().orElse(0)).isEqualTo(bound);
     assertThat(config.training().sizing().givenHidden().orElse(0)).isEqualTo(hidden);
     assertThat(config.training().sizes().memory()).isEqualTo(bound > 0);
-    assertThat(config.model().cells().nodes()).isEqualTo(nodes);
+    assertThat(config.recipe().cells().nodes()).isEqualTo(nodes);
     assertThat(config.training().method() instanceof AdamWMethod).isEqualTo(adamW);
     assertThat(
-            String.join(" ", config.recipe().contest().choices().stream().map(Enum::name).toList()))
+            String.join(
+                " ",
+                ((RetrainingRecipe) config.recipe())
+                    .contest().choices().stream().map(Enum::name).toList()))
         .isEqualTo(chosen);
   }
 
@@ -185,8 +189,7 @@ class AutoRecipeTest {
     SearchConfig config = with(assignments);
 
     assertThat(config.space().names().contains("copying")).isEqualTo(parts);
-    assertThat((float) ((PartsCost) config.recipe().contest().cost(2000)).weight())
-        .isEqualTo(weight);
+    assertThat((float) ((PartsCost) config.recipe().charge(2000)).weight()).isEqualTo(weight);
   }
 
   @ParameterizedTest

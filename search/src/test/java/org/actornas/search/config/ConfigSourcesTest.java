@@ -29,7 +29,9 @@ class ConfigSourcesTest {
     SearchConfig settings = new ConfigSources().resolve().settings();
 
     assertThat(settings).isEqualTo(new ConfigSources().preset("demo").resolve().settings());
-    assertThat(settings.model().embedding()).as("0: as H").isEqualTo(settings.model().hidden());
+    assertThat(settings.recipe().sharedSizes().sizing().embedding())
+        .as("0: as H")
+        .isEqualTo(settings.recipe().sharedSizes().sizing().roughHidden());
     assertThat(settings.workers().leaseTimeout()).isEqualTo(Duration.ofSeconds(60));
     assertThat(settings.log().maxFileSize()).isEqualTo(64L << 20);
   }
@@ -38,7 +40,7 @@ class ConfigSourcesTest {
   void the_preset_paper_has_the_sizes_of_the_paper() throws Exception {
     SearchConfig paper = new ConfigSources().preset("paper").resolve().settings();
 
-    assertThat(paper.model().hidden()).isEqualTo(1000);
+    assertThat(paper.recipe().sharedSizes().sizing().roughHidden()).isEqualTo(1000);
     assertThat(paper.search().epochs()).isEqualTo(150);
     assertThat(paper.search().shared().minibatches()).isEqualTo(400);
     assertThat(paper.search().controller().steps()).isEqualTo(2000);
@@ -89,7 +91,8 @@ class ConfigSourcesTest {
     assertThat(settings.search().epochs()).isEqualTo(30); // option overrides --set and file
     assertThat(settings.search().controller().steps()).isEqualTo(41); // --set overrides file
     assertThat(settings.search().candidates().count()).isEqualTo(5); // file overrides defaults
-    assertThat(settings.model().hidden()).isEqualTo(200); // preset overrides defaults
+    assertThat(settings.recipe().sharedSizes().sizing().roughHidden())
+        .isEqualTo(200); // preset overrides defaults
   }
 
   @Test

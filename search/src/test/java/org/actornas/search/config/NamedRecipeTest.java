@@ -127,7 +127,7 @@ class NamedRecipeTest {
 
     assertThat(first.settings().recipe().description())
         .isEqualTo("cells of up to 4 nodes with parts, sizes that fill 240,000 parameters, AdamW");
-    assertThat(first.settings().model().hidden()).isEqualTo(200);
+    assertThat(first.settings().recipe().sharedSizes().sizing().roughHidden()).isEqualTo(200);
     assertThat(
             differences(
                 new ConfigSources().file(stored), sources("run.recipe=parts").preset("ptb-small")))

@@ -16,8 +16,8 @@ import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.RecipeName;
-import org.actornas.recurrent.recipe.StepCost;
-import org.actornas.recurrent.recipe.TimeCharge;
+import org.actornas.recurrent.speed.CostModel;
+import org.actornas.recurrent.speed.TimeCharge;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.recurrent.training.model.LstmSize;
 import org.actornas.search.lifecycle.FittedDefaults;
@@ -149,7 +149,7 @@ class OneStageKeysTest {
         .satisfiesExactly(
             line -> assertThat(line).contains("3 CPU cores", "32 x 20"),
             line -> assertThat(line).contains("2 GPUs"));
-    assertThat(gpus.recipe().stepCost()).isEqualTo(StepCost.GPU);
+    assertThat(gpus.recipe().device()).isEqualTo(CostModel.GPU);
     assertThat(gpus.training().sizing().roughHidden())
         .isGreaterThan(cpus.training().sizing().roughHidden());
     assertThat(gpus.training().sizes().batch()).isGreaterThan(32);
@@ -192,8 +192,8 @@ class OneStageKeysTest {
   void on_a_gpu_a_part_costs_its_launches() throws Exception {
     RecurrentCell lookup = RecurrentCell.lstm(Parts.NONE.with(PartKind.LOOKUP, 1024));
     RecurrentCell layer = RecurrentCell.lstm(Parts.NONE).withLayer(Architecture.of(0));
-    TimeCharge cpu = demo("search.assumed-device=cpu").settings().recipe().contest().cost(2000);
-    TimeCharge gpu = demo("search.assumed-device=gpu").settings().recipe().contest().cost(2000);
+    TimeCharge cpu = demo("search.assumed-device=cpu").settings().recipe().charge(2000);
+    TimeCharge gpu = demo("search.assumed-device=gpu").settings().recipe().charge(2000);
 
     assertThat(cpu.handicap(lookup)).isGreaterThan(cpu.handicap(layer));
     assertThat(gpu.handicap(lookup)).isLessThan(gpu.handicap(layer));

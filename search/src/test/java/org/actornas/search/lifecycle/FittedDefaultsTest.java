@@ -2,9 +2,12 @@ package org.actornas.search.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import org.actornas.recurrent.TextFit;
+import org.actornas.recurrent.fit.ExpectedWorkers;
 import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.ResolvedConfig;
+import org.actornas.tensorflow.Device;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,14 +16,15 @@ class FittedDefaultsTest {
   @CsvSource({"1,60", "10,39", "100,30"})
   void a_long_reading_leaves_the_search_less_time_but_at_least_half(long reading, long left)
       throws Exception {
-    FittedDefaults defaults =
-        new FittedDefaults(new ConfigSources().demo().assignment("budget.time=60s").resolve());
     AtomicLong clock = new AtomicLong();
 
-    var unused =
-        new TextFit(defaults, () -> clock.getAndAdd(reading * 1_000_000_000 + 100_000_000))
-            .apply(new TextFit.Workers(2, false, false));
+    ResolvedConfig fitted =
+        FittedDefaults.of(
+            new ConfigSources().demo().assignment("budget.time=60s").resolve(),
+            new ExpectedWorkers(List.of(List.of(Device.CPU, Device.CPU)), Device.CPU, false),
+            () -> clock.getAndAdd(reading * 1_000_000_000 + 100_000_000),
+            line -> {});
 
-    assertThat(defaults.problem().schedule().budget().time()).hasSeconds(left);
+    assertThat(fitted.settings().search().budget().time()).hasSeconds(left);
   }
 }

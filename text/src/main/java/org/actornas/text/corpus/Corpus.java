@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import org.actornas.checkpoint.Sha256;
 import org.actornas.protocol.status.UnknownWords;
+import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.Repetition;
 import org.actornas.runs.TextFiles;
 import org.jspecify.annotations.Nullable;
@@ -384,5 +385,20 @@ public final class Corpus {
     return Stream.of(doubt().or(() -> unknownWords().warning()), repetition().warning())
         .flatMap(Optional::stream)
         .reduce((first, second) -> first + " " + second);
+  }
+
+  /** What a run records about this corpus. */
+  public CorpusFacts facts() {
+    return new CorpusFacts(
+        name(),
+        hash(),
+        tokens(Split.TRAIN).length,
+        tokens(Split.VALID).length,
+        tokens(Split.TEST).length,
+        vocabulary().size(),
+        unigramPerplexity(Split.VALID),
+        unknownWords(),
+        note().filter(any -> lexicon().reading().isRaw()).orElse(""),
+        Optional.of(repetition().share()));
   }
 }

@@ -13,7 +13,7 @@ import org.actornas.recurrent.training.Trainer;
 import org.actornas.recurrent.training.TrainingProgress;
 
 /** How a finalist is trained for a lease and then compared with the others. */
-public enum FinalistRanking {
+enum FinalistRanking {
   /**
    * In the first epoch, the perplexity of the second half of the lease counts: the text is still
    * new to the model, and at a high learning rate the mean of many steps varies far less than a
@@ -21,7 +21,7 @@ public enum FinalistRanking {
    */
   RECENT_LOSS {
     @Override
-    public Report compete(TrainingLease lease) {
+    Report train(TrainingLease lease) {
       Work.TrainModel work = lease.work();
       Trainer trainer = lease.trainer();
       TrainingProgress middle = lease.trainUntil((work.from() + work.until()) / 2);
@@ -47,7 +47,7 @@ public enum FinalistRanking {
   /** A {@link Preview} counts, because the training loss of a variant depends on its settings. */
   PREVIEW {
     @Override
-    public Report compete(TrainingLease lease) {
+    Report train(TrainingLease lease) {
       Work.TrainModel work = lease.work();
       Trainer trainer = lease.trainer();
       lease.trainUntil(Math.max(work.from(), work.until() - Math.min(PREVIEWED, work.until() / 4)));
@@ -92,10 +92,10 @@ public enum FinalistRanking {
    * Returns the ranking of a finalist. It keeps the settings with which it has entered, even if a
    * resume changes the keys.
    */
-  public static FinalistRanking of(Work.TrainModel work) {
+  static FinalistRanking of(Work.TrainModel work) {
     return work.settings().isEmpty() ? RECENT_LOSS : PREVIEW;
   }
 
   /** Trains to the end of the lease. The reported perplexity is infinite after a divergence. */
-  public abstract Report compete(TrainingLease lease);
+  abstract Report train(TrainingLease lease);
 }

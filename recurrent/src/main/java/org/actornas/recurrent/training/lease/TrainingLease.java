@@ -13,14 +13,14 @@ import org.actornas.recurrent.training.TrainingSettings;
  * @param settings those of this model
  * @param vocabulary the number of different tokens, which is the perplexity of guessing
  */
-public record TrainingLease(
+record TrainingLease(
     Work.TrainModel work,
     Trainer trainer,
     TrainingSettings settings,
     TrainingListener listener,
     int vocabulary) {
   /** Trains until the model has had this many minibatches. */
-  public TrainingProgress trainUntil(long minibatches) {
+  TrainingProgress trainUntil(long minibatches) {
     Thread thread = Thread.currentThread();
     trainer.train(
         listener,

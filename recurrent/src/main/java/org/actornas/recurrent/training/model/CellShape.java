@@ -66,7 +66,7 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes, boolean hasAllEd
    * All weights, in the order of the file weights.npz. The matrices outside the recurrence need
    * large values, and large steps do them no harm.
    */
-  List<WeightSpec> specs() {
+  public List<WeightSpec> specs() {
     List<WeightSpec> specs = new ArrayList<>();
     specs.add(WeightSpec.words(EMBEDDING, sizes.vocabulary(), sizes.embedding(), 3));
     specs.add(WeightSpec.bias(SOFTMAX_BIAS, sizes.vocabulary()));
@@ -134,7 +134,7 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes, boolean hasAllEd
   }
 
   /** Collects the values of all weights. */
-  WeightSet collect(Function<WeightSpec, float[]> values) {
+  public WeightSet collect(Function<WeightSpec, float[]> values) {
     Map<String, FloatArray> arrays = new LinkedHashMap<>();
     specs()
         .forEach(
@@ -142,7 +142,7 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes, boolean hasAllEd
     return new WeightSet(arrays);
   }
 
-  WeightSet zeros() {
+  public WeightSet zeros() {
     return collect(one -> new float[one.rows() * one.columns()]);
   }
 

@@ -15,7 +15,7 @@ import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 
 /** All weights of one cell as TensorFlow variables. */
-final class NamedVariables {
+public final class NamedVariables {
   private final CellShape shape;
   private final Wiring wiring;
   private final Map<String, Variable> variables = new LinkedHashMap<>();
@@ -24,7 +24,7 @@ final class NamedVariables {
    * @param prefix a prefix for all variable names, so that a graph can have several sets of
    *     variables
    */
-  NamedVariables(Ops tf, CellShape shape, Wiring wiring, String prefix) {
+  public NamedVariables(Ops tf, CellShape shape, Wiring wiring, String prefix) {
     this.shape = shape;
     this.wiring = wiring;
     shape
@@ -63,7 +63,7 @@ final class NamedVariables {
   }
 
   /** Reads all variables in one run, because each new run takes long to plan. */
-  WeightSet read(Session session) {
+  public WeightSet read(Session session) {
     try (Feeds run = new Feeds(session)) {
       variables.values().forEach(variable -> run.fetch(variable.value()));
       try (Result result = run.run()) {
@@ -78,7 +78,7 @@ final class NamedVariables {
     }
   }
 
-  void write(Session session, WeightSet weights) {
+  public void write(Session session, WeightSet weights) {
     weights.requireShape(shape);
     try (Feeds run = new Feeds(session)) {
       variables.forEach(

@@ -14,14 +14,14 @@ import org.tensorflow.op.core.Placeholder;
 import org.tensorflow.types.TFloat32;
 
 /** The weights of a model together with the moments of its {@link TrainingMethod}. */
-final class TrainedVariables implements CellVariables {
+public final class TrainedVariables implements CellVariables {
   private final CellShape shape;
   private final TrainingMethod method;
   private final NamedVariables weights;
   private final List<NamedVariables> moments;
   private final Operand<TFloat32> step;
 
-  TrainedVariables(
+  public TrainedVariables(
       Ops tf, CellShape shape, Wiring wiring, NamedVariables weights, TrainingMethod method) {
     this.shape = shape;
     this.method = method;
@@ -51,15 +51,15 @@ final class TrainedVariables implements CellVariables {
                     step));
   }
 
-  void feed(Feeds run, long stepsBefore) {
+  public void feed(Feeds run, long stepsBefore) {
     run.scalar(step, stepsBefore + 1f);
   }
 
-  List<WeightSet> read(Session session) {
+  public List<WeightSet> read(Session session) {
     return moments.stream().map(set -> set.read(session)).toList();
   }
 
-  void write(Session session, List<WeightSet> values) {
+  public void write(Session session, List<WeightSet> values) {
     for (int i = 0; i < moments.size(); i++) {
       moments.get(i).write(session, values.get(i));
     }

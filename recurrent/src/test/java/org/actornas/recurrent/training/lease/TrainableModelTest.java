@@ -17,14 +17,13 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
+import org.actornas.recurrent.SmallRecipes;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.recipe.ModelNumbers;
 import org.actornas.recurrent.recipe.Recipe;
-import org.actornas.recurrent.recipe.StepCost;
 import org.actornas.recurrent.training.SmallTraining;
-import org.actornas.recurrent.training.model.LstmSize;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.engine.Workload;
@@ -42,23 +41,19 @@ class TrainableModelTest {
 
   private Report train(String name, boolean lstm, int restarts, long from, long until) {
     Recipe recipe =
-        Recipe.of(
-            Optional.empty(),
+        SmallRecipes.retraining(
             new Cells(2, NodeForm.HIGHWAY, CellOutput.LEAVES),
             chosen.isEmpty() ? SmallTraining.settings(8, rate, 0) : SmallTraining.bounded(),
-            LstmSize.SAME_PARAMETERS,
-            List.of(),
-            0,
-            StepCost.CPU);
+            List.of());
     Workload.Seat seat =
         new Workload.Seat(SessionSettings.singleThreaded(), tokens, run, Optional.empty());
-    return new TrainableModel.Bench(
+    return new LeaseRunner(
             recipe,
             new Trainings(
                 new FinalsPlan.Limits(1, 0, 1, 1), 1, hash -> new Identity(hash, Map.of())),
             SmallTraining.CORPUS,
             seat,
-            Optional.empty(),
+            SmallRecipes.withoutSharedWeights(),
             () -> 0)
         .run(
             new Work.TrainModel(

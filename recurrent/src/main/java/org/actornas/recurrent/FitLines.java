@@ -1,0 +1,88 @@
+package org.actornas.recurrent;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.actornas.protocol.trial.NumberText;
+import org.actornas.recurrent.fit.Fit;
+import org.actornas.recurrent.fit.FitRemarks;
+import org.actornas.recurrent.fit.FitRequest;
+import org.actornas.recurrent.fit.OpenKeys;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.runs.CorpusFacts;
+
+/** Tells the user what a {@link TextFit} has chosen, or why there is none. */
+public final class FitLines {
+  private FitLines() {}
+
+  /**
+   * @param given the problem before the fit
+   * @param fitted the problem with the values of the fit
+   */
+  public static List<String> of(TextFit fit, RecurrentProblem given, RecurrentProblem fitted) {
+    FitRemarks remarks = given.recipe().remarks(fit.request(), fit.chosen());
+    int scored = fitted.corpus().maxScored();
+    TrainingSettings training = fitted.recipe().training();
+    Fit model = fit.chosen();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        String.format(
+            Locale.ROOT,
+            "the model for %s%,d tokens and about %s passes: %s %,d parameters, %,d %s, dropout %s%s%s%s%s",
+            given.corpus().reading().isRaw() ? "about " : "",
+            model.rules().tokens(),
+            NumberText.decimal(model.passes(), model.passes() < 0.05 ? 3 : 1),
+            remarks.precision(),
+            model.parameters(),
+            model.vocabulary(),
+            fit.request().text().units(),
+            training.regularization().dropouts().output(),
+            training.method().fitted(),
+            fit.request().open().hasDropout()
+                ? ""
+                : ". A rate of dropout is set, so the others are not fitted",
+            scored == given.corpus().maxScored()
+                ? ""
+                : String.format(
+                    Locale.ROOT,
+                    ". To save time, validation and test score %,d tokens each",
+                    scored),
+            remarks.hint().map(". "::concat).orElse("")));
+    lines.addAll(remarks.lines());
+    cutVocabulary(fit.request(), fitted.corpus().maxVocabulary()).ifPresent(lines::add);
+    return lines;
+  }
+
+  /** Warns if a prepared corpus, which has its own unknown words, loses words. */
+  private static Optional<String> cutVocabulary(FitRequest request, int kept) {
+    CorpusFacts text = request.text().facts();
+    return request.fitsVocabulary()
+            && text.unknownWords().train() > 0
+            && kept > 0
+            && kept < text.vocabulary()
+        ? Optional.of(
+            String.format(
+                Locale.ROOT,
+                "warning: only %,d of the %,d words are kept, so the perplexity is too good beside published ones. --set corpus.vocabulary.max-size=0 keeps all",
+                kept,
+                text.vocabulary()))
+        : Optional.empty();
+  }
+
+  /** Says why a search has no fit, if the user may expect one. */
+  public static List<String> whyNone(RecurrentProblem given, OpenKeys open) {
+    if (given.recipe().fitsToText() && given.hasFinals()) {
+      return List.of();
+    }
+    if (given.recipe().fitsToText() && open.areIndependent()) {
+      return List.of(
+          "note: this search has no finals, so size, vocabulary and dropout are not fitted to the text");
+    }
+    boolean isTimed = !given.schedule().budget().time().isZero();
+    return isTimed && TextFit.fitsVocabulary(given, open) && !given.corpus().isGlosses()
+        ? List.of(
+            "note: this search has fixed sizes or no finals, so model and vocabulary do not follow from --time. See docs/recipes.md")
+        : List.of();
+  }
+}

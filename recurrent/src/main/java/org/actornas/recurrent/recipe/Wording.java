@@ -1,0 +1,65 @@
+package org.actornas.recurrent.recipe;
+
+import java.util.Optional;
+
+/**
+ * The words for how a recipe has come to its result.
+ *
+ * @param extension what a user should know before extending a finished search, after a space
+ */
+public record Wording(Training training, Samples samples, String extension) {
+  /** The words for a model that trains from scratch. */
+  public static final Wording FROM_SCRATCH =
+      new Wording(
+          new Training(
+              "from scratch",
+              "from scratch",
+              "trained from scratch",
+              "trained from scratch",
+              "training from scratch",
+              ""),
+          new Samples("the whole validation split", Optional.empty(), Optional.empty()),
+          "");
+
+  /**
+   * The words for the training of the result.
+   *
+   * @param origin follows the word "training"
+   * @param label stands beside the result in the summary
+   * @param pageLabel stands beside the result on the page
+   * @param heading begins the output of nas train
+   * @param ofFinalists says after what the page's finalists were scored
+   * @param finalistsNote a further sentence on those, after a space
+   */
+  public record Training(
+      String origin,
+      String label,
+      String pageLabel,
+      String heading,
+      String ofFinalists,
+      String finalistsNote) {}
+
+  /**
+   * The words for the final samples.
+   *
+   * @param scoredOn the text on which they were compared
+   * @param summaryNote says in the summary that this was not the whole split
+   * @param reportNote says so in the report
+   */
+  public record Samples(
+      String scoredOn, Optional<String> summaryNote, Optional<String> reportNote) {}
+
+  /** Returns these words with a {@linkplain Training#finalistsNote note on the finalists}. */
+  public Wording noting(String note) {
+    return new Wording(
+        new Training(
+            training.origin,
+            training.label,
+            training.pageLabel,
+            training.heading,
+            training.ofFinalists,
+            " " + note),
+        samples,
+        extension);
+  }
+}

@@ -1,0 +1,44 @@
+package org.actornas.recurrent.recipe.onestage;
+
+import java.util.List;
+import org.actornas.analysis.evidence.FinalsTable;
+import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.recipe.PartsFinals;
+import org.actornas.runs.FinalsResult;
+
+/** Shows the one model that has kept the shared weights, and any yardstick. */
+final class OneStageTable extends PartsFinals {
+  OneStageTable(FinalsResult finals, Cells cells) {
+    super(finals, cells);
+  }
+
+  @Override
+  public boolean expectsYardstick() {
+    return finals().models().stream().anyMatch(FinalsResult.Model::yardstick);
+  }
+
+  @Override
+  public String effort() {
+    return "about as much processor time";
+  }
+
+  @Override
+  protected List<FinalsTable.Chart> charts(List<FinalsResult.Model> models) {
+    return List.of();
+  }
+
+  @Override
+  protected boolean shows(Column column, List<FinalsResult.Model> models) {
+    return !column.equals(EARLY) && super.shows(column, models);
+  }
+
+  @Override
+  protected String caption() {
+    return "A * marks a model that was trained to the end. Batches counts its minibatches after the search, as one worker would need them. Final ppl is the perplexity on the validation split. The time in microseconds (us) is rough.";
+  }
+
+  @Override
+  protected String introduction(FinalsResult.Model finalist) {
+    return "model, " + name(finalist) + ", has";
+  }
+}

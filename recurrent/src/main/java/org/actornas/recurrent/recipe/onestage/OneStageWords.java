@@ -1,0 +1,70 @@
+package org.actornas.recurrent.recipe.onestage;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.actornas.recurrent.fit.ExpectedWorkers;
+import org.actornas.recurrent.fit.Fit;
+import org.actornas.recurrent.fit.FitRemarks;
+import org.actornas.recurrent.fit.FitRequest;
+import org.actornas.recurrent.fit.TextRules;
+import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.recipe.Wording;
+import org.actornas.recurrent.speed.CostModel;
+import org.actornas.recurrent.training.model.CellShape;
+import org.actornas.text.corpus.TextIndex;
+
+/** What the user reads about the sizes and the result of the {@link OneStageRecipe}. */
+final class OneStageWords {
+  static final Wording TRAINED_ON =
+      new Wording(
+          new Wording.Training(
+              "on from the shared weights",
+              "trained on",
+              "trained on",
+              "trained model",
+              "their own training",
+              ""),
+          new Wording.Samples(
+              "a part of the validation split",
+              Optional.of("The samples were compared on a part of the split."),
+              Optional.of(
+                  "measured or estimated on a part of the validation split; nas study scores all of it")),
+          " That begins the winner's training again. To train the present model further, use nas train.");
+
+  private OneStageWords() {}
+
+  static FitRemarks remarks(Recipe recipe, FitRequest request, Fit fit) {
+    OneStageFit sizes = OneStageFit.of(recipe, request);
+    CellShape model = sizes.choose();
+    ExpectedWorkers workers = request.workers();
+    boolean isForGpu = recipe.device() == CostModel.GPU;
+    List<String> lines = new ArrayList<>();
+    if (isForGpu || workers.haveGpus() || workers.areRemote()) {
+      lines.add(
+          String.format(
+              Locale.ROOT,
+              "sized for %d %s%s, at an assumed %,.0f tokens/s each, in minibatches of %d x %d",
+              workers.count(),
+              isForGpu ? "GPU" : "CPU core",
+              workers.count() == 1 ? "" : "s",
+              TextRules.rounded(sizes.tokensPerSecond(model)),
+              sizes.minibatch().batch(),
+              sizes.minibatch().steps()));
+    }
+    if (recipe.mayLookUp()) {
+      lines.add(
+          "with a lookup, the model will contain %s. --set search-space.lookup=false turns it off"
+              .formatted(
+                  TextIndex.contents(fit.rules().tokens())
+                      .replace("(", request.text().isRaw() ? "(about " : "(")));
+    }
+    return new FitRemarks(
+        "about",
+        Optional.of(
+                "The text is short, so from-scratch.epochs may end the training before --time does")
+            .filter(any -> request.isTimed() && sizes.endsEarly(model)),
+        lines);
+  }
+}

@@ -1,0 +1,61 @@
+package org.actornas.recurrent.training.lease;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.actornas.protocol.random.CounterRandom;
+import org.actornas.recurrent.recipe.ModelNumbers;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.CellModel;
+import org.actornas.recurrent.training.model.CellShape;
+import org.actornas.text.corpus.Minibatch;
+import org.actornas.text.corpus.Split;
+
+/** Times a trained model beside its LSTM, on one device. */
+record ScoringTimes(LeaseRunner runner, TrainingSettings settings) {
+  private static final int TIMINGS = 10;
+
+  /** Lets the cell and the LSTM score a minibatch in turns, and takes the shortest time of each. */
+  Map<String, Number> of(CellShape shape) {
+    TrainingSettings.Sizes sizes = settings.sizes();
+    Minibatch text = runner.corpus().streams(Split.TRAIN, sizes.batch()).at(0, sizes.steps());
+    try (CellModel cell = model(shape);
+        CellModel lstm = model(runner.recipe().lstmBeside(shape))) {
+      for (CellModel model : List.of(cell, lstm)) { // the weights do not affect the time
+        model.write(
+            CellModel.Weights.CURRENT,
+            settings
+                .method()
+                .initialWeights(
+                    model.shape(), new CounterRandom(0), runner.corpus()::logFrequencies));
+      }
+      double ofCell = Double.POSITIVE_INFINITY;
+      double ofLstm = Double.POSITIVE_INFINITY;
+      for (int i = 0; i < TIMINGS; i++) {
+        ofCell = Math.min(ofCell, secondsPerToken(cell, text));
+        ofLstm = Math.min(ofLstm, secondsPerToken(lstm, text));
+      }
+      Map<String, Number> numbers =
+          new LinkedHashMap<>(Map.of(ModelNumbers.SECONDS_PER_TOKEN, ofCell));
+      numbers.put(ModelNumbers.LSTM_SECONDS_PER_TOKEN, ofLstm);
+      return numbers;
+    }
+  }
+
+  private CellModel model(CellShape shape) {
+    return new CellModel(
+        shape,
+        settings.sizes().batch(),
+        settings.regularization(),
+        runner.seat().session(),
+        new CounterRandom(0));
+  }
+
+  private double secondsPerToken(CellModel model, Minibatch text) {
+    float[] state = new float[text.batch() * model.shape().sizes().state()];
+    runner.showProgress();
+    long began = runner.nanoTime().getAsLong();
+    long tokens = model.evaluate(CellModel.Weights.CURRENT, text, state).tokens();
+    return (runner.nanoTime().getAsLong() - began) / 1e9 / tokens;
+  }
+}
