@@ -57,11 +57,7 @@ public record GitView(GitIgnores rules, Set<Path> tracked) {
 
   /** Says that Git does not read a folder's repository, because another user owns it. */
   public static Optional<String> refusal(Path folder) throws InterruptedIOException {
-    return run(
-            new ProcessBuilder("git", "rev-parse", "--git-dir")
-                .directory(folder.toFile())
-                .redirectErrorStream(true),
-            false)
+    return run(command(folder, "rev-parse", "--git-dir").redirectErrorStream(true), false)
         .lines()
         .filter(line -> line.contains("--add safe.directory"))
         .findFirst()
@@ -73,12 +69,30 @@ public record GitView(GitIgnores rules, Set<Path> tracked) {
 
   /** Returns the output of a command; nothing if it fails. */
   private static String git(Path folder, String... arguments) throws InterruptedIOException {
-    List<String> command = Stream.concat(Stream.of("git"), Stream.of(arguments)).toList();
-    return run(
-        new ProcessBuilder(command)
-            .directory(folder.toFile())
-            .redirectError(ProcessBuilder.Redirect.DISCARD),
-        true);
+    return run(command(folder, arguments).redirectError(ProcessBuilder.Redirect.DISCARD), true);
+  }
+
+  /**
+   * Prepares a call of Git that starts no program of the folder. A folder may come from anyone, and
+   * its repository can name a monitor of files, hooks, and a command that fetches missing objects.
+   */
+  private static ProcessBuilder command(Path folder, String... arguments) {
+    // Git enters the folder itself, because a relative entry of the PATH would find a program
+    // there.
+    Stream<String> git =
+        Stream.of(
+            "git",
+            "--no-pager",
+            "-C",
+            folder.toAbsolutePath().toString(),
+            "-c",
+            "core.fsmonitor=",
+            "-c",
+            "core.hooksPath=/dev/null");
+    ProcessBuilder command = new ProcessBuilder(Stream.concat(git, Stream.of(arguments)).toList());
+    command.environment().put("GIT_NO_LAZY_FETCH", "1");
+    command.environment().put("GIT_ALLOW_PROTOCOL", ""); // an older Git ignores the line above
+    return command;
   }
 
   /** Returns the output of a command if it succeeds or fails as expected, and otherwise nothing. */
