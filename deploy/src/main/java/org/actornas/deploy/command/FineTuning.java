@@ -14,6 +14,7 @@ import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.protocol.work.DataParallel;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.cell.Dropouts;
+import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.export.BaseModel;
 import org.actornas.recurrent.fit.OpenKeys;
 import org.actornas.recurrent.fit.TextRules;
@@ -21,7 +22,9 @@ import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.speed.CostModel;
 import org.actornas.recurrent.training.TrainingCheckpoints;
 import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.CellShape;
 import org.actornas.recurrent.training.model.SgdMethod;
+import org.actornas.recurrent.training.model.WeightSet;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.TextFiles;
 import org.actornas.search.config.ResolvedConfig;
@@ -34,10 +37,12 @@ import org.actornas.text.corpus.Split;
 /**
  * A training that goes on from the model of a run with another text. It has a folder of its own.
  *
+ * @param cell the model, without its lookup if the settings turn that off
  * @param corpus the other text, in the tokens of the model
  * @param seen its files that the first text has had too
  */
-record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus, TextFiles seen) {
+record FineTuning(
+    ArchitectureJson cell, BaseModel base, ResolvedConfig config, Corpus corpus, TextFiles seen) {
   private static final String TRAINING = OpenKeys.TRAINING;
 
   /** The factor on the learning rate. At its first rate, a model overfits a short text at once. */
@@ -109,8 +114,9 @@ record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus, TextFile
     config = unlessGiven(config, "nas.corpus.files", Reading.Listing.GIT.label());
     Corpus corpus = config.settings().corpus().load(Optional.of(base.lexicon()));
     TrainingSettings training = config.settings().training();
+    CellShape shape = training.shape(cell.architecture(), cell.nodeForm(), corpus);
     try {
-      base.weights().requireShape(training.shape(cell.architecture(), cell.nodeForm(), corpus));
+      base.weights().requireShape(shape);
     } catch (IllegalArgumentException e) {
       throw new CommandException(
           ExitCode.CONFIGURATION,
@@ -124,7 +130,28 @@ record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus, TextFile
             config,
             TRAINING + "score-streams",
             TextRules.scoreStreams(shortest, training.testStreams()));
-    return new FineTuning(base, withMinibatch(config, corpus), corpus, seen(run, base, corpus));
+    FineTuning whole =
+        new FineTuning(cell, base, withMinibatch(config, corpus), corpus, seen(run, base, corpus));
+    return LookupSetting.against(cell.architecture(), wanted, false).isPresent()
+        ? whole.withoutLookup(shape.sizes())
+        : whole;
+  }
+
+  /** Keeps all other weights. The widths are fixed, because a bound would now allow larger ones. */
+  private FineTuning withoutLookup(WeightsShape sizes) {
+    ArchitectureJson smaller =
+        new ArchitectureJson(LookupSetting.without(cell.architecture()), cell.nodeForm());
+    ResolvedConfig fixed =
+        config
+            .with(TRAINING + "hidden-size", sizes.hidden())
+            .with(TRAINING + "embedding-size", sizes.embedding());
+    WeightSet kept =
+        fixed
+            .settings()
+            .training()
+            .shape(smaller.architecture(), smaller.nodeForm(), corpus)
+            .collect(one -> base.weights().get(one.name()).values());
+    return new FineTuning(smaller, new BaseModel(base.lexicon(), kept), fixed, corpus, seen);
   }
 
   /** A short text cannot fill the large minibatch that a search has chosen for GPUs. */
@@ -224,7 +251,7 @@ record FineTuning(BaseModel base, ResolvedConfig config, Corpus corpus, TextFile
   }
 
   /** Whether an option or a file of this command sets a key. */
-  private static boolean isGiven(ResolvedConfig config, String key) {
+  static boolean isGiven(ResolvedConfig config, String key) {
     return !config.isDefault(key)
         && Stream.of(RunFile.CONFIG.fileName(), "added-keys.conf", ResolvedConfig.MACHINE)
             .noneMatch(config.source(key)::contains);

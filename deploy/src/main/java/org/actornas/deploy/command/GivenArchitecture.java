@@ -170,7 +170,7 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
   }
 
   /** A cell with one node, such as {@code 1}, looks like the name of a run. */
-  private static boolean isArchitecture(String text) {
+  static boolean isArchitecture(String text) {
     try {
       var unused = ArchitectureText.parse(text);
       return true;

@@ -261,6 +261,7 @@ final class TrainCommand implements Callable<Integer> {
     if (earlier.isEmpty() || TrainingRun.goesOn(folder, earlier.get().result(), wanted)) {
       return false;
     }
+    LookupSetting.require(earlier.get().cell(), wanted, false);
     err.printf(
         "note: the cell is already trained, so this command only shows the result. To continue,"
             + " pass a higher limit, such as --epochs. To start again in a new folder, add --architecture %s.%n",
@@ -310,9 +311,14 @@ final class TrainCommand implements Callable<Integer> {
     if (!isBest() || run == null) {
       ArchitectureJson cell =
           GivenArchitecture.read(String.valueOf(architecture)).or(settings.recipe().cells());
+      LookupSetting.require(
+          cell.architecture(),
+          resolved,
+          GivenArchitecture.isArchitecture(String.valueOf(architecture)));
       return inOwnFolder(resolved, cell, settings.corpus().load(), Optional.empty());
     }
     ArchitectureJson cell = GivenArchitecture.best(run).or(settings.recipe().cells());
+    LookupSetting.require(cell.architecture(), resolved, false);
     if (!Run.isTraining(run)) {
       noteOtherSize(run, resolved);
     }
@@ -335,7 +341,13 @@ final class TrainCommand implements Callable<Integer> {
     log(
         "the model of %s goes on from its weights with %s, and %1$s stays as it is"
             .formatted(run, next.corpus().name()));
-    return inOwnFolder(next.config(), cell, next.corpus(), Optional.of(next));
+    if (LookupSetting.hasLookup(next.cell().architecture())) {
+      log(
+          "with its lookup, the new model will contain this text. --set search-space.lookup=false turns it off");
+    } else if (LookupSetting.hasLookup(cell.architecture())) {
+      log("the new model is %s, without the lookup".formatted(next.cell().architecture()));
+    }
+    return inOwnFolder(next.config(), next.cell(), next.corpus(), Optional.of(next));
   }
 
   private static void requireFit(SearchConfig settings, ArchitectureJson cell, Corpus corpus)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -395,5 +396,47 @@ class WritingTest {
         .contains("1 changed");
     assertThat(nas("train", training, "--text", folder).out())
         .contains("The first model has trained on a part of this text");
+  }
+
+  @Test
+  void a_model_goes_on_without_its_lookup_if_the_text_must_stay_out(@TempDir Path folder)
+      throws IOException {
+    Path first = trained("looking", "lstm + lookup 64", home.resolve("chapters"), "--epochs=1");
+    Path secret = Files.writeString(folder.resolve("secret.txt"), story(7, 500, "saw", "\n"));
+    String off = "--set=search-space.lookup=false";
+
+    nas("train", first, "--text", secret, "--out", folder, "--run-id=private", "--epochs=1", off);
+    String open =
+        nas("train", first, "--text", secret, "--out", folder, "--run-id=open", "--epochs=1").err();
+
+    assertThat(folder.resolve("private/best/model.safetensors"))
+        .content(StandardCharsets.ISO_8859_1)
+        .contains("w_recurrent")
+        .doesNotContain("lookup");
+    assertThat(folder.resolve("open/best/model.safetensors"))
+        .content(StandardCharsets.ISO_8859_1)
+        .contains("lookup_text");
+    assertThat(open).contains("will contain this text", "search-space.lookup=false");
+    nas("train", folder.resolve("private"), "--epochs=2");
+
+    for (List<Object> model :
+        List.<List<Object>>of(
+            List.of(first, off),
+            List.of(first, "--epochs=9", off),
+            List.of("--architecture=lstm + lookup 64", "--text", secret, "--out", folder, off),
+            List.of(
+                "--architecture",
+                first,
+                "--text",
+                secret,
+                "--out",
+                folder,
+                "--recipe=one-stage",
+                "--parameters=15k"))) {
+      SmallSearch.Ended ended = tried(Stream.concat(Stream.of("train"), model.stream()).toArray());
+
+      assertThat(ended.code()).as(ended.err()).isEqualTo(ExitCode.CONFIGURATION.code());
+      assertThat(ended.err()).contains("turns the lookup off", "--architecture 'lstm'");
+    }
   }
 }

@@ -119,6 +119,12 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
         .anyMatch(source(key)::startsWith);
   }
 
+  /** Whether the lookup is off only because this command gives the recipe a bound on parameters. */
+  public boolean boundTurnsLookupOff() {
+    String key = "nas." + SearchKeys.LOOKUP.path();
+    return !merged.getBoolean(key) && source(key).startsWith(OneStageKeys.FILE);
+  }
+
   /**
    * Whether a key has the same value in another configuration. In a list the digits count too,
    * because a program gets its choices and arguments as they are written.

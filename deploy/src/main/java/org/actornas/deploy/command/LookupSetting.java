@@ -1,0 +1,59 @@
+package org.actornas.deploy.command;
+
+import java.util.Optional;
+import org.actornas.recurrent.form.PartKind;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.search.config.ResolvedConfig;
+
+/**
+ * Lets the settings that turn a lookup off keep the text out of a model whose architecture is
+ * given.
+ */
+final class LookupSetting {
+  private static final String KEY = "nas.search-space.lookup";
+
+  private LookupSetting() {}
+
+  static boolean hasLookup(RecurrentCell model) {
+    return model.parts().size(PartKind.LOOKUP) > 0;
+  }
+
+  /**
+   * Names the setting of this command that turns a model's lookup off; empty if it has none, or
+   * keeps it.
+   *
+   * @param isTyped whether the command spells the lookup out. A bound then leaves it alone
+   */
+  static Optional<String> against(RecurrentCell model, ResolvedConfig config, boolean isTyped) {
+    if (!hasLookup(model) || config.merged().getBoolean(KEY)) {
+      return Optional.empty();
+    }
+    if (FineTuning.isGiven(config, KEY)) {
+      return Optional.of("%s = false (%s)".formatted(KEY, config.source(KEY)));
+    }
+    return Optional.of("--parameters").filter(any -> !isTyped && config.boundTurnsLookupOff());
+  }
+
+  static RecurrentCell without(RecurrentCell model) {
+    return new RecurrentCell(
+        model.architecture(), model.output(), model.parts().with(PartKind.LOOKUP, 0));
+  }
+
+  /** Rejects a training that would export its text against the settings. */
+  static void require(RecurrentCell model, ResolvedConfig config, boolean isTyped)
+      throws CommandException {
+    Optional<String> setting = against(model, config, isTyped);
+    if (setting.isPresent()) {
+      throw new CommandException(
+          ExitCode.CONFIGURATION,
+          "%s turns the lookup off, but the model is '%s', and so would contain its training text. To train it without the lookup, give --architecture '%s'. To keep the lookup, %s"
+              .formatted(
+                  setting.get(),
+                  model,
+                  without(model),
+                  FineTuning.isGiven(config, KEY)
+                      ? "remove that setting"
+                      : "add --set search-space.lookup=true"));
+    }
+  }
+}
