@@ -203,19 +203,23 @@ class StoredRunsTest {
       StoredRuns release, StoredStudy study) throws IOException {
     Path run = release.copy(study.run(), folder);
 
-    String out =
-        nas(
-            "study",
-            "--out",
-            folder,
-            "--run-id",
-            run.getFileName(),
-            "--strategies",
-            study.strategies());
+    List<Object> command =
+        new ArrayList<>(
+            List.of(
+                "study",
+                "--out",
+                folder,
+                "--run-id",
+                run.getFileName(),
+                "--strategies",
+                study.strategies()));
+    if (study.vary() != null) {
+      command.addAll(List.of("--vary", study.vary(), "--no-training"));
+    }
 
-    assertThat(out).contains("already complete");
-    for (String strategy : study.strategies().split(",", -1)) {
-      Path search = Path.of(strategy + "-1");
+    assertThat(nas(command.toArray())).contains("already complete");
+    for (String name : study.searches()) {
+      Path search = Path.of(name);
       assertThat(run.resolve("report.html")).content().contains(search.toString());
       assertThat(nas("ls", folder)).contains(run.getFileName().resolve(search).toString());
       assertThatItExports(run.resolve(search));
@@ -328,10 +332,13 @@ class StoredRunsTest {
   }
 
   private static void assertThatItExports(Path run) throws IOException {
+    JsonNode stored = json(run.resolve("best/architecture.json"));
+    if (stored.path("lstm").asBoolean()) { // it has no cell, and so no form as integers
+      assertThat(RunFacts.JSON.readTree(nas("export", "--format", "json", run))).isEqualTo(stored);
+      return;
+    }
     List<String> decisions = new ArrayList<>();
-    json(run.resolve("best/architecture.json"))
-        .path("decisions")
-        .forEach(decision -> decisions.add(decision.asText()));
+    stored.path("decisions").forEach(decision -> decisions.add(decision.asText()));
     assertThat(nas("export", "--format", "ints", run).strip())
         .isEqualTo(String.join(" ", decisions));
   }

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Continues the searches that a release has stored both finished and killed, and those by time. */
@@ -38,6 +39,8 @@ class StoredTwinsTest {
   private static final String PYTHON = "/usr/bin/python3";
 
   private static final StoredRuns PARTS = StoredRuns.named("format-15-parts");
+
+  private static final StoredRuns ONE_STAGE = StoredRuns.named("format-15-one-stage");
 
   @TempDir private Path folder;
 
@@ -113,6 +116,13 @@ class StoredTwinsTest {
   void a_killed_search_with_a_bound_and_parts_ends_like_its_twin() throws Exception {
     a_killed_search_ends_like_its_finished_twin(
         PARTS, "stored/text-killed-finals", PARTS.expected().twins().get(0));
+  }
+
+  @Tag("main-job")
+  @Test
+  void a_search_that_was_killed_while_its_winner_trained_ends_like_its_twin() throws Exception {
+    a_killed_search_ends_like_its_finished_twin(
+        ONE_STAGE, "stored/text-killed-finals", ONE_STAGE.expected().twins().get(0));
   }
 
   @Tag("slow")
@@ -200,15 +210,18 @@ class StoredTwinsTest {
             withinPercentage(0.01));
   }
 
-  @Test
-  void a_model_of_subwords_with_parts_has_its_recorded_perplexity_and_writes() throws Exception {
-    Path model = PARTS.folder().resolve("model");
+  @ParameterizedTest
+  @CsvSource({"format-15-parts, book.txt", "format-15-one-stage, records.jsonl"})
+  void a_model_of_subwords_with_parts_has_its_recorded_perplexity_and_writes(
+      String name, String text) throws Exception {
+    Path release = StoredRuns.named(name).folder();
+    Path model = release.resolve("model");
     nas(
         "corpus",
         "--config",
-        PARTS.folder().resolve("text.conf"),
+        release.resolve("text.conf"),
         "--text",
-        PARTS.book(),
+        release.resolve(text),
         "--out",
         folder.resolve("splits"));
 

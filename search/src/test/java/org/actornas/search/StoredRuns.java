@@ -18,7 +18,7 @@ import org.actornas.checkpoint.RunFile;
 
 /**
  * The runs that one release has stored, in a folder of {@code deploy/src/test/stored}. Beside the
- * runs, the folder has their {@code corpus} or {@code book.txt}, their programs and an {@code
+ * runs, the folder has their {@code corpus} or other texts, their programs and an {@code
  * expected.json} that lists them.
  */
 public record StoredRuns(Path folder) {
@@ -86,8 +86,17 @@ public record StoredRuns(Path folder) {
 
   /**
    * @param strategies the value of {@code --strategies} that it was started with
+   * @param vary that of {@code --vary}; null if it had none
+   * @param searches the folders of its searches; empty if each strategy has one
    */
-  record StoredStudy(String run, String strategies) {}
+  record StoredStudy(String run, String strategies, String vary, List<String> searches) {
+    StoredStudy {
+      searches =
+          searches.isEmpty()
+              ? Stream.of(strategies.split(",")).map(name -> name + "-1").toList()
+              : searches;
+    }
+  }
 
   /**
    * @param run the core node's folder of runs
@@ -118,19 +127,18 @@ public record StoredRuns(Path folder) {
     return folder.resolve("corpus").toAbsolutePath().normalize();
   }
 
-  Path book() {
-    return corpus().resolveSibling("book.txt");
-  }
-
   /** Copies a run into a folder, and makes the path of its corpus absolute. Returns the copy. */
   public Path copy(String run, Path into) throws IOException {
     Path copy = SmallRuns.copy(folder.resolve(run), into.resolve(Path.of(run).getFileName()));
     for (Path file : configurations(copy)) {
-      Files.writeString(
-          file,
-          Files.readString(file)
-              .replace("path = \"corpus\"", "path = \"%s\"".formatted(corpus()))
-              .replace("path = \"book.txt\"", "path = \"%s\"".formatted(book())));
+      String config = Files.readString(file);
+      for (String text : List.of("corpus", "book.txt", "records.jsonl", "other.txt")) {
+        config =
+            config.replace(
+                "path = \"%s\"".formatted(text),
+                "path = \"%s\"".formatted(corpus().resolveSibling(text)));
+      }
+      Files.writeString(file, config);
     }
     return copy;
   }
