@@ -1,7 +1,18 @@
 package org.actornas.recurrent;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.actornas.checkpoint.Identity;
+import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.recurrent.cell.Normalization;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.form.CellOutput;
@@ -9,14 +20,23 @@ import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.Layout;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.model.SharedOptimizer;
+import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.WorkerWeights;
 import org.actornas.recurrent.recipe.onestage.OneStageRecipe;
 import org.actornas.recurrent.recipe.retrain.RetrainingRecipe;
 import org.actornas.recurrent.recipe.retrain.SharedModelSettings;
 import org.actornas.recurrent.speed.CostModel;
+import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.training.Choice;
 import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.lease.Trainings;
 import org.actornas.recurrent.training.model.LstmSize;
+import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.Schedule;
+import org.actornas.runs.plan.SearchSettings;
+import org.actornas.text.corpus.Reading;
 
 /** Recipes with tiny shared models. */
 public final class SmallRecipes {
@@ -58,5 +78,44 @@ public final class SmallRecipes {
     return () -> {
       throw new AssertionError("a training from scratch needs no shared weights");
     };
+  }
+
+  /** A search of two epochs on a raw text, with a final stage of 120 minibatches. */
+  static RecurrentProblem problem(Recipe recipe, Path text, Duration time) {
+    return new RecurrentProblem(
+        new ConfiguredCorpus(text.toString(), new Reading(300, Reading.Tokens.SUBWORDS, "text"), 0),
+        new SearchSettings(
+            2,
+            new SearchSettings.SharedPhase(60, 20, new SearchSettings.LearningRate(1, 1, 1)),
+            new SearchSettings.ControllerPhase(2, 1, 80, 0, OptionalInt.empty(), 1),
+            new Asynchrony(Schedule.ALTERNATING, 0, 0, 2),
+            new MemorySchedule(1, 5, 10, 5, 2, 4),
+            new SearchSettings.Candidates(2, 2, 0),
+            new Budget(0, time, OptionalDouble.empty(), false)),
+        new RecurrentProblem.Validation(
+            4, 4, false, new TimeGoal(false, Double.POSITIVE_INFINITY, false)),
+        recipe,
+        new Trainings(
+            new FinalsPlan.Limits(
+                1, 0, 1, 100, OptionalInt.of(120), List.of(), FinalsPlan.Front.ONE),
+            1,
+            hash -> new Identity(hash, Map.of())));
+  }
+
+  /** Writes a text of simple sentences. */
+  static Path story(Path folder, int lines) throws IOException {
+    List<String> people = List.of("king", "queen", "miller", "farmer", "sailor", "baker", "smith");
+    SplittableRandom random = new SplittableRandom(1);
+    return Files.write(
+        folder.resolve("story.txt"),
+        IntStream.range(0, lines)
+            .mapToObj(
+                any ->
+                    "The %s met %d of the %ss."
+                        .formatted(
+                            people.get(random.nextInt(7)),
+                            random.nextInt(100),
+                            people.get(random.nextInt(7))))
+            .toList());
   }
 }

@@ -1,0 +1,149 @@
+package org.actornas.recurrent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.actornas.recurrent.cell.Regularization;
+import org.actornas.recurrent.fit.ExpectedWorkers;
+import org.actornas.recurrent.fit.OpenKeys;
+import org.actornas.recurrent.form.CellOutput;
+import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.speed.CostModel;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.AdamWMethod;
+import org.actornas.recurrent.training.model.LstmSize;
+import org.actornas.recurrent.training.model.Sizing;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.tensorflow.Device;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TextFitTest {
+  private static final String TRAINING = OpenKeys.TRAINING;
+  private static final TrainingSettings USUAL =
+      new TrainingSettings(
+          new TrainingSettings.Sizes(new Sizing.Given(40, 112), 32, 20, false),
+          Regularization.none(1, 0.5f),
+          new TrainingSettings.Descent(0.007f, new AdamWMethod(0.1f, 30, 0)),
+          new TrainingSettings.Limits(40, 0, Optional.empty()),
+          32,
+          1);
+  private static final OpenKeys ALL = new OpenKeys(key -> true, true);
+  private static final Device GPU = new Device("gpu:0");
+
+  @TempDir private static Path folder;
+  private static Path text;
+
+  @BeforeAll
+  static void write() throws IOException {
+    text = SmallRecipes.story(folder, 100_000);
+  }
+
+  private static RecurrentProblem oneStage(CostModel device, int seconds) {
+    return SmallRecipes.problem(
+        SmallRecipes.oneStage(4, USUAL, LstmSize.NONE, device), text, Duration.ofSeconds(seconds));
+  }
+
+  private static RecurrentProblem bounded(int seconds) {
+    Cells cells = new Cells(4, NodeForm.HIGHWAY, CellOutput.LEAVES);
+    return SmallRecipes.problem(
+        SmallRecipes.retraining(cells, USUAL.with(new Sizing.Filling(0, 240_000)), List.of()),
+        text,
+        Duration.ofSeconds(seconds));
+  }
+
+  private static TextFit fit(RecurrentProblem problem, OpenKeys open, Device... devices)
+      throws SearchFailedException {
+    return TextFit.of(
+            problem,
+            open,
+            new ExpectedWorkers(List.of(List.of(devices)), devices[0], false),
+            () -> 0)
+        .orElseThrow();
+  }
+
+  private static int value(TextFit fit, String key) {
+    return (Integer) fit.values().get(TRAINING + key);
+  }
+
+  @Test
+  void more_time_and_more_workers_give_one_stage_a_wider_model() throws SearchFailedException {
+    int least = value(fit(oneStage(CostModel.CPU, 120), ALL, Device.CPU), "hidden-size");
+
+    assertThat(value(fit(oneStage(CostModel.CPU, 600), ALL, Device.CPU), "hidden-size"))
+        .isGreaterThan(least);
+    assertThat(
+            value(
+                fit(oneStage(CostModel.CPU, 120), ALL, Device.CPU, Device.CPU, Device.CPU),
+                "hidden-size"))
+        .isGreaterThan(least);
+  }
+
+  @Test
+  void a_gpu_gets_a_larger_minibatch_and_the_lines_say_what_is_assumed()
+      throws SearchFailedException {
+    RecurrentProblem problem = oneStage(CostModel.GPU, 3600);
+
+    TextFit fit = fit(problem, ALL, GPU, GPU);
+
+    assertThat(fit.values())
+        .containsEntry(TRAINING + "batch-size", 128)
+        .containsEntry("nas.finals.average-gradients", false);
+    assertThat(String.join("\n", FitLines.of(fit, problem, problem)))
+        .contains(
+            "may end the training before --time",
+            "sized for 1 GPU, ",
+            "minibatches of 128 x 20",
+            "the model will contain");
+  }
+
+  @Test
+  void a_key_that_the_user_has_set_gets_no_value_and_the_others_follow_it()
+      throws SearchFailedException {
+    OpenKeys open =
+        new OpenKeys(key -> !key.endsWith("hidden-size") && !key.endsWith("dropout.input"), false);
+
+    TextFit fit = fit(oneStage(CostModel.CPU, 3600), open, Device.CPU);
+
+    assertThat(fit.values())
+        .doesNotContainKeys(TRAINING + "hidden-size", TRAINING + "dropout.output")
+        .containsEntry(OpenKeys.VOCABULARY, 1200);
+  }
+
+  @Test
+  void a_bound_follows_the_time_and_the_device_and_stays_without_a_time()
+      throws SearchFailedException {
+    RecurrentProblem problem = bounded(60);
+    TextFit onGpu = fit(problem, ALL, GPU);
+
+    assertThat(value(fit(bounded(0), ALL, Device.CPU), "parameters")).isEqualTo(240_000);
+    assertThat(value(fit(problem, ALL, Device.CPU), "parameters")).isEqualTo(110_000);
+    assertThat(value(fit(problem, ALL, Device.CPU, Device.CPU), "parameters")).isEqualTo(160_000);
+    assertThat(value(onGpu, "parameters")).isEqualTo(500_000);
+    assertThat(String.join("\n", FitLines.of(onGpu, problem, problem)))
+        .contains("at most 500,000 parameters", "one GPU with the speed of 20 CPU cores");
+  }
+
+  @Test
+  void a_search_with_fixed_sizes_is_told_that_its_time_sizes_nothing()
+      throws SearchFailedException {
+    Recipe fixed =
+        SmallRecipes.retraining(
+            new Cells(2, NodeForm.HIGHWAY, CellOutput.LEAVES), USUAL, List.of());
+    RecurrentProblem problem = SmallRecipes.problem(fixed, text, Duration.ofMinutes(1));
+
+    assertThat(TextFit.of(problem, ALL, new ExpectedWorkers(List.of(), Device.CPU, true), () -> 0))
+        .isEmpty();
+    assertThat(FitLines.whyNone(problem, ALL))
+        .singleElement()
+        .asString()
+        .contains("do not follow from --time");
+  }
+}
