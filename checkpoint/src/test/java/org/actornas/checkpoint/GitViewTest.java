@@ -42,7 +42,8 @@ class GitViewTest {
   /** Makes a repository with a tracked file, and returns a program that leaves a trace. */
   private static Path repositoryAndProgram(Path top) throws Exception {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/git")), "needs git");
-    Path folder = Files.createDirectories(top.resolve("text/chapters")).getParent();
+    Path folder = top.resolve("text");
+    Files.createDirectories(folder.resolve("chapters"));
     Files.writeString(folder.resolve("chapters/1.txt"), "Once");
     Files.writeString(folder.resolve("title.txt"), "A book");
     git(folder, "init");
@@ -88,5 +89,19 @@ class GitViewTest {
     git(folder, "config", "remote.origin.uploadpack", program.toString());
 
     assertThatOnlyPlainGitStartsTheProgram(top);
+  }
+
+  @Test
+  void outside_a_repository_no_file_is_tracked_and_the_rules_still_count(@TempDir Path top)
+      throws Exception {
+    Path inner = Files.createDirectory(top.resolve("inner"));
+    Path file = Files.writeString(inner.resolve("run.log"), "");
+    Files.writeString(top.resolve(".gitignore"), "*.log\n");
+
+    GitView view = GitView.of(top).in(inner);
+
+    assertThat(view.tracks(file)).isFalse();
+    assertThat(view.rules().ignore(file)).isTrue();
+    assertThat(GitView.refusal(top)).isEmpty();
   }
 }

@@ -17,6 +17,8 @@ public final class FitLines {
   private FitLines() {}
 
   /**
+   * Describes a fit.
+   *
    * @param given the problem before the fit
    * @param fitted the problem with the values of the fit
    */

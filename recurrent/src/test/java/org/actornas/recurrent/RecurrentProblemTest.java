@@ -38,6 +38,9 @@ import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.Summary;
+import org.actornas.runs.plan.EntropyUse;
+import org.actornas.runs.plan.PolicySettings;
+import org.actornas.runs.plan.ReconstructionForm;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.runs.plan.Variants;
 import org.actornas.runs.plan.WinnerRules;
@@ -56,6 +59,15 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class RecurrentProblemTest {
   private static final int TOTAL = 120;
+  private static final PolicySettings POLICY =
+      new PolicySettings(
+          8,
+          1,
+          1,
+          0.1f,
+          0.01f,
+          new PolicySettings.EntropyTerm(EntropyUse.REWARD, 0),
+          new PolicySettings.ReconstructionTerm(ReconstructionForm.RECALL, 0));
 
   @TempDir private Path run;
 
@@ -180,7 +192,7 @@ class RecurrentProblemTest {
       RunSnapshot result =
           RunSnapshot.of(
                   RunState.FINISHED,
-                  new Plan(problem, StrategyName.ENAS, 1, null),
+                  new Plan(problem, StrategyName.ENAS, 1, POLICY),
                   problem.load().corpus(),
                   List.of(new EpochsFile.Epoch(1, Map.of(), 1)),
                   List.of(

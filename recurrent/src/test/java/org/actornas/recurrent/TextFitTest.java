@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.fit.ExpectedWorkers;
@@ -70,7 +71,7 @@ class TextFitTest {
   }
 
   private static int value(TextFit fit, String key) {
-    return (Integer) fit.values().get(TRAINING + key);
+    return (Integer) Objects.requireNonNull(fit.values().get(TRAINING + key));
   }
 
   @Test
@@ -94,13 +95,13 @@ class TextFitTest {
     TextFit fit = fit(problem, ALL, GPU, GPU);
 
     assertThat(fit.values())
-        .containsEntry(TRAINING + "batch-size", 128)
+        .containsEntry(TRAINING + "batch-size", 64)
         .containsEntry("nas.finals.average-gradients", false);
     assertThat(String.join("\n", FitLines.of(fit, problem, problem)))
         .contains(
             "may end the training before --time",
             "sized for 1 GPU, ",
-            "minibatches of 128 x 20",
+            "minibatches of 64 x 20",
             "the model will contain");
   }
 

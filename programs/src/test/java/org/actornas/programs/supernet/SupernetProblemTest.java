@@ -21,8 +21,7 @@ class SupernetProblemTest {
   private static final Optional<Supplier<Architecture>> YARDSTICK =
       Optional.of(() -> Architecture.parse("1"));
 
-  private static SupernetProblem problem(
-      ProgramSearch search, Optional<Supplier<Architecture>> yardstick) {
+  static SupernetProblem problem(ProgramSearch search, Optional<Supplier<Architecture>> yardstick) {
     return new SupernetProblem(
         search,
         "python3 net.py",

@@ -3,6 +3,7 @@ package org.actornas.protocol.weights;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class Bfloat16Test {
@@ -24,5 +25,18 @@ class Bfloat16Test {
 
     assertThat(Bfloat16.at(packed, 0)).isEqualTo(1f);
     assertThat(Bfloat16.at(packed, 1)).isEqualTo(-1 - 0x1p-6f);
+  }
+
+  @Test
+  void the_mean_of_packed_arrays_is_that_of_their_values() {
+    float[] mean = new float[3];
+
+    Bfloat16.unpack(
+        Bfloat16.mean(
+            List.of(Bfloat16.pack(new float[] {1, -2, 8}), Bfloat16.pack(new float[] {3, 1, 0}))),
+        0,
+        mean);
+
+    assertThat(mean).containsExactly(2, -0.5f, 4);
   }
 }

@@ -30,6 +30,8 @@ public record TextSurvey(
   private static final double BYTES_PER_TOKEN = 3.3;
 
   /**
+   * Surveys a text of words.
+   *
    * @param whole the text with all words that it may keep
    */
   public static TextSurvey of(Corpus whole) {

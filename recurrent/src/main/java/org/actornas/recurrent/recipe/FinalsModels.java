@@ -62,6 +62,8 @@ public abstract class FinalsModels {
           new Column(Choice.DROPOUT.key(), "dropout", "dropout", FinalsModels::rounded));
 
   /**
+   * The words in which kinds of finals differ.
+   *
    * @param finalist the noun for a model that is no yardstick
    * @param starred the models that the table marks
    * @param lastHeads the heads of the columns after the minibatches

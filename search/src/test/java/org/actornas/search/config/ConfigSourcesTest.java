@@ -216,7 +216,7 @@ class ConfigSourcesTest {
           model.epochs=3                            | unknown key; did you mean nas.search.epochs or nas.from-scratch.epochs?
           vocabulary.max-size=10                    | unknown key; did you mean nas.corpus.vocabulary?
           model.hidden=3                            | unknown key; did you mean nas.model.hidden-size?
-          hidden-size=3                             | unknown key; did you mean nas.model.hidden-size or nas.policy.hidden-size or nas.from-scratch.hidden-size?
+          hidden-size=3                             | unknown key; did you mean nas.policy.hidden-size or nas.model.hidden-size or nas.from-scratch.hidden-size?
           policy.hidden-size=16001                  | expected a whole number from 1 to 16,000
           workers.retry-delay=2s;workers.max-retry-delay=1s | expected at least nas.workers.retry-delay, which is 2s
           checkpoint.interval=1h;checkpoint.max-age=1h | expected more than nas.checkpoint.interval, which is 1h
