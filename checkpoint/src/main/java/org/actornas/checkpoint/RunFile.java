@@ -3,6 +3,7 @@ package org.actornas.checkpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** The files and folders of a run. docs/files.md describes their content. */
 public enum RunFile {
@@ -106,5 +107,11 @@ public enum RunFile {
   @Override
   public String toString() {
     return path;
+  }
+
+  /** Whether a folder has the files of a run, and not just a user's own config.conf. */
+  public static boolean areIn(Path folder) {
+    return Files.exists(CONFIG.in(folder))
+        && Stream.of(HISTORY, LOCK, BEST).anyMatch(file -> Files.exists(file.in(folder)));
   }
 }

@@ -62,8 +62,8 @@ final class WinnerTraining extends FinalStage {
     if (plan.yardsticks() > 0) {
       models.add(Finalist.entering(models.get(0).trial(), true, models.get(0).variant()));
     }
-    return new Snapshot(
-        budget.hasTime() ? withNextLease(plan.unplanned(1)) : plan.among(1), models, List.of(), 0);
+    plan = budget.hasTime() ? plan.unplanned(1) : plan.among(1);
+    return new Snapshot(budget.hasTime() ? extended() : plan, models, List.of(), 0);
   }
 
   @Override
@@ -86,14 +86,10 @@ final class WinnerTraining extends FinalStage {
     }
   }
 
+  /** If a resumed search has dropped its budget of time, the planned total stays. */
   @Override
   FinalsPlan extended() {
-    return withNextLease(plan);
-  }
-
-  /** If a resumed search has dropped its budget of time, the planned total stays. */
-  private FinalsPlan withNextLease(FinalsPlan before) {
-    long done = before.goal(before.rounds().size() - 1);
+    long done = plan.goal(plan.rounds().size() - 1);
     double pace =
         latestPaces.isEmpty()
             ? budget.guessedPace(rules.cost())
@@ -102,10 +98,10 @@ final class WinnerTraining extends FinalStage {
     long affordable =
         budget.hasTime()
             ? Math.round(left / pace / steps(1, budget.workers()))
-            : before.total() - done;
+            : plan.total() - done;
     long rest = Math.max(SHORTEST_LEASE, Math.min(rules.longest() - done, affordable));
-    long length = nextLength(before.rounds().size(), done, rest, budget.isLate(left));
-    return before.plus(new FinalsPlan.Stretch(done + length, done + rest), budget.spent());
+    long length = nextLength(plan.rounds().size(), done, rest, budget.isLate(left));
+    return plan.plus(new FinalsPlan.Stretch(done + length, done + rest), budget.spent());
   }
 
   /**

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.SuggestedCommand;
@@ -120,7 +119,7 @@ record FineTuning(
     } catch (IllegalArgumentException e) {
       throw new CommandException(
           ExitCode.CONFIGURATION,
-          "the model of %s has other sizes than these settings give: %s. Give the sizes with which it was trained. For other sizes, give --architecture %s in place of the run"
+          "the model of %s has other sizes than these settings give: %s. Give the sizes with which it was trained, and no other --parameters. For other sizes, give --architecture %s in place of the run"
               .formatted(run, e.getMessage(), run),
           e);
     }
@@ -132,7 +131,8 @@ record FineTuning(
             TextRules.scoreStreams(shortest, training.testStreams()));
     FineTuning whole =
         new FineTuning(cell, base, withMinibatch(config, corpus), corpus, seen(run, base, corpus));
-    return LookupSetting.against(cell.architecture(), wanted, false).isPresent()
+    return LookupSetting.against(cell.architecture(), wanted, wanted.boundTurnsLookupOff())
+            .isPresent()
         ? whole.withoutLookup(shape.sizes())
         : whole;
   }
@@ -157,7 +157,7 @@ record FineTuning(
   /** A short text cannot fill the large minibatch that a search has chosen for GPUs. */
   private static ResolvedConfig withMinibatch(ResolvedConfig config, Corpus corpus) {
     if (config.settings().recipe().device() != CostModel.GPU
-        || isGiven(config, TRAINING + "batch-size")) {
+        || config.isGiven(TRAINING + "batch-size")) {
       return config;
     }
     TrainingSettings training = config.settings().training();
@@ -247,14 +247,7 @@ record FineTuning(
   }
 
   private static ResolvedConfig unlessGiven(ResolvedConfig config, String key, Object value) {
-    return isGiven(config, key) ? config : config.with(key, value);
-  }
-
-  /** Whether an option or a file of this command sets a key. */
-  static boolean isGiven(ResolvedConfig config, String key) {
-    return !config.isDefault(key)
-        && Stream.of(RunFile.CONFIG.fileName(), "added-keys.conf", ResolvedConfig.MACHINE)
-            .noneMatch(config.source(key)::contains);
+    return config.isGiven(key) ? config : config.with(key, value);
   }
 
   private static CommandException unreadable(Path run, IOException e) {

@@ -22,16 +22,16 @@ final class LookupSetting {
    * Names the setting of this command that turns a model's lookup off; empty if it has none, or
    * keeps it.
    *
-   * @param isTyped whether the command spells the lookup out. A bound then leaves it alone
+   * @param byBound whether a bound on parameters turns it off
    */
-  static Optional<String> against(RecurrentCell model, ResolvedConfig config, boolean isTyped) {
+  static Optional<String> against(RecurrentCell model, ResolvedConfig config, boolean byBound) {
     if (!hasLookup(model) || config.merged().getBoolean(KEY)) {
       return Optional.empty();
     }
-    if (FineTuning.isGiven(config, KEY)) {
-      return Optional.of("%s = false (%s)".formatted(KEY, config.source(KEY)));
+    if (config.isGiven(KEY)) {
+      return Optional.of(config.source(KEY));
     }
-    return Optional.of("--parameters").filter(any -> !isTyped && config.boundTurnsLookupOff());
+    return Optional.of("--parameters").filter(any -> byBound);
   }
 
   static RecurrentCell without(RecurrentCell model) {
@@ -40,20 +40,20 @@ final class LookupSetting {
   }
 
   /** Rejects a training that would export its text against the settings. */
-  static void require(RecurrentCell model, ResolvedConfig config, boolean isTyped)
+  static void require(RecurrentCell model, ResolvedConfig config, boolean byBound)
       throws CommandException {
-    Optional<String> setting = against(model, config, isTyped);
+    Optional<String> setting = against(model, config, byBound);
     if (setting.isPresent()) {
       throw new CommandException(
           ExitCode.CONFIGURATION,
-          "%s turns the lookup off, but the model is '%s', and so would contain its training text. To train it without the lookup, give --architecture '%s'. To keep the lookup, %s"
+          "%s turns the lookup off, but the model is '%s', and so would contain its training text. To train it from scratch without the lookup, give nas train --architecture '%s'. Trained weights go on without it only with another text: nas train RUN --text OTHER --set search-space.lookup=false. To keep the lookup, %s"
               .formatted(
                   setting.get(),
                   model,
                   without(model),
-                  FineTuning.isGiven(config, KEY)
+                  config.isGiven(KEY)
                       ? "remove that setting"
-                      : "add --set search-space.lookup=true"));
+                      : "give --architecture '%s'".formatted(model)));
     }
   }
 }

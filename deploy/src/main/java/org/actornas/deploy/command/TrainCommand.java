@@ -26,6 +26,7 @@ import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.export.BaseModel;
 import org.actornas.recurrent.export.TrainingResult;
+import org.actornas.recurrent.fit.OpenKeys;
 import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.speed.TokenTimesFile;
@@ -261,7 +262,7 @@ final class TrainCommand implements Callable<Integer> {
     if (earlier.isEmpty() || TrainingRun.goesOn(folder, earlier.get().result(), wanted)) {
       return false;
     }
-    LookupSetting.require(earlier.get().cell(), wanted, false);
+    LookupSetting.require(earlier.get().cell(), wanted, wanted.boundTurnsLookupOff());
     err.printf(
         "note: the cell is already trained, so this command only shows the result. To continue,"
             + " pass a higher limit, such as --epochs. To start again in a new folder, add --architecture %s.%n",
@@ -311,14 +312,16 @@ final class TrainCommand implements Callable<Integer> {
     if (!isBest() || run == null) {
       ArchitectureJson cell =
           GivenArchitecture.read(String.valueOf(architecture)).or(settings.recipe().cells());
-      LookupSetting.require(
-          cell.architecture(),
-          resolved,
-          GivenArchitecture.isArchitecture(String.valueOf(architecture)));
+      // a bound leaves a lookup alone that the user has typed
+      boolean byBound =
+          settings.training().sizing().bound().isPresent()
+              && resolved.isGiven(OpenKeys.TRAINING + "parameters")
+              && !GivenArchitecture.isArchitecture(String.valueOf(architecture));
+      LookupSetting.require(cell.architecture(), resolved, byBound);
       return inOwnFolder(resolved, cell, settings.corpus().load(), Optional.empty());
     }
     ArchitectureJson cell = GivenArchitecture.best(run).or(settings.recipe().cells());
-    LookupSetting.require(cell.architecture(), resolved, false);
+    LookupSetting.require(cell.architecture(), resolved, resolved.boundTurnsLookupOff());
     if (!Run.isTraining(run)) {
       noteOtherSize(run, resolved);
     }
@@ -341,10 +344,7 @@ final class TrainCommand implements Callable<Integer> {
     log(
         "the model of %s goes on from its weights with %s, and %1$s stays as it is"
             .formatted(run, next.corpus().name()));
-    if (LookupSetting.hasLookup(next.cell().architecture())) {
-      log(
-          "with its lookup, the new model will contain this text. --set search-space.lookup=false turns it off");
-    } else if (LookupSetting.hasLookup(cell.architecture())) {
+    if (!next.cell().architecture().equals(cell.architecture())) {
       log("the new model is %s, without the lookup".formatted(next.cell().architecture()));
     }
     return inOwnFolder(next.config(), next.cell(), next.corpus(), Optional.of(next));
@@ -379,6 +379,10 @@ final class TrainCommand implements Callable<Integer> {
     Assignment assignment = new Assignment(created.path(), cell, settings, corpus, base);
     write(assignment, origin);
     log("run " + created.id() + " in " + created.path());
+    if (!json && LookupSetting.hasLookup(cell.architecture())) {
+      log(
+          "with its lookup, the new model will contain this text. See docs/parts.md on search-space.lookup=false");
+    }
     return assignment;
   }
 

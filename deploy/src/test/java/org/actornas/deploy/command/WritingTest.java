@@ -406,13 +406,27 @@ class WritingTest {
     String off = "--set=search-space.lookup=false";
 
     nas("train", first, "--text", secret, "--out", folder, "--run-id=private", "--epochs=1", off);
+    Path file = Files.writeString(folder.resolve("config.conf"), "nas.search-space.lookup = false");
+    nas(
+        "train",
+        first,
+        "--text",
+        secret,
+        "--out",
+        folder,
+        "--run-id=by-file",
+        "--epochs=1",
+        "--config",
+        file);
     String open =
         nas("train", first, "--text", secret, "--out", folder, "--run-id=open", "--epochs=1").err();
 
-    assertThat(folder.resolve("private/best/model.safetensors"))
-        .content(StandardCharsets.ISO_8859_1)
-        .contains("w_recurrent")
-        .doesNotContain("lookup");
+    for (String run : List.of("private", "by-file")) {
+      assertThat(folder.resolve(run + "/best/model.safetensors"))
+          .content(StandardCharsets.ISO_8859_1)
+          .contains("w_recurrent")
+          .doesNotContain("lookup");
+    }
     assertThat(folder.resolve("open/best/model.safetensors"))
         .content(StandardCharsets.ISO_8859_1)
         .contains("lookup_text");
@@ -425,14 +439,7 @@ class WritingTest {
             List.of(first, "--epochs=9", off),
             List.of("--architecture=lstm + lookup 64", "--text", secret, "--out", folder, off),
             List.of(
-                "--architecture",
-                first,
-                "--text",
-                secret,
-                "--out",
-                folder,
-                "--recipe=one-stage",
-                "--parameters=15k"))) {
+                "--architecture", first, "--text", secret, "--out", folder, "--parameters=15k"))) {
       SmallSearch.Ended ended = tried(Stream.concat(Stream.of("train"), model.stream()).toArray());
 
       assertThat(ended.code()).as(ended.err()).isEqualTo(ExitCode.CONFIGURATION.code());

@@ -48,7 +48,7 @@ public interface Recipe {
 
   // ---- the sizes
 
-  /** The kind of device that the configuration assumes. */
+  /** The device of {@code search.assumed-device}, for which the minibatch was chosen. */
   CostModel device();
 
   /** The defaults that follow from the workers alone, by the whole names of their keys. */

@@ -23,7 +23,10 @@ public enum CostModel {
   private static final double OF_TOKEN = 10;
   private static final double OF_UNIT = 150;
 
-  /** The cost of a small model for each parameter, with its share of all other work. */
+  /**
+   * The cost of each parameter in {@link #work}. Released sizes follow from it, so it never
+   * changes.
+   */
   private static final double OF_PARAMETER = 1.5;
 
   private static final double SECONDS_OF_LAUNCH = 8e-6;
@@ -34,7 +37,10 @@ public enum CostModel {
   /** How many cores compute as fast. */
   private final double cores;
 
-  /** The factor by which launches slow a small model with a small minibatch down. */
+  /**
+   * What {@link #work} allows for the launches of a small minibatch, as a factor. It never changes
+   * either.
+   */
   private final double slowdown;
 
   CostModel(double cores, double slowdown) {

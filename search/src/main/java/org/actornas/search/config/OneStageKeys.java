@@ -50,9 +50,6 @@ final class OneStageKeys {
           "policy.architectures-per-step",
           "finals.rounds");
 
-  /** The values of the lookup, of averaged gradients and of the device that need this recipe. */
-  private static final Set<Object> OWN_VALUES = Set.of(true, CostModel.GPU);
-
   private static final Set<LstmSize> YARDSTICKS = Set.of(LstmSize.NONE, LstmSize.SAME_TIME);
 
   private static final String RECIPE = "nas." + NamedRecipe.KEY.path();
@@ -140,13 +137,9 @@ final class OneStageKeys {
 
   static void check(SettingsReader keys) {
     boolean isOneStage = keys.has(NamedRecipe.KEY.path(), Optional.of(NAME));
-    for (Key<?> key : List.of(SearchKeys.LOOKUP, SearchKeys.GRADIENTS, DEVICE)) {
-      keys.compare(
-          key.path(),
-          NamedRecipe.KEY.path(),
-          (Object value, Optional<RecipeName> name) -> isOneStage || !OWN_VALUES.contains(value),
-          "needs --recipe one-stage, but the recipe is %s");
-    }
+    reserve(keys, SearchKeys.LOOKUP, true);
+    reserve(keys, SearchKeys.GRADIENTS, true);
+    reserve(keys, DEVICE, CostModel.GPU);
     keys.compare(
         SearchKeys.LSTM.path(),
         NamedRecipe.KEY.path(),
@@ -159,5 +152,14 @@ final class OneStageKeys {
         TrainingKeys.PARAMETERS.path(),
         (Integer hidden, Integer bound) -> !isOneStage || hidden > 0 || bound > 0,
         "expected at least 1 with nas.from-scratch.parameters = %s, because there is no bound to fill");
+  }
+
+  /** Rejects a value unless the recipe is one-stage. */
+  private static <T> void reserve(SettingsReader keys, Key<T> key, T own) {
+    keys.compare(
+        key.path(),
+        NamedRecipe.KEY.path(),
+        (T value, Optional<RecipeName> name) -> !value.equals(own) || isName(name),
+        "needs --recipe one-stage, but the recipe is %s");
   }
 }

@@ -5,11 +5,13 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.MatrixUnits;
@@ -117,6 +119,20 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
     return Stream.of(
             "reference.conf", NamedRecipe.BOUNDED_FILE, NamedRecipe.PARTS_FILE, OneStageKeys.FILE)
         .anyMatch(source(key)::startsWith);
+  }
+
+  /** Whether an option or a user's file sets a key. What a run has recorded does not count. */
+  public boolean isGiven(String key) {
+    String source = source(key);
+    String file = source.replaceFirst(":\\d+$", "");
+    boolean isRecorded =
+        new File(file).getName().equals(RunFile.CONFIG.fileName())
+            && !source.startsWith("--")
+            && RunFile.areIn(Path.of(file).resolveSibling(""));
+    return !isDefault(key)
+        && !isRecorded
+        && !source.startsWith("added-keys.conf")
+        && !source.equals(MACHINE);
   }
 
   /** Whether the lookup is off only because this command gives the recipe a bound on parameters. */

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.GitIgnores;
 import org.actornas.checkpoint.GitView;
@@ -196,17 +195,11 @@ final class TextFolder {
     }
     // With --text . the runs are inside the text, which must stay the same for a resume.
     boolean isResult =
-        isRun(entry)
-            || Disk.list(entry).stream().anyMatch(TextFolder::isRun)
+        RunFile.areIn(entry)
+            || Disk.list(entry).stream().anyMatch(RunFile::areIn)
             || (Files.exists(entry.resolve("report.html"))
                 && Files.isDirectory(entry.resolve("figures")));
     return Optional.of(Omission.RESULT).filter(any -> isResult);
-  }
-
-  private static boolean isRun(Path folder) {
-    return Files.exists(RunFile.CONFIG.in(folder))
-        && Stream.of(RunFile.HISTORY, RunFile.LOCK, RunFile.BEST)
-            .anyMatch(file -> Files.exists(file.in(folder)));
   }
 
   /** Reads a file, or says why not. */

@@ -22,12 +22,7 @@ record ScoringTimes(LeaseRunner runner, TrainingSettings settings) {
     try (CellModel cell = model(shape);
         CellModel lstm = model(runner.recipe().lstmBeside(shape))) {
       for (CellModel model : List.of(cell, lstm)) { // the weights do not affect the time
-        model.write(
-            CellModel.Weights.CURRENT,
-            settings
-                .method()
-                .initialWeights(
-                    model.shape(), new CounterRandom(0), runner.corpus()::logFrequencies));
+        model.initialize(new CounterRandom(0), runner.corpus()::logFrequencies);
       }
       double ofCell = Double.POSITIVE_INFINITY;
       double ofLstm = Double.POSITIVE_INFINITY;

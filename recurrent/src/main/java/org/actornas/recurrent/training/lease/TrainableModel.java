@@ -88,7 +88,7 @@ final class TrainableModel implements Trainable, AutoCloseable {
 
   @Override
   public Report train() {
-    boolean isVariant = !work.settings().isEmpty();
+    boolean isVariant = FinalistRanking.of(work) == FinalistRanking.PREVIEW;
     if (isVariant && !work.yardstick() && !settings.sizing().allows(trainer.shape())) {
       return Report.failed("The cell has more weights than nas.from-scratch.parameters allows.");
     }

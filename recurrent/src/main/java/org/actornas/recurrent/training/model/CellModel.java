@@ -225,7 +225,7 @@ public final class CellModel implements AutoCloseable {
     WeightSet initial = method.initialWeights(shape, random, logFrequencies);
     write(Weights.CURRENT, initial);
     write(Weights.AVERAGED, initial);
-    writeMoments(method.moments().stream().map(name -> shape.initialWeights(random, 0)).toList());
+    writeMoments(method.moments().stream().map(name -> shape.zeros()).toList());
   }
 
   private NamedVariables variables(Weights which) {
