@@ -19,6 +19,7 @@
     <fixtures.phase>package</fixtures.phase>
     <!-- later modules wait for this one, so its tests use both cores -->
     <forkCount>2</forkCount>
+    <git.is-installed>true</git.is-installed>
   </properties>
 
   <dependencies>
@@ -88,7 +89,7 @@
           </execution>
         </executions>
         <configuration>
-          <useNativeGit>true</useNativeGit>
+          <useNativeGit>${git.is-installed}</useNativeGit>
           <failOnNoGitDirectory>false</failOnNoGitDirectory>
           <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
           <includeOnlyProperties>^git.commit.id.describe$</includeOnlyProperties>
@@ -101,4 +102,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The plugin then reads the commit with JGit, which names the wrong one in a linked worktree. -->
+      <id>without-git</id>
+      <activation>
+        <file>
+          <missing>/usr/bin/git</missing>
+        </file>
+      </activation>
+      <properties>
+        <git.is-installed>false</git.is-installed>
+      </properties>
+    </profile>
+  </profiles>
 </project>
