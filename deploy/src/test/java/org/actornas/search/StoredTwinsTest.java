@@ -89,7 +89,7 @@ class StoredTwinsTest {
 
     nas("resume", "--quiet", run);
 
-    assertThatItContinued(release.folder().resolve(killed), run);
+    assertThatItContinued(release.folder().resolve(killed), twins.lostLines(killed), run);
     assertThat(run.resolve(twins.result())).isNotEmptyFile();
     assertThat(trials(run, "controller")).isEqualTo(trials(twin, "controller"));
     assertThat(RunFacts.read(run).epochs()).isEqualTo(RunFacts.read(twin).epochs());
@@ -143,7 +143,7 @@ class StoredTwinsTest {
 
     nas("resume", "--quiet", run, twins.more());
 
-    assertThatItContinued(stored, run);
+    assertThatItContinued(stored, 0, run);
     assertThat(run.resolve(twins.result())).isNotEmptyFile();
     assertThat(trials(run, "controller")).isEqualTo(twins.trials());
     if (Files.exists(stored.resolve(FINALS))) {
@@ -170,7 +170,7 @@ class StoredTwinsTest {
 
     nas("resume", "--quiet", run);
 
-    assertThatItContinued(release.folder().resolve(search.run()), run);
+    assertThatItContinued(release.folder().resolve(search.run()), 0, run);
     List<Long> goals =
         ConfigFactory.parseFile(run.resolve("plan.conf").toFile())
             .getConfigList("nas.finals.rounds")
@@ -303,10 +303,12 @@ class StoredTwinsTest {
         .hasSameSizeAs(Files.readAllLines(run.resolve(HISTORY)));
   }
 
-  private static void assertThatItContinued(Path stored, Path run) throws IOException {
+  private static void assertThatItContinued(Path stored, int lostLines, Path run)
+      throws IOException {
+    List<String> lines = Files.readAllLines(stored.resolve(HISTORY));
     assertThat(RunFacts.read(run).complete()).isTrue();
     assertThat(Files.readString(run.resolve(HISTORY)))
-        .startsWith(Files.readString(stored.resolve(HISTORY)))
+        .startsWith(String.join("\n", lines.subList(0, lines.size() - lostLines)))
         .doesNotContain("\"failure\"");
     // A search computes again what it cannot read, so only its log shows an unreadable checkpoint.
     assertThat(Files.readString(run.resolve("logs/local.jsonl")))

@@ -66,9 +66,20 @@ public record StoredRuns(Path folder) {
    * @param result the file that the search is for
    * @param more the option that extends the finished search
    * @param trials the number of the controller's trials after the extension
-   * @param killed runs whose checkpoints cover their whole history
+   * @param killed runs whose checkpoints cover their whole history, but for {@code lostLines}
+   * @param lostLines how many last lines a killed run wrote after its checkpoint; null if none did
    */
-  record StoredTwins(String run, String result, String more, int trials, List<String> killed) {}
+  record StoredTwins(
+      String run,
+      String result,
+      String more,
+      int trials,
+      List<String> killed,
+      Map<String, Integer> lostLines) {
+    int lostLines(String killedRun) {
+      return lostLines == null ? 0 : lostLines.getOrDefault(killedRun, 0);
+    }
+  }
 
   /**
    * A search with a budget of time that was killed in its finals.
