@@ -18,6 +18,8 @@ public enum RunFile {
   FACTS("run.json"),
   HISTORY("history.jsonl"),
   EPOCHS("epochs.csv"),
+  /** The learning curves of the models that train after the epochs. */
+  TRAINING_CURVE("training.jsonl"),
   FRONT("pareto.csv"),
   /** Exists only while the search runs. */
   PROGRESS("progress.json"),
@@ -40,6 +42,8 @@ public enum RunFile {
   TRAINING_CHECKPOINTS(CHECKPOINTS + "/from-scratch"),
   /** The checkpoint at the end of the winner's training in the finals. */
   WINNER_CHECKPOINT(CHECKPOINTS + "/finals"),
+  /** The model of a search whose training is unfinished. The command that needs it exports it. */
+  LATEST("latest"),
   BEST("best"),
   FINALS_RESULT(BEST + "/finals.json"),
   YARDSTICK(BEST + "/yardstick"),

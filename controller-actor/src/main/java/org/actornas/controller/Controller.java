@@ -247,6 +247,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     } else if (message instanceof ReachedRung reached) {
       core.onRung(
           reached.lease(), reached.workerId(), reached.rung(), reached.report(), reached.replyTo());
+    } else if (message instanceof ControllerProtocol.StepsTaken steps) {
+      core.onSteps(steps.lease(), steps.workerId(), steps.tally(), steps.replyTo(), now());
     } else if (message instanceof WorkDone done) {
       core.onDone(done.lease(), done.workerId(), done.outcome(), done.transfer(), now());
     } else if (message instanceof WorkFailed failed) {
@@ -347,6 +349,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     } else if (action instanceof ControllerAction.RecordEpoch<ActorRef<WorkerProtocol>> record) {
       partners.recorder().tell(new RunRecorder.RecordEpoch(record.epoch(), record.took()));
       partners.listener().tell(new EpochFinished(record.standing(), record.took()));
+    } else if (action instanceof ControllerAction.RecordTraining<ActorRef<WorkerProtocol>> record) {
+      partners.recorder().tell(new RunRecorder.RecordTraining(record.point()));
     } else if (action instanceof ControllerAction.Save<ActorRef<WorkerProtocol>> save) {
       save(save);
     } else if (action instanceof ControllerAction.Rest<ActorRef<WorkerProtocol>>) {

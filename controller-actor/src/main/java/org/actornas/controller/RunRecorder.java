@@ -26,6 +26,7 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.runs.RunProgress;
 import org.actornas.runs.results.EpochSummary;
+import org.actornas.runs.results.TrainingPoint;
 
 /**
  * Writes the files of a run: its record (history, epochs and TensorBoard's files) and its
@@ -47,6 +48,9 @@ public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
 
   /** Records an epoch that has ended. */
   public record RecordEpoch(EpochSummary epoch, Duration took) implements Command {}
+
+  /** Records a point of a learning curve. */
+  public record RecordTraining(TrainingPoint point) implements Command {}
 
   /** Shows readers of the run's folder how far the search is. */
   public record RecordProgress(RunProgress progress) implements Command {}
@@ -101,6 +105,7 @@ public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
     return newReceiveBuilder()
         .onMessage(RecordHistory.class, this::onHistory)
         .onMessage(RecordEpoch.class, this::onEpoch)
+        .onMessage(RecordTraining.class, this::onTraining)
         .onMessage(RecordProgress.class, this::onProgress)
         .onMessage(Save.class, this::onSave)
         .onSignal(PostStop.class, signal -> onStop())
@@ -114,6 +119,11 @@ public final class RunRecorder extends AbstractBehavior<RunRecorder.Command> {
 
   private Behavior<Command> onEpoch(RecordEpoch command) {
     storage.files().epoch(command.epoch(), command.took());
+    return this;
+  }
+
+  private Behavior<Command> onTraining(RecordTraining command) {
+    storage.files().training(command.point());
     return this;
   }
 

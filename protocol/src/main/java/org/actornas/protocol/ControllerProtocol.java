@@ -11,6 +11,7 @@ import org.actornas.protocol.work.Claim;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.StepTally;
 import org.actornas.protocol.work.WorkerDescription;
 
 /** Messages to the controller, from workers and users. */
@@ -54,6 +55,14 @@ public sealed interface ControllerProtocol extends WireMessage {
    */
   record ReachedRung(
       LeaseId lease, String workerId, int rung, Report report, ActorRef<WorkerProtocol> replyTo)
+      implements ControllerProtocol {}
+
+  /**
+   * A worker that trains a model reports its steps, about once a second. Answered by {@link
+   * WorkerProtocol.EndLease} if the lease should end early; otherwise not answered.
+   */
+  record StepsTaken(
+      LeaseId lease, String workerId, StepTally tally, ActorRef<WorkerProtocol> replyTo)
       implements ControllerProtocol {}
 
   /**

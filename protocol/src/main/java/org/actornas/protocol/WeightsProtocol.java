@@ -141,7 +141,7 @@ public sealed interface WeightsProtocol {
    * A moment at which the workers of one lease average their changes.
    *
    * @param training the name of the training
-   * @param step the minibatches of the training that are done
+   * @param step a number that rises from each meeting of the lease to the next
    * @param part the number of the worker, from 0
    */
   record Meeting(String training, LeaseId lease, long step, int part, int parts) {}

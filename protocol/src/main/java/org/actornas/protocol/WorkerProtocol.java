@@ -22,6 +22,12 @@ public sealed interface WorkerProtocol extends WireMessage {
    */
   record StopEvaluation(Lease.LeaseId lease) implements WorkerProtocol {}
 
+  /**
+   * Answer to {@link ControllerProtocol.StepsTaken}: the worker and its team should stop training,
+   * and report the model as it is.
+   */
+  record EndLease(Lease.LeaseId lease) implements WorkerProtocol {}
+
   /** The controller rejects the worker, because the worker and the search use different corpora. */
   record WorkerRejected(String reason) implements WorkerProtocol {}
 

@@ -19,6 +19,7 @@ import org.actornas.recurrent.speed.TokenTimesFile;
 import org.actornas.recurrent.training.TrainingChecks;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.recurrent.training.lease.LeaseRunner;
+import org.actornas.recurrent.training.lease.StateExport;
 import org.actornas.recurrent.training.lease.Trainings;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.Presentation;
@@ -97,6 +98,13 @@ public record RecurrentProblem(
   @Override
   public boolean trainsJointly() {
     return true;
+  }
+
+  @Override
+  public Optional<StateExporter> stateExporter() {
+    return Optional.of(
+        (work, state, folder) ->
+            new StateExport(recipe, trainings, corpus.load()).write(work, state, folder));
   }
 
   @Override

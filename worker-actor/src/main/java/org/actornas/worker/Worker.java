@@ -15,6 +15,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
@@ -27,12 +28,12 @@ import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Outcome;
-import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.tensorflow.NativeCalls;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.lease.LeasedTask;
+import org.actornas.worker.lease.TaskListener;
 import org.actornas.worker.lease.WorkerAction;
 import org.actornas.worker.lease.WorkerCore;
 import org.actornas.worker.lease.WorkerSettings;
@@ -49,7 +50,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
    * Counters that other threads read.
    *
    * @param progress a number that the engine increases while it computes
-   * @param busy the time spent in engine calls
+   * @param busy the time spent in engine calls, without their waiting for a team
    * @param toTokens converts the progress to tokens; to 0 if the engine reads none
    * @param runsTrials whether each evaluation is a trial of a program
    */
@@ -100,12 +101,9 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
 
   private record Due(Runnable reminder) implements Command {}
 
-  private record NearlyDone(LeasedTask task) implements Command {}
+  private record FromEngine(Consumer<WorkerCore> event) implements Command {}
 
-  private record Reached(LeasedTask task, int rung, Report report) implements Command {}
-
-  private record Meets(
-      LeasedTask task, long step, List<BlockDelta> deltas, CompletableFuture<List<BlockDelta>> mean)
+  private record Meets(Consumer<WorkerCore> event, CompletableFuture<List<BlockDelta>> mean)
       implements Command {}
 
   private record Initialized(LeasedTask task, List<BlockValue> blocks) implements Command {}
@@ -209,10 +207,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         .onMessage(Drain.class, drain -> handle(core::drain))
         .onMessage(LineDue.class, due -> handle(this::logProgress))
         .onMessage(Due.class, due -> handle(due.reminder()))
-        .onMessage(NearlyDone.class, soon -> handle(() -> core.onNearlyDone(soon.task())))
-        .onMessage(
-            Reached.class,
-            reached -> handle(() -> core.onRung(reached.task(), reached.rung(), reached.report())))
+        .onMessage(FromEngine.class, told -> handle(() -> told.event().accept(core)))
         .onMessage(
             Initialized.class, done -> handle(() -> core.onInitialized(done.task(), done.blocks())))
         .onMessage(Meets.class, meets -> handle(() -> onMeets(meets)))
@@ -235,7 +230,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
 
   private void onMeets(Meets meets) {
     mean = meets.mean();
-    core.onMeeting(meets.task(), meets.step(), meets.deltas());
+    meets.event().accept(core);
   }
 
   private void onTrained(Trained done) {
@@ -340,6 +335,9 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
     } else if (action instanceof WorkerAction.ReportRung reached) {
       return new ControllerProtocol.ReachedRung(
           reached.lease(), description.id(), reached.rung(), reached.report(), self);
+    } else if (action instanceof WorkerAction.ReportSteps steps) {
+      return new ControllerProtocol.StepsTaken(
+          steps.lease(), description.id(), steps.tally(), self);
     } else if (action instanceof WorkerAction.Report report) {
       return new ControllerProtocol.WorkDone(
           report.lease(), description.id(), report.outcome(), transfer.take());
@@ -369,32 +367,37 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   }
 
   private void compute(WorkerAction.Compute compute) {
-    ActorRef<Command> worker = getContext().getSelf();
+
     Work work = compute.work(); // read here, because tasks are not thread-safe
     Engine.Listener listener =
-        new Engine.Listener() {
-          @Override
-          public void nearlyDone() {
-            worker.tell(new NearlyDone(compute.task()));
-          }
-
-          @Override
-          public void reached(int rung, Report report) {
-            worker.tell(new Reached(compute.task(), rung, report));
-          }
-
-          @Override
-          public List<BlockDelta> average(long step, List<BlockDelta> deltas) {
-            CompletableFuture<List<BlockDelta>> awaited = new CompletableFuture<>();
-            worker.tell(new Meets(compute.task(), step, deltas, awaited));
-            try {
-              return awaited.get();
-            } catch (InterruptedException | ExecutionException e) {
-              throw new CancellationException("the training was interrupted");
-            }
-          }
-        };
+        new TaskListener(
+            compute.task(),
+            new EngineMailbox(getContext().getSelf(), partners),
+            partners.nanoTime());
     onEngine(compute.task(), engine -> call(engine, work, compute, listener));
+  }
+
+  private record EngineMailbox(ActorRef<Command> worker, Partners partners)
+      implements TaskListener.Mailbox {
+
+    @Override
+    public void tell(Consumer<WorkerCore> event) {
+      worker.tell(new FromEngine(event));
+    }
+
+    @Override
+    public List<BlockDelta> ask(Consumer<WorkerCore> meeting) {
+      CompletableFuture<List<BlockDelta>> awaited = new CompletableFuture<>();
+      partners.meters().busy().end(partners.nanoTime().getAsLong());
+      worker.tell(new Meets(meeting, awaited));
+      try {
+        return awaited.get();
+      } catch (InterruptedException | ExecutionException e) {
+        throw new CancellationException("the training was interrupted");
+      } finally {
+        partners.meters().busy().begin(partners.nanoTime().getAsLong());
+      }
+    }
   }
 
   private void onEngine(LeasedTask task, Function<Engine, Command> call) {

@@ -10,12 +10,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
 import org.actornas.protocol.transfer.DaemonThreads;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.lease.LeasedTask;
+import org.actornas.worker.lease.TaskListener;
 import org.actornas.worker.lease.WorkerAction;
 import org.actornas.worker.lease.WorkerCore;
 
@@ -27,6 +29,10 @@ final class SimulatedEngine implements AutoCloseable {
   private final VirtualTime time;
   private final Engine engine;
   private final Receiver worker;
+  private final DoubleSupplier slowness;
+
+  /** The real time at which the engine has begun to compute. */
+  private volatile long began;
 
   /** An engine waits for its team in the middle of a call, so the call needs a thread. */
   private final ExecutorService thread =
@@ -46,7 +52,11 @@ final class SimulatedEngine implements AutoCloseable {
    */
   private record Notice(long nanos, boolean halts, Consumer<WorkerCore> event) {}
 
-  SimulatedEngine(VirtualTime time, Engine engine, Receiver worker) {
+  /**
+   * @param slowness the factor on the time of each computation
+   */
+  SimulatedEngine(VirtualTime time, Engine engine, Receiver worker, DoubleSupplier slowness) {
+    this.slowness = slowness;
     this.time = time;
     this.engine = engine;
     this.worker = worker;
@@ -69,12 +79,12 @@ final class SimulatedEngine implements AutoCloseable {
   }
 
   private void follow(Runnable start) {
-    long began = System.nanoTime();
+    began = System.nanoTime();
     start.run();
     Notice last;
     do {
       Notice notice = take(notices);
-      time.after(notice.nanos() - began, () -> worker.handle(notice.event()));
+      time.after(taken(notice.nanos()), () -> worker.handle(notice.event()));
       last = notice;
     } while (!last.halts());
   }
@@ -111,19 +121,24 @@ final class SimulatedEngine implements AutoCloseable {
   }
 
   private Engine.Listener listener(LeasedTask task) {
-    return new Engine.Listener() {
-      @Override
-      public void nearlyDone() {
-        notices.add(new Notice(System.nanoTime(), false, core -> core.onNearlyDone(task)));
-      }
+    TaskListener.Mailbox mailbox =
+        new TaskListener.Mailbox() {
+          @Override
+          public void tell(Consumer<WorkerCore> event) {
+            notices.add(new Notice(System.nanoTime(), false, event));
+          }
 
-      @Override
-      public List<BlockDelta> average(long step, List<BlockDelta> deltas) {
-        notices.add(
-            new Notice(System.nanoTime(), true, core -> core.onMeeting(task, step, deltas)));
-        return take(means);
-      }
-    };
+          @Override
+          public List<BlockDelta> ask(Consumer<WorkerCore> meeting) {
+            notices.add(new Notice(System.nanoTime(), true, meeting));
+            return take(means);
+          }
+        };
+    return new TaskListener(task, mailbox, () -> time.now() + taken(System.nanoTime()));
+  }
+
+  private long taken(long realTime) {
+    return (long) (slowness.getAsDouble() * (double) (realTime - began));
   }
 
   private static <T> T take(BlockingQueue<T> queue) {

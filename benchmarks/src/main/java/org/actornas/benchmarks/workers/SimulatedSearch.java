@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleUnaryOperator;
 import org.actornas.benchmarks.harness.TemporaryFolder;
 import org.actornas.controller.core.ControllerAction;
 import org.actornas.controller.finals.TrainedModels;
@@ -26,6 +27,15 @@ record SimulatedSearch(List<Duration> epochs, Effort effort, SearchEnd end) {
   /** Runs a search with workers that are all there at its start. */
   static SimulatedSearch of(SearchConfig config, int workers, int megabits)
       throws IOException, SearchFailedException {
+    return of(config, workers, megabits, seconds -> 1);
+  }
+
+  /**
+   * @param slowness that of the first worker, by the seconds since the start
+   */
+  static SimulatedSearch of(
+      SearchConfig config, int workers, int megabits, DoubleUnaryOperator slowness)
+      throws IOException, SearchFailedException {
     List<SimulatedWorker> crew = new ArrayList<>();
     try (TemporaryFolder folder = TemporaryFolder.create()) {
       SearchParts parts = new SearchParts(config, folder.path(), config.problem().load());
@@ -34,7 +44,14 @@ record SimulatedSearch(List<Duration> epochs, Effort effort, SearchEnd end) {
         SimulatedLeader leader = new SimulatedLeader(time, parts, strategy, megabits);
         leader.tell(core -> core.onExpected(List.of(), workers, time.now()));
         while (crew.size() < workers) {
-          crew.add(new SimulatedWorker(time, leader, parts, "worker-" + crew.size()));
+          DoubleUnaryOperator own = crew.isEmpty() ? slowness : seconds -> 1;
+          crew.add(
+              new SimulatedWorker(
+                  time,
+                  leader,
+                  parts,
+                  "worker-" + crew.size(),
+                  () -> own.applyAsDouble(time.now() / 1e9)));
         }
         crew.forEach(SimulatedWorker::start);
         while (leader.end().isEmpty()) {

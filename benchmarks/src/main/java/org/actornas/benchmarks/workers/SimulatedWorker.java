@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
 import org.actornas.benchmarks.harness.Unanswered;
 import org.actornas.controller.core.ControllerCore;
 import org.actornas.protocol.WeightsProtocol;
@@ -40,7 +41,12 @@ final class SimulatedWorker implements Consumer<WorkerProtocol>, AutoCloseable {
   private final Map<String, WorkerAction.Remind> reminders = new HashMap<>();
   private long waitedForStore;
 
-  SimulatedWorker(VirtualTime time, SimulatedLeader leader, SearchParts parts, String id) {
+  SimulatedWorker(
+      VirtualTime time,
+      SimulatedLeader leader,
+      SearchParts parts,
+      String id,
+      DoubleSupplier slowness) {
     this.time = time;
     this.leader = leader;
     this.description = new WorkerDescription(id, "cpu", parts.corpusHash());
@@ -48,7 +54,8 @@ final class SimulatedWorker implements Consumer<WorkerProtocol>, AutoCloseable {
         new WorkerCore(
             id, parts.workerSettings(), parts::blocksOf, time::now, () -> NOPLogger.NOP_LOGGER);
     this.engine =
-        new SimulatedEngine(time, parts.engine(Device.CPU, new AtomicLong()), this::handle);
+        new SimulatedEngine(
+            time, parts.engine(Device.CPU, new AtomicLong()), this::handle, slowness);
     this.compression = new Compression(parts.supernet().orElseThrow());
     this.packing = time.new Lane();
   }
@@ -78,6 +85,10 @@ final class SimulatedWorker implements Consumer<WorkerProtocol>, AutoCloseable {
               controller.onRequest(description, request.currentLease(), this, time.now()));
     } else if (action instanceof WorkerAction.Renew renew) {
       send(controller -> controller.onRenew(renew.lease(), description.id(), this, time.now()));
+    } else if (action instanceof WorkerAction.ReportSteps steps) {
+      send(
+          controller ->
+              controller.onSteps(steps.lease(), description.id(), steps.tally(), this, time.now()));
     } else if (action instanceof WorkerAction.Report report) {
       Duration transfer = Duration.ofNanos(waitedForStore);
       waitedForStore = 0;

@@ -17,6 +17,7 @@ import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochSummary;
+import org.actornas.runs.results.TrainingPoint;
 
 /**
  * An instruction from {@link ControllerCore} to the actor that owns it.
@@ -88,6 +89,9 @@ public sealed interface ControllerAction<W> {
 
   /** Add lines to the history. */
   record RecordHistory<W>(List<Trial> lines) implements ControllerAction<W> {}
+
+  /** Record a point of a learning curve. */
+  record RecordTraining<W>(TrainingPoint point) implements ControllerAction<W> {}
 
   /** Record an epoch's metrics and duration. */
   record RecordEpoch<W>(EpochSummary epoch, Standing standing, Duration took)

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.actornas.controller.lease.LeaseDesk;
 import org.actornas.controller.lease.Leases;
+import org.actornas.controller.lease.ModelLease;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.scaling.Advice;
 import org.actornas.controller.scaling.Scaling;
@@ -26,11 +27,13 @@ import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Claim;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.StepTally;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.RunProgress;
 import org.actornas.runs.plan.Budget;
@@ -38,6 +41,7 @@ import org.actornas.runs.plan.BudgetUse;
 import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.results.Effort;
 import org.actornas.runs.results.EpochSummary;
+import org.actornas.runs.results.TrainingPoint;
 
 /**
  * The decision logic of the controller. The caller reports each event, and then carries out the
@@ -66,6 +70,7 @@ public final class ControllerCore<W> {
   private final PhaseClock clock;
   private final EpochTime epochTime = new EpochTime();
   private final ProgressLog progressLog;
+  private final LearningCurves curves = new LearningCurves();
   private final CheckpointSchedule checkpoints;
   private final List<ControllerAction<W>> actions = new ArrayList<>();
 
@@ -201,6 +206,27 @@ public final class ControllerCore<W> {
     desk.renew(lease, workerId, ref, now);
   }
 
+  /** Handles the latest steps of a model's training, and ends its lease early if that pays. */
+  public void onSteps(LeaseId lease, String workerId, StepTally tally, W ref, long now) {
+    this.now = now;
+    ModelLease held = desk.modelLease(lease, workerId).orElse(null);
+    if (held == null) {
+      return;
+    }
+    curves
+        .add(held.task(), held.workers().size(), tally)
+        .ifPresent(
+            point -> {
+              log.trainingProgress(point);
+              actions.add(new ControllerAction.RecordTraining<>(point));
+            });
+    reviewBudget();
+    if (scaling.endsEarly(held, workerId, tally, now)) {
+      actions.add(new ControllerAction.Tell<>(ref, new WorkerProtocol.EndLease(lease)));
+    }
+    proceed();
+  }
+
   /**
    * Handles a result.
    *
@@ -213,10 +239,8 @@ public final class ControllerCore<W> {
       proceed();
       return;
     }
-    if (outcome instanceof Outcome.Evaluated assistance && assistance.size() == 0) {
-      scaling.assisted(lease.taskId(), workerId, transfer, now);
-    }
-    Optional<Task> task = desk.complete(lease, workerId, outcome);
+
+    Optional<Task> task = desk.complete(lease, workerId, outcome, now);
     if (task.isPresent()) {
       desk.ended(task.get(), workerId, failed.isEmpty(), now);
       scaling
@@ -477,7 +501,9 @@ public final class ControllerCore<W> {
   /** The one source of the progress, the best value and the time left that users see. */
   private Standing standing() {
     Standing standing = schedule.standing();
-    return standing.withRemaining(Math.rint(remainingNanos(standing) / 1e9));
+    return standing
+        .withRemaining(Math.rint(remainingNanos(standing) / 1e9))
+        .plus(curves.latest().map(TrainingPoint::metrics).orElse(List.of()));
   }
 
   private int usefulOfPresent() {
@@ -541,12 +567,24 @@ public final class ControllerCore<W> {
       Objective objective = progress.objectives().main();
       effects.history().forEach(line -> log.rewardAccepted(accepted.taskId(), line, objective));
       effects.history().forEach(line -> checkpoints.evaluated(line.result()));
-    } else if (event instanceof SearchEvent.ModelTrained) {
+    } else if (event instanceof SearchEvent.ModelTrained trained) {
+      recordValidation(trained);
       checkpoints.request(); // save now, because the training of a model is expensive to repeat
     }
     effects.newBest().ifPresent(best -> log.bestImproved(best, progress.objectives()));
     effects.stale().forEach(log::rewardStale);
     effects.tasks().forEach(this::begin);
+  }
+
+  private void recordValidation(SearchEvent.ModelTrained event) {
+    Task.ModelTraining task = event.task();
+    if (task.stage() == Phase.FINALS) {
+      double value = progress.objectives().of(event.trial());
+      actions.add(
+          new ControllerAction.RecordTraining<>(
+              TrainingPoint.ofValidation(
+                  task.finalist().name(), task.until(), task.total(), value)));
+    }
   }
 
   private void begin(Task task) {

@@ -34,6 +34,7 @@ import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.Metric;
 import org.actornas.runs.results.PolicyUpdate;
 import org.actornas.runs.results.ShownObjectives;
+import org.actornas.runs.results.TrainingPoint;
 import org.actornas.runs.results.TrainingTally;
 import org.slf4j.Logger;
 
@@ -123,6 +124,17 @@ public final class SearchLog {
             : advice.usefulWorkers() > workers
                 ? "more workers would help"
                 : "more workers would not help");
+  }
+
+  void trainingProgress(TrainingPoint point) {
+    log(
+        LogEvent.TRAINING_PROGRESS,
+        point.finalist(),
+        point.minibatches(),
+        point.total(),
+        known("loss", roundedToFourDigits(point.loss())),
+        known("learning_rate", roundedToFourDigits(point.learningRate())),
+        Optional.of(Math.round(point.tokensPerSecond())).filter(speed -> speed > 0));
   }
 
   void checkpointFailed(String reason, Duration age) {

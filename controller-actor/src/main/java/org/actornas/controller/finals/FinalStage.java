@@ -70,6 +70,13 @@ public abstract sealed class FinalStage permits Finals, WinnerTraining {
                       .toList());
     }
 
+    /** The candidate with the best latest result, of those whose state is saved. */
+    public Optional<Finalist> leader(Objectives objectives) {
+      return all.stream()
+          .filter(one -> !one.yardstick() && one.done() > 0)
+          .min(Comparator.comparing(Finalist::trial, objectives.bestFirst()));
+    }
+
     /** Whether a saved state is older than the latest one of its finalist. */
     public boolean outdates(String state) {
       return all.stream()
@@ -121,6 +128,14 @@ public abstract sealed class FinalStage permits Finals, WinnerTraining {
 
   /** The most minibatches of a lease. */
   abstract int leaseLength();
+
+  /** Whether a lease that has come so far should end now, because the time would not suffice. */
+  public boolean isOverdue(Task.ModelTraining task, long minibatches) {
+    return false;
+  }
+
+  /** Takes note that a lease has ended early. By default, a further one does the rest. */
+  void endedEarly(long minibatches) {}
 
   /** The winners, the best first, when all training is done. */
   abstract List<Finalist> winners();
@@ -197,7 +212,8 @@ public abstract sealed class FinalStage permits Finals, WinnerTraining {
    * @param nextTask the number of the first task that follows
    */
   final Effects finish(SearchEvent.ModelTrained event, long nextTask) {
-    Task.ModelTraining task = Objects.requireNonNull(open.remove(event.task().id()));
+    Task.ModelTraining task = event.task();
+    Task.ModelTraining planned = Objects.requireNonNull(open.remove(task.id()));
     Finalist before = task.finalist();
     Trial trial = event.trial().with(completed(event.report(), before));
     Finalist after =
@@ -206,6 +222,9 @@ public abstract sealed class FinalStage permits Finals, WinnerTraining {
             : before.restarted(
                 subject.resultRules().failureIsDivergence() ? before.trial() : trial);
     all.replaceAll(one -> one.is(after) ? after : one);
+    if (task.until() < planned.until()) {
+      endedEarly(after.done());
+    }
     if (round >= plan.halvings() && after.done() == 0) {
       letSecondGoFirst(after);
     }

@@ -2,6 +2,7 @@ package org.actornas.controller.finals;
 
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.function.IntSupplier;
 import java.util.function.IntUnaryOperator;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.DataParallel;
@@ -27,13 +28,18 @@ public final class StageBudget {
   private int workers = 1;
   private long architectures;
   private IntUnaryOperator workersPerModel = models -> 1;
+  private IntSupplier period = () -> DataParallel.SHORTEST_PERIOD;
 
   public StageBudget(SearchSettings settings) {
     this.settings = settings;
   }
 
-  /** Takes the number of workers that each model gets, by the number of models. */
-  public void divideBy(IntUnaryOperator workersPerModel) {
+  /**
+   * Takes the number of workers that each model gets, by the number of models, and the period of
+   * their averages.
+   */
+  public void divideBy(IntUnaryOperator workersPerModel, IntSupplier period) {
+    this.period = period;
     this.workersPerModel = workersPerModel;
   }
 
@@ -52,9 +58,8 @@ public final class StageBudget {
     return workers;
   }
 
-  /** The steps that each worker of a team takes for a minibatch, while so many models train. */
-  double stepsPerMinibatch(int models) {
-    return DataParallel.cost(workersPerModel.applyAsInt(models));
+  int workersPerModel(int models) {
+    return workersPerModel.applyAsInt(models);
   }
 
   /**
@@ -67,7 +72,8 @@ public final class StageBudget {
     LongSummaryStatistics lengths =
         minibatches.stream().mapToLong(Long::longValue).summaryStatistics();
     double inTurns = Math.ceil((double) minibatches.size() / available) * lengths.getAverage();
-    return stepsPerMinibatch(models) * Math.max((double) lengths.getMax(), inTurns);
+    return DataParallel.cost(workersPerModel(models), period.getAsInt())
+        * Math.max((double) lengths.getMax(), inTurns);
   }
 
   /**

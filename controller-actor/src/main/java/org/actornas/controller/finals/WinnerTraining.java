@@ -8,8 +8,10 @@ import java.util.Optional;
 import java.util.Queue;
 import org.actornas.controller.task.Finalist;
 import org.actornas.controller.task.Subject;
+import org.actornas.controller.task.Task;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.DataParallel;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Variant;
 import org.actornas.runs.plan.WinnerRules;
@@ -32,9 +34,18 @@ final class WinnerTraining extends FinalStage {
 
   private static final int SHORTEST_LEASE = FinalsPlan.SHORTEST_ROUND;
 
+  /** A lease is planned for at most half of the time that is left, and may take this share. */
+  private static final double DEADLINE = 0.75;
+
+  /** The last lease is planned for all that time. */
+  private static final double LAST_DEADLINE = 1.25;
+
   private final WinnerRules rules;
   private final StageBudget budget;
   private final Queue<Double> latestPaces = new ArrayDeque<>();
+
+  /** Whether the round has ended for a change of its team, so that its pace says nothing. */
+  private boolean teamHasChanged;
 
   WinnerTraining(Subject subject, WinnerRules rules, StageBudget budget) {
     super(subject);
@@ -79,6 +90,10 @@ final class WinnerTraining extends FinalStage {
   /** Notes the pace of the lease. */
   @Override
   void endRound() {
+    if (teamHasChanged) {
+      teamHasChanged = false;
+      return;
+    }
     long minibatches = plan.goal(round) - plan.goal(round - 1);
     latestPaces.add(budget.paceSince(plan, steps(minibatches, budget.workers())));
     if (latestPaces.size() > PACES) {
@@ -86,14 +101,47 @@ final class WinnerTraining extends FinalStage {
     }
   }
 
+  private double pace() {
+    return latestPaces.isEmpty()
+        ? budget.guessedPace(rules.cost())
+        : latestPaces.stream().sorted().toList().get((latestPaces.size() - 1) / 2);
+  }
+
+  @Override
+  public boolean isOverdue(Task.ModelTraining task, long minibatches) {
+    return mayEndRoundAt(minibatches)
+        && task.until() - minibatches > SHORTEST_LEASE
+        && isPastDeadline();
+  }
+
+  private boolean isPastDeadline() {
+    double taken = budget.spent() - plan.plannedAt();
+    double available = taken + budget.left(rules.closing() * pace());
+    return taken > available * (plan.goal(round) < plan.total() ? DEADLINE : LAST_DEADLINE);
+  }
+
+  /** A yardstick must reach the same goal, and a model that began again must catch up first. */
+  private boolean mayEndRoundAt(long minibatches) {
+    return budget.hasTime()
+        && plan.yardsticks() == 0
+        && round == plan.rounds().size() - 1
+        && minibatches > plan.goal(round - 1);
+  }
+
+  /** Ends the round too, so that the rest is planned anew. */
+  @Override
+  void endedEarly(long minibatches) {
+    if (mayEndRoundAt(minibatches)) {
+      teamHasChanged = !isPastDeadline();
+      plan = plan.shortenedTo(minibatches);
+    }
+  }
+
   /** If a resumed search has dropped its budget of time, the planned total stays. */
   @Override
   FinalsPlan extended() {
     long done = plan.goal(plan.rounds().size() - 1);
-    double pace =
-        latestPaces.isEmpty()
-            ? budget.guessedPace(rules.cost())
-            : latestPaces.stream().sorted().toList().get((latestPaces.size() - 1) / 2);
+    double pace = pace();
     double left = budget.left(rules.closing() * pace);
     long affordable =
         budget.hasTime()
@@ -120,10 +168,10 @@ final class WinnerTraining extends FinalStage {
     return rest - length < SHORTEST_LEASE ? rest : length;
   }
 
-  /** A team gets more minibatches, so that its leases last as long as one worker's. */
+  /** A team gets more minibatches, so that its leases last about as long as one worker's. */
   @Override
   int leaseLength() {
-    return (int) (plan.lease() / budget.stepsPerMinibatch(models()));
+    return (int) (plan.lease() / DataParallel.cost(budget.workersPerModel(models())));
   }
 
   @Override

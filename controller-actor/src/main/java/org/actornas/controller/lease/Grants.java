@@ -2,6 +2,7 @@ package org.actornas.controller.lease;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +33,7 @@ final class Grants<W> {
   final Leases leases;
   final Assistants assistants;
   final Claims claims = new Claims();
+  final ModelKeepers keepers = new ModelKeepers();
 
   private final LeaseDesk.Rules rules;
   private final LeaseDesk.Search<W> search;
@@ -156,7 +158,9 @@ final class Grants<W> {
     LongStream gathered =
         LongStream.concat(
             gatheringSince.stream().map(since -> since + gatheringNanos()), claims.deadline());
-    return LongStream.concat(leases.granted().stream().flatMapToLong(this::due), gathered)
+    LongStream returned = leases.waitingCount() > 0 ? keepers.deadlines() : LongStream.empty();
+    return Stream.of(leases.granted().stream().flatMapToLong(this::due), gathered, returned)
+        .flatMapToLong(times -> times)
         .filter(time -> time - now > 0)
         .min();
   }
@@ -177,18 +181,52 @@ final class Grants<W> {
     return faults.allows(worker, task.id(), granting)
         && claims.allows(worker, task.id(), granting)
         && (!(task instanceof Task.Training) || mayTrain(worker, task))
+        && !waitsForKeeper(task, worker)
         && (parts(task, leases.attempts(task) + 1) == 1 || hasGathered(worker, task));
+  }
+
+  /** Whether another worker has the model of a task, and can take the task now or in a moment. */
+  private boolean waitsForKeeper(Task task, String worker) {
+    return keepers.of(task).stream()
+        .limit(1)
+        .anyMatch(
+            keeper ->
+                !keeper.equals(worker)
+                    && isFit(keeper, task)
+                    && !busy().contains(keeper)
+                    && (workers.isWaiting(keeper) || keepers.awaitsHolder(task, granting)));
+  }
+
+  /** Returns a running lease of the final stage. */
+  Optional<ModelLease> modelLease(Lease.LeaseId lease) {
+    return keepers
+        .running(lease)
+        .map(
+            one ->
+                new ModelLease(
+                    one.task(),
+                    one.workers(),
+                    lease.attempt() > JOINT_ATTEMPTS
+                        ? List.of()
+                        : freeFor(one.task()).stream()
+                            .map(worker -> worker.description.id())
+                            .toList()));
+  }
+
+  private boolean isFit(String worker, Task task) {
+    return !placement.isSlow(worker) && faults.allows(worker, task.id(), granting);
   }
 
   private int parts(Task task, int attempt) {
     return attempt > JOINT_ATTEMPTS ? 1 : placement.parts(task);
   }
 
-  /** The workers that could share the lease of a task now. */
+  /** The workers that could share the lease of a task now, first those that have its model. */
   private List<Workers.Entry<W>> freeFor(Task task) {
+    List<String> kept = keepers.of(task);
     return idle()
-        .filter(worker -> !placement.isSlow(worker.description.id()))
-        .filter(worker -> faults.allows(worker.description.id(), task.id(), granting))
+        .filter(worker -> isFit(worker.description.id(), task))
+        .sorted(Comparator.comparing(worker -> !kept.contains(worker.description.id())))
         .toList();
   }
 
@@ -230,7 +268,9 @@ final class Grants<W> {
     gatheringSince = OptionalLong.empty();
     List<String> ids = all.stream().map(worker -> worker.description.id()).toList();
     placement.count(faults.trustedWorkers());
-    List<Work> works = placement.lease(leased.task(), ids, granting);
+    List<Work> works =
+        keepers.leased(
+            leased.id(), leased.task(), ids, placement.lease(leased.task(), ids, granting));
     for (int part = 0; part < all.size(); part++) {
       if (part > 0) {
         workers.waitsNoMore(ids.get(part));

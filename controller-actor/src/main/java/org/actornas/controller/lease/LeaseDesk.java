@@ -190,6 +190,13 @@ public final class LeaseDesk<W> {
     return !closed && leases.isHeld(lease, workerId);
   }
 
+  /** Returns a lease of the final stage, if a worker has it or a part in it. */
+  public Optional<ModelLease> modelLease(LeaseId lease, String workerId) {
+    return isHeld(lease, workerId) || (!closed && assistants.of(workerId, lease).isPresent())
+        ? grants.modelLease(lease)
+        : Optional.empty();
+  }
+
   /** Handles the names of the nodes that work on the search, or prepare for it. */
   public void expect(List<String> nodes) {
     faults.expect(nodes);
@@ -223,7 +230,7 @@ public final class LeaseDesk<W> {
   }
 
   /** Handles a result. Returns the task if the result is accepted. */
-  public Optional<Task> complete(LeaseId lease, String workerId, Outcome outcome) {
+  public Optional<Task> complete(LeaseId lease, String workerId, Outcome outcome, long now) {
     if (closed) {
       return Optional.empty();
     }
@@ -240,6 +247,7 @@ public final class LeaseDesk<W> {
     workers.taskDone(workerId);
     Task task = ((Leases.Completion.Accepted) completion).task();
     var unused = assistants.release(task);
+    grants.keepers.completed(task, now);
     return Optional.of(task);
   }
 

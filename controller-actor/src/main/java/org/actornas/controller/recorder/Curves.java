@@ -19,6 +19,7 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.Metric;
 import org.actornas.runs.results.ShownObjectives;
+import org.actornas.runs.results.TrainingPoint;
 
 /** Writes the curves and the distributions that TensorBoard shows for a run. */
 final class Curves {
@@ -127,6 +128,18 @@ final class Curves {
     drawing
         .apply(best.architecture())
         .ifPresent(picture -> events.image(epoch, "epoch/best_cell_picture", picture));
+  }
+
+  /** Records a point of a model's training, by its minibatches. */
+  void training(TrainingPoint point) {
+    String group = "training-" + point.finalist() + "/";
+    Map<String, Double> values = new LinkedHashMap<>();
+    values.put(group + "loss", point.loss());
+    values.put(group + "learning_rate", point.learningRate());
+    values.put(group + "tokens_per_second", point.tokensPerSecond());
+    values.put(group + "valid_" + Metric.nameInKeys(objectives.main()), point.validation());
+    values.values().removeIf(value -> value.isNaN());
+    events.scalars(point.minibatches(), values);
   }
 
   /** Records how the values of the candidates are distributed. */

@@ -25,14 +25,16 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.json.JsonText;
 import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.HistoryFile;
+import org.actornas.runs.results.TrainingPoint;
 
 /**
- * The record of a run: {@code history.jsonl}, {@code epochs.csv} and TensorBoard's files, which
- * grow while the search runs. If the disk fails, the new bytes stay in memory until {@link #force}
- * succeeds.
+ * The record of a run: {@code history.jsonl}, {@code epochs.csv}, {@code training.jsonl} and
+ * TensorBoard's files, which grow while the search runs. If the disk fails, the new bytes stay in
+ * memory until {@link #force} succeeds.
  *
  * <p>A new leader replaces each file by a copy of the part that the last checkpoint covers. A
  * former leader may still have the old files open, but it cannot write to the copies.
@@ -40,7 +42,10 @@ import org.actornas.runs.results.HistoryFile;
 public final class RunFiles implements AutoCloseable {
   static final String HISTORY = RunFile.HISTORY.toString();
   static final String EPOCHS = RunFile.EPOCHS.toString();
+  static final String TRAINING = RunFile.TRAINING_CURVE.toString();
   static final String CURVES = RunFile.CURVES.toString();
+
+  private static final List<String> LINES = List.of(HISTORY, EPOCHS, TRAINING);
 
   private final SearchSpace space;
   private final Objectives objectives;
@@ -72,7 +77,7 @@ public final class RunFiles implements AutoCloseable {
   }
 
   /**
-   * Checks that each file begins with the bytes that it had at a checkpoint. A TensorBoard file may
+   * Checks that each file begins with the bytes that it had at a checkpoint. A file of curves may
    * be missing.
    *
    * @throws DamagedFileException if a file begins with other bytes, or if it is not part of a run's
@@ -83,11 +88,11 @@ public final class RunFiles implements AutoCloseable {
       Path path = run.resolve(file.getKey());
       boolean isCurve =
           run.resolve(CURVES).equals(path.getParent()) && EventFile.isOne(path.getFileName());
-      if (!isCurve && !file.getKey().equals(HISTORY) && !file.getKey().equals(EPOCHS)) {
+      if (!isCurve && !LINES.contains(file.getKey())) {
         throw new DamagedFileException(
             path, "a checkpoint names it, but it is not part of a run's record");
       }
-      if (!isCurve || Files.exists(path)) {
+      if (!(isCurve || file.getKey().equals(TRAINING)) || Files.exists(path)) {
         file.getValue().require(path);
       }
     }
@@ -129,11 +134,11 @@ public final class RunFiles implements AutoCloseable {
     byte[] header = (EpochsFile.header(objectives) + "\n").getBytes(StandardCharsets.UTF_8);
     Map<String, GrowingFile> growing = new HashMap<>();
     try {
-      for (String name : List.of(HISTORY, EPOCHS)) {
+      for (String name : LINES) {
         Extent extent = kept.get(name);
         growing.put(
             name,
-            extent == null
+            extent == null || (name.equals(TRAINING) && Files.notExists(run.resolve(name)))
                 ? changes.create(
                     run, () -> name, out -> out.write(name.equals(EPOCHS) ? header : new byte[0]))
                 : reopened(changes, run, name, extent));
@@ -195,6 +200,12 @@ public final class RunFiles implements AutoCloseable {
   public void epoch(EpochSummary epoch, Duration took) {
     append(EPOCHS, EpochsFile.row(epoch, took, clock.instant()));
     curves.epoch(epoch);
+    flush();
+  }
+
+  public void training(TrainingPoint point) {
+    append(TRAINING, (JsonText.write(point) + "\n").getBytes(StandardCharsets.UTF_8));
+    curves.training(point);
     flush();
   }
 

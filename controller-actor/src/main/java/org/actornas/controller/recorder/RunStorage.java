@@ -20,6 +20,7 @@ import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.SavedParts;
 import org.actornas.checkpoint.UnfitFilesException;
+import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.schedule.SearchSnapshot;
 import org.actornas.protocol.architecture.Architecture;
@@ -119,6 +120,13 @@ public final class RunStorage implements AutoCloseable {
         .restore(SavedSearchFormat::buffer)
         .map(Restored::value)
         .orElse(BufferSnapshot.EMPTY);
+  }
+
+  /** Reads the final stage from a run's last checkpoint; empty unless it has begun. */
+  public static Optional<FinalStage.Snapshot> finalStage(Path run) throws IOException {
+    return SavedSearchFormat.in(RunFile.CHECKPOINTS.in(run))
+        .restore(SavedSearchFormat::finalStage)
+        .flatMap(Restored::value);
   }
 
   /**

@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.actornas.checkpoint.CheckpointFolder;
@@ -208,6 +209,11 @@ final class SavedSearchFormat {
   /** Reads only the memory buffer. The checkpoint may belong to any search. */
   static BufferSnapshot buffer(SavedParts parts) throws IOException {
     return state(parts, Map.of()).buffer();
+  }
+
+  /** Reads only the final stage; empty unless it has begun. */
+  static Optional<FinalStage.Snapshot> finalStage(SavedParts parts) throws IOException {
+    return state(parts, Map.of()).search().phases().finals();
   }
 
   private static State state(SavedParts parts, Map<String, String> settings) throws IOException {

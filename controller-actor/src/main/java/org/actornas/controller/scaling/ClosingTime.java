@@ -6,7 +6,6 @@ import java.util.Map;
 import org.actornas.controller.finals.StagesLeft;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.trial.Phase;
-import org.actornas.protocol.work.DataParallel;
 import org.actornas.runs.plan.TaskSizes;
 
 /**
@@ -44,17 +43,18 @@ final class ClosingTime {
     this.speeds = speeds;
   }
 
-  void leased(Task.ModelTraining task, int parts, long now) {
+  /**
+   * @param cost the steps of each worker for a minibatch
+   */
+  void leased(Task.ModelTraining task, double cost, long now) {
     double steps =
-        task.stage() == Phase.FINALS
-            ? DataParallel.cost(parts) * (double) (task.until() - task.finalist().done())
-            : 1;
+        task.stage() == Phase.FINALS ? cost * (double) (task.until() - task.finalist().done()) : 1;
     starts.put(task.id(), new Start(now, steps));
   }
 
-  void finished(Task.ModelTraining task, long now) {
+  void finished(Task.ModelTraining task, boolean isWhole, long now) {
     Start start = starts.remove(task.id());
-    if (start != null) {
+    if (start != null && isWhole) {
       measured.merge(
           task.stage(), new Speed((double) (now - start.time()), start.steps()), Speed::then);
     }

@@ -37,7 +37,7 @@ final class IndependentTrials implements Scaling {
 
   @Override
   public List<TaskResult> finished(TaskResult result, Duration transfer, long now) {
-    time.finished(transfer);
+    time.waited(transfer, Limit.Cause.TRANSFER);
     return List.of(result);
   }
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.IntStream;
+import org.actornas.controller.lease.ModelLease;
 import org.actornas.controller.lease.Team;
 import org.actornas.controller.schedule.SharedWeightsSchedule;
 import org.actornas.controller.task.Task;
@@ -14,6 +14,8 @@ import org.actornas.controller.task.TaskResult;
 import org.actornas.protocol.status.Limit;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.DataParallel;
+import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.StepTally;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.TaskSizes;
@@ -34,21 +36,17 @@ final class ParallelTraining implements Scaling {
   private final LeaseCosts costs = new LeaseCosts();
   private final TimeUse time = new TimeUse();
   private final WorkerSpeeds speeds = new WorkerSpeeds();
-  private final TeamLimit teamLimit = new TeamLimit();
-  private final TeamSpeeds teamSpeeds = new TeamSpeeds();
+  private final ModelTeams teams;
   private final ClosingTime closing;
 
   /** The evaluations that wait for the result of an earlier task. */
   private final Map<Long, TaskResult> early = new HashMap<>();
 
-  /** The number of workers in each running lease that ends the training of its model. */
-  private final Map<Long, Integer> lastLeases = new HashMap<>();
-
   private PhasePlan plan;
   private int workers;
   private int slowWorkers;
   private int expected;
-  private int perModel = 1;
+  private long observed;
   private boolean hasBegunFinals;
   private Phase measured = Phase.SHARED;
   private int minibatchesPerLease;
@@ -61,13 +59,14 @@ final class ParallelTraining implements Scaling {
       ScalingLog log) {
     this.closing = new ClosingTime(sizes, speeds, costs);
     this.team = team;
+    this.teams = new ModelTeams(team, log);
     this.settings = settings;
     this.schedule = schedule;
     this.log = log;
     this.plan = new PhasePlan(team, settings, Optional.empty(), 0);
     this.round = Round.of(team, speeds.training(), schedule::openTraining, () -> plan.trainers());
     this.minibatchesPerLease = settings.shared().minibatchesPerLease();
-    schedule.divideFinals(models -> partsAmong(fastWorkers(), models));
+    schedule.divideFinals(models -> partsAmong(fastWorkers(), models), this::teamPeriod);
   }
 
   @Override
@@ -87,7 +86,7 @@ final class ParallelTraining implements Scaling {
       hasBegunFinals = true;
       present.stream()
           .filter(speeds::isSlow)
-          .forEach(worker -> teamSpeeds.suspect(worker, speeds.slowness(worker)));
+          .forEach(worker -> teams.suspect(worker, speeds.slowness(worker), observed));
     }
     slowWorkers = (int) present.stream().filter(this::isSlow).count();
     schedule.learnFrom(stepsPerUpdate());
@@ -135,6 +134,7 @@ final class ParallelTraining implements Scaling {
   @Override
   public boolean holdsBack(String worker, int waiting) {
     return isSpare(worker)
+        || (teams.isSlow(worker) && slowWorkers < workers && waiting <= fastWorkers())
         || (team.isElastic()
             && schedule.phase() == Phase.CONTROLLER
             && speeds.wouldDelay(worker, waiting));
@@ -163,7 +163,7 @@ final class ParallelTraining implements Scaling {
   @Override
   public boolean isSlow(String worker) {
     return team.isElastic()
-        && (schedule.phase() == Phase.FINALS ? teamSpeeds.isSlow(worker) : speeds.isSlow(worker));
+        && (schedule.phase() == Phase.FINALS ? teams.isSlow(worker) : speeds.isSlow(worker));
   }
 
   @Override
@@ -174,8 +174,11 @@ final class ParallelTraining implements Scaling {
   }
 
   private int partsAmong(int available, int models) {
-    return plan.perModel(
-        Math.min(teamLimit.most(), team.perModelWith(available, models)), period());
+    return plan.perModel(teams.most(available, models), period());
+  }
+
+  private int teamPeriod() {
+    return teams.averagesGradients() && plan.allowsGradients() ? DataParallel.EVERY_STEP : period();
   }
 
   private int period() {
@@ -185,30 +188,8 @@ final class ParallelTraining implements Scaling {
   @Override
   public List<Work> lease(Task task, List<String> holders, long now) {
     if (task instanceof Task.ModelTraining leg) {
-      if (leg.stage() == Phase.FINALS && holders.size() != perModel) {
-        perModel = holders.size();
-        log.teamsResized(perModel);
-      }
-      int period =
-          team.perModel().averagesGradients()
-                  && teamLimit.allowsGradients()
-                  && plan.allowsGradients()
-              ? DataParallel.EVERY_STEP
-              : period();
-      if (team.isElastic()) {
-        teamLimit.leased(task, holders.size(), period, now);
-        teamSpeeds.leased(task.id(), now);
-      }
-      if (leg.until() == leg.total()) {
-        lastLeases.put(task.id(), holders.size());
-      }
-      closing.leased(leg, holders.size(), now);
-      return holders.size() == 1
-          ? List.of(leg.work())
-          : IntStream.range(0, holders.size())
-              .<Work>mapToObj(
-                  part -> leg.work().inTeam(new DataParallel(part, holders.size(), period)))
-              .toList();
+      closing.leased(leg, DataParallel.cost(holders.size(), teamPeriod()), now);
+      return teams.lease(leg, holders.size(), teamPeriod(), now);
     }
     speeds.leased(task, holders.get(0), now);
     if (task instanceof Task.Training) {
@@ -221,7 +202,7 @@ final class ParallelTraining implements Scaling {
 
   @Override
   public void lost(Task task) {
-    lastLeases.remove(task.id());
+    teams.lost(task);
     round.lost(task);
     speeds.lost(task);
   }
@@ -235,7 +216,7 @@ final class ParallelTraining implements Scaling {
   @Override
   public void left(String worker) {
     speeds.left(worker);
-    teamLimit.workerLeft();
+    teams.left(worker);
   }
 
   @Override
@@ -263,14 +244,14 @@ final class ParallelTraining implements Scaling {
   /** The results of training count when their round ends. */
   @Override
   public List<TaskResult> finished(TaskResult result, Duration transfer, long now) {
-    time.finished(transfer);
     Task task = result.task();
-    teamLimit.finished(task, transfer, now);
+    // the tallies have had the waiting of a model's training
+    time.waited(
+        task instanceof Task.ModelTraining ? Duration.ZERO : transfer, Limit.Cause.TRANSFER);
     if (task instanceof Task.ModelTraining leg) {
-      lastLeases.remove(task.id());
-      closing.finished(leg, now);
-      teamSpeeds.finished(task.id(), result.worker(), transfer, now);
-      teamSpeeds.ended(task.id());
+      boolean isWhole = ((Outcome.Evaluated) result.outcome()).untrained() == 0;
+      closing.finished(leg, isWhole, now);
+      teams.finished(task, transfer, isWhole, now);
     }
     OptionalLong took = speeds.finished(task, result.worker(), transfer, now);
     if (task instanceof Task.Training) {
@@ -297,6 +278,7 @@ final class ParallelTraining implements Scaling {
 
   @Override
   public void observe(int busy, boolean isPolicyBusy, long now) {
+    observed = now;
     time.enter(new TimeUse.Moment(workers, busy, idleFor(busy, isPolicyBusy)), now);
     if (!schedule.progress().hasEpochsLeft() && schedule.phase() != measured) {
       measured = schedule.phase();
@@ -313,6 +295,9 @@ final class ParallelTraining implements Scaling {
     boolean trains = schedule.openTraining().findAny().isPresent();
     if (!trains && (isPolicyBusy || busy == 0)) {
       return Limit.Cause.POLICY;
+    }
+    if (schedule.phase() == Phase.FINALS && slowWorkers > 0) {
+      return Limit.Cause.SLOWEST_WORKER;
     }
     if (team.isFullWith(workers - 1) && schedule.progress().hasEpochsLeft()) {
 
@@ -333,12 +318,12 @@ final class ParallelTraining implements Scaling {
   /** The most workers that the tasks of this phase keep busy. */
   private int mostWorkers() {
     if (schedule.phase() == Phase.FINALS) {
-      // a team can grow only between two leases
+      // a new worker would come too late for the last lease
       int most = partsAmong(PhasePlan.MOST, schedule.modelsInFinals());
       return Math.max(
           1,
           schedule.openTasks().stream()
-              .mapToInt(task -> lastLeases.getOrDefault(task.id(), most))
+              .mapToInt(task -> teams.ofLastLease(task).orElse(most))
               .sum());
     }
     if (schedule.phase() == Phase.RETRAINING) {
@@ -360,8 +345,13 @@ final class ParallelTraining implements Scaling {
   }
 
   @Override
-  public void assisted(long task, String worker, Duration transfer, long now) {
-    teamSpeeds.finished(task, worker, transfer, now);
+  public boolean endsEarly(ModelLease lease, String worker, StepTally tally, long now) {
+    boolean changesTeam = teams.shouldChange(lease, worker, tally, parts(lease.task()), now);
+    time.waited(
+        tally.waiting(),
+        teams.hasSlowMember(lease) ? Limit.Cause.SLOWEST_WORKER : Limit.Cause.TRANSFER);
+    return team.isElastic()
+        && (changesTeam || schedule.isOverdue(lease.task(), tally.minibatches()));
   }
 
   @Override

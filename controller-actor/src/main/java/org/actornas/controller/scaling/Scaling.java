@@ -3,12 +3,14 @@ package org.actornas.controller.scaling;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import org.actornas.controller.lease.ModelLease;
 import org.actornas.controller.lease.Placement;
 import org.actornas.controller.lease.Team;
 import org.actornas.controller.schedule.SearchSchedule;
 import org.actornas.controller.schedule.SharedWeightsSchedule;
 import org.actornas.controller.schedule.TrialSchedule;
 import org.actornas.controller.task.TaskResult;
+import org.actornas.protocol.work.StepTally;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.TaskSizes;
 
@@ -68,8 +70,13 @@ public sealed interface Scaling extends Placement permits ParallelTraining, Inde
 
   Advice advice();
 
-  /** Notes that a worker has done its part in the lease of another one. */
-  default void assisted(long task, String worker, Duration transfer, long now) {}
+  /**
+   * Takes a worker's latest steps in a lease of the final stage. Returns whether the lease should
+   * end early.
+   */
+  default boolean endsEarly(ModelLease lease, String worker, StepTally tally, long now) {
+    return false;
+  }
 
   /** Estimates how long the stages after the epochs will still take; NaN if it is unknown. */
   default double closingNanos(long now) {

@@ -1,39 +1,70 @@
 package org.actornas.controller.scaling;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Function;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.actornas.controller.lease.ModelLease;
+import org.actornas.protocol.work.DataParallel;
+import org.actornas.protocol.work.StepTally;
 
 /**
- * Finds the workers for which their teammates in the finals wait. A slow worker sits out some
- * leases, and is then tried again. Times are nanoseconds from a monotonic clock.
+ * Finds the workers that delay the models of the final stage. A slow worker sits out some leases,
+ * and is then tried again. Times are nanoseconds from a monotonic clock.
  */
 final class TeamSpeeds {
-  /** A worker is slow if it computes this many times as long as the fastest of its team. */
-  private static final double SLOW = 2;
 
-  /** One lease may be slow because a worker's program was starting. */
-  private static final int STRIKES = 2;
+  /** A worker is slow if a team without it would be faster by this factor. */
+  private static final double MARGIN = 1.2;
+
+  /** A worker that trains alone is slow if an idle one would be this many times as fast. */
+  private static final double MARGIN_ALONE = 3;
+
+  /** The numbers of latest tallies that count, and that must be known. */
+  private static final int TALLIES = 5;
+
+  private static final int FEWEST_TALLIES = 3;
+
+  private static final Duration SHORTEST_TALLY = Duration.ofMillis(500);
 
   /** A worker that is n times as slow as its team sits out n times this many leases. */
   private static final int REST = 8;
 
-  private final Map<Long, Timing> open = new HashMap<>();
-  private final Map<String, Integer> strikes = new HashMap<>();
+  /** Shorter leases count together, because another try costs a team some seconds. */
+  private static final long LEASE_NANOS = Duration.ofSeconds(10).toNanos();
+
+  private final Map<String, Recent> recent = new HashMap<>();
+
+  /** The shortest time of a step in each training. */
+  private final Map<String, Double> fastest = new HashMap<>();
 
   /** The number of leases that each slow worker still sits out. */
   private final Map<String, Integer> resting = new HashMap<>();
 
-  private static final class Timing {
-    final long began;
-    final Map<String, Long> waited = new HashMap<>();
+  private long counted;
 
-    /** The time of the joint training. The holder then also validates the model. */
-    long training = Long.MAX_VALUE;
+  /** A worker's latest tallies, the newest first. */
+  private record Recent(String training, List<StepTally> tallies) {
 
-    Timing(long began) {
-      this.began = began;
+    /** The time of a step in the second slowest tally, because any process pauses now and then. */
+    double pace() {
+      double[] all = perStep(StepTally::computing).sorted().toArray();
+      return all[Math.max(0, all.length - 2)];
+    }
+
+    /** The pace with which others are compared. If all slow down, one of them reports first. */
+    double rivalPace() {
+      return Math.max(pace(), perStep(StepTally::computing).findFirst().orElseThrow());
+    }
+
+    DoubleStream perStep(Function<StepTally, Duration> time) {
+      return tallies.stream().mapToDouble(one -> (double) time.apply(one).toNanos() / one.steps());
     }
   }
 
@@ -43,46 +74,100 @@ final class TeamSpeeds {
    *
    * @param slowness how many times as long as usual it has taken
    */
-  void suspect(String worker, double slowness) {
-    strikes.put(worker, STRIKES - 1);
+  void suspect(String worker, double slowness, long now) {
+    counted = now;
     resting.put(worker, (int) Math.max(1, slowness - 1));
   }
 
-  void leased(long task, long now) {
-    open.put(task, new Timing(now));
+  /**
+   * Takes a worker's tally. If that shows it to be slow, returns how many times as long as the
+   * others it takes.
+   *
+   * @param period the steps between two averages of its team
+   */
+  OptionalDouble add(ModelLease lease, int period, String worker, StepTally tally, long now) {
+    if (isSlow(worker) || tally.time().compareTo(SHORTEST_TALLY) < 0) {
+      return OptionalDouble.empty();
+    }
+    String training = lease.task().work().name();
+    Recent own =
+        new Recent(
+            training,
+            Stream.concat(
+                    Stream.of(tally),
+                    of(worker, training).flatMap(known -> known.tallies().stream()))
+                .limit(TALLIES)
+                .toList());
+    recent.put(worker, own);
+    if (own.tallies().size() < FEWEST_TALLIES) {
+      return OptionalDouble.empty();
+    }
+    fastest.merge(training, own.pace(), Math::min);
+    OptionalDouble slowness =
+        lease.workers().size() == 1
+            ? alone(own, lease.free())
+            : inTeam(own, lease.workers(), period);
+    if (slowness.isPresent()) {
+      counted = now;
+      recent.remove(worker);
+      resting.put(worker, (int) (REST * Math.min(slowness.getAsDouble(), REST)));
+    }
+    return slowness;
+  }
+
+  private Stream<Recent> of(String worker, String training) {
+    return Stream.ofNullable(recent.get(worker)).filter(known -> known.training().equals(training));
+  }
+
+  /** Compares the whole team at this worker's pace with each team of the fastest workers. */
+  private OptionalDouble inTeam(Recent own, List<String> team, int period) {
+    double[] paces =
+        team.stream()
+            .flatMap(one -> of(one, own.training()))
+            .mapToDouble(Recent::rivalPace)
+            .sorted()
+            .toArray();
+    double exchange = own.perStep(StepTally::waiting).min().orElseThrow();
+    double withAll = DataParallel.cost(team.size(), period) * (own.pace() + exchange);
+    return IntStream.range(0, paces.length)
+        .filter(
+            last ->
+                MARGIN * DataParallel.cost(last + 1, period) * (paces[last] + exchange) < withAll)
+        .mapToDouble(last -> own.pace() / paces[last])
+        .min();
   }
 
   /**
-   * @param waited how long the worker has waited for its teammates
+   * Models differ in their cost, so each worker is compared with the best pace of its own model.
    */
-  void finished(long task, String worker, Duration waited, long now) {
-    Timing lease = open.get(task);
-    if (lease != null) {
-      lease.waited.put(worker, waited.toNanos());
-      lease.training = Math.min(lease.training, now - lease.began);
+  private OptionalDouble alone(Recent own, List<String> idle) {
+    return idle.stream()
+        .mapToDouble(
+            other ->
+                Optional.ofNullable(recent.get(other))
+                    .map(known -> slowdown(known, known.rivalPace()))
+                    .orElse(1.0))
+        .map(ofOther -> slowdown(own, own.pace()) / ofOther)
+        .filter(ratio -> ratio > MARGIN_ALONE)
+        .max();
+  }
+
+  private double slowdown(Recent worker, double pace) {
+    return pace / fastest.getOrDefault(worker.training(), pace);
+  }
+
+  void leaseEnded(long now) {
+    if (now - counted >= LEASE_NANOS) {
+      counted = now;
+      resting.replaceAll((worker, leases) -> leases - 1);
+      resting.values().removeIf(leases -> leases <= 0);
     }
   }
 
-  void ended(long task) {
-    resting.replaceAll((worker, leases) -> leases - 1);
-    resting.values().removeIf(leases -> leases <= 0);
-    Timing lease = open.remove(task);
-    if (lease == null || lease.waited.size() < 2) {
-      return;
-    }
-    double fastest = (double) (lease.training - Collections.max(lease.waited.values()));
-    if (fastest <= 0) {
-      return; // a worker has also reported the waiting of a lease that broke up
-    }
-    lease.waited.forEach(
-        (worker, waited) -> {
-          double slowness = (double) (lease.training - waited) / fastest;
-          if (slowness <= SLOW) {
-            strikes.remove(worker);
-          } else if (strikes.merge(worker, 1, Integer::sum) >= STRIKES) {
-            resting.put(worker, (int) (REST * Math.min(slowness, REST)));
-          }
-        });
+  /** Forgets a worker, because its node may be repaired when it returns. */
+  void left(String worker) {
+    recent.remove(worker);
+    resting.remove(worker);
   }
 
   boolean isSlow(String worker) {

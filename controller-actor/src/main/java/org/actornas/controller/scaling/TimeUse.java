@@ -16,6 +16,9 @@ final class TimeUse {
   /** Workers that compute this share of their time wait for nothing in particular. */
   private static final double BUSY = 2.0 / 3;
 
+  /** The factor by which the estimate must pass the present workers to change the advice. */
+  private static final double HYSTERESIS = 1.25;
+
   private Map<Limit.Cause, Double> previous = Map.of();
   private Map<Limit.Cause, Double> current = new EnumMap<>(Limit.Cause.class);
   private Moment moment = new Moment(0, 0, Limit.Cause.POLICY);
@@ -54,10 +57,10 @@ final class TimeUse {
     enter(new Moment(0, 0, Limit.Cause.POLICY), now);
   }
 
-  /** Notes a result, and how much of its lease the worker has waited for the store. */
-  void finished(Duration transfer) {
-    add(Limit.Cause.COMPUTING, (double) -transfer.toNanos());
-    add(Limit.Cause.TRANSFER, (double) transfer.toNanos());
+  /** Notes a result or a tally, and how long its worker has waited in spite of a lease. */
+  void waited(Duration time, Limit.Cause cause) {
+    add(Limit.Cause.COMPUTING, (double) -time.toNanos());
+    add(cause, (double) time.toNanos());
     hasResult = true;
   }
 
@@ -97,7 +100,10 @@ final class TimeUse {
       return new Advice(Math.min(most, Math.max(workers, paying)), Optional.empty());
     }
     double computing = spent(Limit.Cause.COMPUTING) / all;
-    paying = (int) Math.min(PhasePlan.MOST, workers * computing / (1 - computing));
+    double estimate = workers * computing / (1 - computing);
+    if (paying > workers || estimate >= HYSTERESIS * (workers + 1)) {
+      paying = (int) Math.min(PhasePlan.MOST, estimate);
+    }
     int useful = Math.min(most, Math.max(workers, paying));
     Limit.Cause cause =
         useful > workers ? Limit.Cause.COMPUTING : computing >= BUSY ? ifEnough : longestWait();

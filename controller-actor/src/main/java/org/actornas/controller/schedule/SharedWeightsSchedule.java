@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -445,9 +446,14 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     return closing.models();
   }
 
-  /** Tells the plan of the finals how many workers each model gets, by the number of models. */
-  public void divideFinals(IntUnaryOperator workersPerModel) {
-    stageBudget.divideBy(workersPerModel);
+  /** Tells the plan of the finals about their teams; see {@link StageBudget#divideBy}. */
+  public void divideFinals(IntUnaryOperator workersPerModel, IntSupplier period) {
+    stageBudget.divideBy(workersPerModel, period);
+  }
+
+  /** See {@link FinalStage#isOverdue}. */
+  public boolean isOverdue(Task.ModelTraining task, long minibatches) {
+    return finalStage.isOverdue(task, minibatches);
   }
 
   // ---- the state

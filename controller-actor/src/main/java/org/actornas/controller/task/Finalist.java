@@ -107,7 +107,7 @@ public record Finalist(
     return restarts > Work.TrainModel.MAX_RESTARTS || trial.result().hasFailed();
   }
 
-  Work.TrainModel work(long until, long total) {
+  public Work.TrainModel work(long until, long total) {
     return new Work.TrainModel(
         List.of(trial.architecture()),
         prefix() + restarts,

@@ -130,7 +130,8 @@ public sealed interface SearchEvent {
     }
     Outcome.Evaluated evaluated = (Outcome.Evaluated) outcome;
     if (task instanceof Task.ModelTraining leg) {
-      return new ModelTrained(leg, worker, evaluated.reports().get(0));
+      return new ModelTrained(
+          leg.without(evaluated.untrained()), worker, evaluated.reports().get(0));
     } else if (task instanceof Task.Scoring) {
       return new CandidatesScored(task.id(), worker, evaluated);
     }

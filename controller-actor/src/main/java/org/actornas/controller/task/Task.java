@@ -102,6 +102,11 @@ public sealed interface Task {
       return work().kind();
     }
 
+    /** Returns the part of this task that a lease has done which left some minibatches. */
+    public ModelTraining without(long minibatches) {
+      return new ModelTraining(id, finalist, until - minibatches, total);
+    }
+
     public Phase stage() {
       return total == 0 ? Phase.RETRAINING : Phase.FINALS;
     }

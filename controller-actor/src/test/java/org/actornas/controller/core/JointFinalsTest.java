@@ -73,6 +73,7 @@ class JointFinalsTest {
 
     assertThat(beforeFinals(fixed, 1, 9, 2, 0.5).run(9).legs)
         .hasSize(12)
+        .usingRecursiveFieldByFieldElementComparatorIgnoringFields("continues")
         .containsExactlyInAnyOrderElementsOf(beforeFinals(fixed, 1, 1, 1, 1).run(9).legs);
   }
 

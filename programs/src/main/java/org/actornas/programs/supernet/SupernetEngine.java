@@ -194,7 +194,8 @@ public final class SupernetEngine implements Engine {
             model, settings, work.withRetrainingLength(settings.retrainingSteps()), listener);
     ResumableTraining training =
         new ResumableTraining(settings.shelf(), program.folder(), settings.progress());
-    return Outcome.Evaluated.of(List.of(model.signed(training.run(work, subnet))));
+    return Outcome.Evaluated.of(List.of(model.signed(training.run(work, subnet))))
+        .leaving(subnet.untrained());
   }
 
   @Override

@@ -18,6 +18,7 @@ import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.ExplainedFailureException;
 import org.actornas.worker.engine.JointWeights;
+import org.actornas.worker.engine.StepMeter;
 import org.actornas.worker.engine.Trainable;
 
 /** Trains one architecture from scratch, at a rate that falls linearly to 0. */
@@ -37,6 +38,8 @@ final class TrainableSubnet implements Trainable {
 
   /** The steps that the loaded blocks have had. */
   private long from;
+
+  private long untrained;
 
   TrainableSubnet(
       ProgramModel model,
@@ -64,13 +67,17 @@ final class TrainableSubnet implements Trainable {
     long period = team.map(DataParallel::period).orElse(STEPS_PER_REQUEST);
     Optional<JointWeights> joint = team.map(any -> join());
     long dropped = 0;
-    for (long first = 0; first < steps; first += period) {
+    long taken = 0;
+    worker.stepsBegin();
+    while (taken < steps && untrained == 0) {
+      long first = taken;
       long end = Math.min(steps, first + period);
       List<ProgramModel.Step> list =
           LongStream.range(first, end).mapToObj(step -> step(step, steps)).toList();
       Map<BlockName, float[]> changed = new HashMap<>();
+      ProgramModel.Losses losses;
       try {
-        dropped += model.train(list, joint.isPresent() ? changed::put : blocks::put).dropped();
+        losses = model.train(list, joint.isPresent() ? changed::put : blocks::put);
       } catch (ProgramModel.DivergedException e) {
         joint.ifPresent(weights -> weights.meet(from + end, Map.of()));
         return Report.failed(String.valueOf(e.getMessage()));
@@ -87,13 +94,28 @@ final class TrainableSubnet implements Trainable {
         blocks.putAll(mean);
         model.hold(blocks);
       }
+      dropped += losses.dropped();
+      taken = end;
+      long done = minibatchesAfter(end, steps);
+      untrained = worker.endsEarly() && done > work.from() ? work.until() - done : 0;
+      worker.stepped(
+          new StepMeter.Steps(done, list.size(), 0, losses.mean(), Double.NaN, end == steps));
     }
-    if (10 * dropped > steps) {
-      return Report.failed("The program skipped %d of %d steps".formatted(dropped, steps));
+    if (10 * dropped > taken) {
+      return Report.failed("The program skipped %d of %d steps".formatted(dropped, taken));
     }
     return work.assists()
         ? Report.of(0, List.of())
         : settings.report(model.evaluate(choices, Optional.empty()));
+  }
+
+  @Override
+  public long untrained() {
+    return untrained;
+  }
+
+  private long minibatchesAfter(long taken, long steps) {
+    return from + taken * (work.until() - from) / steps;
   }
 
   private JointWeights join() {
@@ -107,7 +129,7 @@ final class TrainableSubnet implements Trainable {
   private ProgramModel.Step step(long index, long steps) {
     long number =
         work.team().map(own -> (from + index) * own.workers() + own.rank()).orElse(from + index);
-    long done = from + index * (work.until() - from) / steps;
+    long done = minibatchesAfter(index, steps);
     return new ProgramModel.Step(number, work.rateFactor() * work.cooling(done), choices);
   }
 

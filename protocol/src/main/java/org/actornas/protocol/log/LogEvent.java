@@ -338,6 +338,18 @@ public enum LogEvent implements Labelled {
       Level.INFO,
       List.of("workers"),
       "From now on, this many workers train each model of the finals together. At first it is one."),
+  AVERAGING_CHANGED(
+      Level.INFO,
+      List.of("averages", "steps"),
+      "From now on, a team `averages` its `gradients` or its `weights`, every so many `steps`. It changes to weights if its link is too slow for gradients."),
+  WORKER_SLOW(
+      Level.INFO,
+      List.of("worker", "slowness", "action"),
+      "A worker takes `slowness` times as long for a step as the others, and so delays a model's training. On a cluster, it sits out some leases."),
+  TRAINING_PROGRESS(
+      Level.INFO,
+      List.of("finalist", "minibatches", "total", "loss", "learning_rate", "tokens_per_second"),
+      "A model has had `minibatches` of its `total`. The training `loss` and the speed of its whole team cover the time since the last such line, about ten seconds."),
   FINALIST_TRAINED(
       Level.INFO,
       List.of(
@@ -462,7 +474,7 @@ public enum LogEvent implements Labelled {
       Level.INFO,
       List.of("worker", "doing", "tasks", "busy", "tokens_per_second", "seconds_per_task", "loss"),
       "What a worker is `doing`, every 30 seconds. The other values cover the time since its last such line: `tasks` are those finished, `busy` is the share"
-          + " of the time with a task on its device, and `loss` is that of the latest task. The worker's node logs it."),
+          + " of the time in which it computes and does not wait for its team, and `loss` is that of the latest task. The worker's node logs it."),
   WORKER_LEFT(
       Level.INFO,
       List.of("worker", "leases_lost"),

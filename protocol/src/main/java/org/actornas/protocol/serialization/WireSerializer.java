@@ -55,6 +55,8 @@ public final class WireSerializer extends SerializerWithStringManifest
           entry("C17", ControllerProtocol.ReserveTasks.class),
           entry("C10", ControllerProtocol.WithdrawRequest.class),
           entry("C11", ControllerProtocol.ReachedRung.class),
+          entry("C18", ControllerProtocol.StepsTaken.class),
+          entry("K8", WorkerProtocol.EndLease.class),
           entry("K7", WorkerProtocol.LeaseGranted.class),
           entry("K2", WorkerProtocol.LeaseRevoked.class),
           entry("K3", WorkerProtocol.WorkerRejected.class),

@@ -1,6 +1,7 @@
 package org.actornas.protocol.status;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report.NamedNumber;
 
@@ -61,6 +62,22 @@ public record Standing(
   public Standing withRemaining(double seconds) {
     return new Standing(
         epoch, epochs, phase, done, total, trainLoss, bufferCapacity, objectives, metrics, seconds);
+  }
+
+  /** Returns this progress with further metrics. */
+  public Standing plus(List<NamedNumber> further) {
+    List<NamedNumber> all = Stream.concat(metrics.stream(), further.stream()).toList();
+    return new Standing(
+        epoch,
+        epochs,
+        phase,
+        done,
+        total,
+        trainLoss,
+        bufferCapacity,
+        objectives,
+        all,
+        remainingSeconds);
   }
 
   /** Whether the best value is that of a finalist, and not of the shared weights. */

@@ -17,6 +17,8 @@ public record BlockDelta(
   /** The name under which a team averages the gradient of its whole model. */
   public static final BlockName GRADIENT = new BlockName("nas:gradient");
 
+  private static final String NOTE = "nas:note:";
+
   public BlockDelta(BlockName name, long baseVersion, float[] values, int columns) {
     this(name, baseVersion, values, columns, false);
   }
@@ -47,6 +49,15 @@ public record BlockDelta(
       trained[i] -= base.values()[i];
     }
     return new BlockDelta(base.name(), base.version(), Bfloat16.pack(trained), columns);
+  }
+
+  /** Returns numbers that one worker tells its whole team. They are not averaged. */
+  public static BlockDelta note(String subject, float... values) {
+    return new BlockDelta(new BlockName(NOTE + subject), 0, values);
+  }
+
+  public boolean isNote() {
+    return name.text().startsWith(NOTE);
   }
 
   /** Compares the values bit for bit. */

@@ -31,12 +31,25 @@ public sealed interface Outcome {
    * @param gradients the gradients of the loss with respect to the weights that DARTS gives to the
    *     choices. The gradients of all architectures are concatenated. Empty if the strategy does
    *     not need gradients
+   * @param untrained the minibatches that a {@link Work.TrainModel} has left, because it was asked
+   *     to end early
    */
-  record Evaluated(List<Report> reports, long tokens, long weightsVersion, List<Double> gradients)
+  record Evaluated(
+      List<Report> reports,
+      long tokens,
+      long weightsVersion,
+      List<Double> gradients,
+      long untrained)
       implements Outcome {
     public Evaluated {
       reports = List.copyOf(reports);
       gradients = List.copyOf(gradients);
+    }
+
+    /** The result of a whole work. */
+    public Evaluated(
+        List<Report> reports, long tokens, long weightsVersion, List<Double> gradients) {
+      this(reports, tokens, weightsVersion, gradients, 0);
     }
 
     /** A result without gradients. */
@@ -47,6 +60,11 @@ public sealed interface Outcome {
     /** A result that needed no shared weights. */
     public static Evaluated of(List<Report> reports) {
       return new Evaluated(reports, 0, 0);
+    }
+
+    /** Returns this result with some {@link #untrained} minibatches. */
+    public Evaluated leaving(long minibatches) {
+      return new Evaluated(reports, tokens, weightsVersion, gradients, minibatches);
     }
 
     /** The number of evaluated architectures. */

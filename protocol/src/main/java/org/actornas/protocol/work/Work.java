@@ -163,6 +163,8 @@ public sealed interface Work {
    *     and exports the model
    * @param settings the values that replace those of the configuration, by the problem's names
    * @param team this worker's place, if several train the model together
+   * @param continues whether the model that this worker had after its latest lease of the training
+   *     is the one that counts, so that it need not load it
    */
   record TrainModel(
       List<Architecture> architectures,
@@ -173,7 +175,8 @@ public sealed interface Work {
       long until,
       long total,
       List<Report.NamedNumber> settings,
-      Optional<DataParallel> team)
+      Optional<DataParallel> team,
+      boolean continues)
       implements Work {
     /** A training that diverges more often gives up. */
     public static final int MAX_RESTARTS = 3;
@@ -197,7 +200,16 @@ public sealed interface Work {
         long total,
         List<Report.NamedNumber> settings) {
       this(
-          architectures, name, yardstick, restarts, from, until, total, settings, Optional.empty());
+          architectures,
+          name,
+          yardstick,
+          restarts,
+          from,
+          until,
+          total,
+          settings,
+          Optional.empty(),
+          false);
     }
 
     /** Returns the work of one of several workers. */
@@ -211,7 +223,14 @@ public sealed interface Work {
           until,
           total,
           settings,
-          Optional.of(place));
+          Optional.of(place),
+          continues);
+    }
+
+    /** Returns the work of a worker that {@link #continues}. */
+    public TrainModel continuing() {
+      return new TrainModel(
+          architectures, name, yardstick, restarts, from, until, total, settings, team, true);
     }
 
     /** Whether this worker only trains, and another one measures and saves the model. */
@@ -264,7 +283,8 @@ public sealed interface Work {
           Math.round(factor * until),
           Math.round(factor * total),
           settings,
-          team);
+          team,
+          continues);
     }
 
     /** The factor by which the restarts have lowered the learning rate. */

@@ -28,6 +28,7 @@ import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.StepTally;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
@@ -129,6 +130,15 @@ final class SampleMessages {
                 3)),
         new WorkerProtocol.LeaseRevoked(LEASE),
         new WorkerProtocol.StopEvaluation(LEASE),
+        new WorkerProtocol.EndLease(LEASE),
+        new ControllerProtocol.StepsTaken(
+            LEASE,
+            "worker-2",
+            new StepTally(
+                700, 40, 25_600, 3.5, 0.004, Duration.ofMillis(800), Duration.ofMillis(210)),
+            ref(refs, "worker")),
+        new ControllerProtocol.WorkDone(
+            LEASE, "worker-2", Outcome.Evaluated.of(List.of(REPORT)).leaving(300), Duration.ZERO),
         new WorkerProtocol.WorkerRejected("another corpus"),
         new WorkerProtocol.SearchEnded(),
         new WorkerProtocol.Dismissed(),

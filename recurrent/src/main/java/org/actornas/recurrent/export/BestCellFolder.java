@@ -23,6 +23,8 @@ import org.actornas.recurrent.inference.TextSampler;
 import org.actornas.recurrent.inference.TextSampler.Request;
 import org.actornas.recurrent.inference.TextSampler.Unit;
 import org.actornas.recurrent.training.TrainedCell;
+import org.actornas.recurrent.training.model.CellShape;
+import org.actornas.recurrent.training.model.WeightSet;
 import org.actornas.runs.json.JsonText;
 import org.actornas.text.corpus.Corpus;
 import org.actornas.text.corpus.Lexicon;
@@ -57,12 +59,21 @@ public final class BestCellFolder {
   public static void write(Path folder, TrainedCell trained, Corpus corpus) throws IOException {
     Files.createDirectories(folder);
     Files.deleteIfExists(folder.resolve(RESULT));
-    RecurrentCell cell = trained.shape().cell();
-    if (cell.parts().lstm()
-        || !trained.shape().sizes().isLstm()) { // a yardstick may be no architecture
+    writeModel(folder, trained.shape(), trained.weights(), trained.maxHiddenNorm(), corpus);
+    Files.write(folder.resolve(SAMPLES), samples(folder, corpus.lexicon(), trained.seed()));
+    FileChanges.unfenced()
+        .write(folder.resolve(RESULT), result(trained).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Writes the files that run a model, and none about its tests. */
+  public static void writeModel(
+      Path folder, CellShape shape, WeightSet weights, float maxHiddenNorm, Corpus corpus)
+      throws IOException {
+    RecurrentCell cell = shape.cell();
+    if (cell.parts().lstm() || !shape.sizes().isLstm()) { // a yardstick may be no architecture
       Files.writeString(
           folder.resolve(RunFile.BEST_ARCHITECTURE.fileName()),
-          new ArchitectureJson(cell, trained.shape().sizes().nodeForm()).text());
+          new ArchitectureJson(cell, shape.sizes().nodeForm()).text());
     }
     corpus.lexicon().write(folder);
     if (corpus.lexicon().reading().isRaw()) {
@@ -72,19 +83,15 @@ public final class BestCellFolder {
     }
     try (OutputStream out =
         new BufferedOutputStream(Files.newOutputStream(folder.resolve(WEIGHTS)))) {
-      Npz.write(trained.weights(), out);
+      Npz.write(weights, out);
     }
-    Map<String, int[]> data = PartModel.dataOf(trained.shape().sizes().parts(), corpus);
+    Map<String, int[]> data = PartModel.dataOf(shape.sizes().parts(), corpus);
     try (OutputStream out = Files.newOutputStream(folder.resolve("model.safetensors"))) {
-      Safetensors.write(trained.weights(), data, out);
+      Safetensors.write(weights, data, out);
     }
     Files.writeString(
-        folder.resolve("model.py"),
-        new TorchSource(trained.shape(), trained.maxHiddenNorm(), data).text());
-    ServingModel.write(folder, trained, corpus);
-    Files.write(folder.resolve(SAMPLES), samples(folder, corpus.lexicon(), trained.seed()));
-    FileChanges.unfenced()
-        .write(folder.resolve(RESULT), result(trained).getBytes(StandardCharsets.UTF_8));
+        folder.resolve("model.py"), new TorchSource(shape, maxHiddenNorm, data).text());
+    ServingModel.write(folder, shape, weights, maxHiddenNorm, corpus);
   }
 
   /** Draws sentences that are about a line long at most, and prefers those that are not cut off. */

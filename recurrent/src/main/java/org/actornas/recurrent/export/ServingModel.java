@@ -27,7 +27,6 @@ import org.actornas.recurrent.cell.TextInput;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.inference.ExportedModel;
-import org.actornas.recurrent.training.TrainedCell;
 import org.actornas.recurrent.training.model.CellShape;
 import org.actornas.recurrent.training.model.WeightSet;
 import org.actornas.text.corpus.Corpus;
@@ -59,18 +58,15 @@ public final class ServingModel {
   /**
    * @param folder the folder that gets {@code saved_model/}
    */
-  static void write(Path folder, TrainedCell trained, Corpus corpus) throws IOException {
+  static void write(
+      Path folder, CellShape shape, WeightSet weights, float maxHiddenNorm, Corpus corpus)
+      throws IOException {
     MetaGraphDef.Builder metaGraph = MetaGraphDef.newBuilder();
     metaGraph.getMetaInfoDefBuilder().addTags(SavedModelBundle.DEFAULT_TAG);
     try (Graph graph = new Graph()) {
       GraphScope scope = GraphScope.portable(graph);
       Signature signature =
-          build(
-              scope,
-              trained.shape(),
-              () -> constants(scope.tf(), trained.shape(), trained.weights()),
-              trained.maxHiddenNorm(),
-              corpus);
+          build(scope, shape, () -> constants(scope.tf(), shape, weights), maxHiddenNorm, corpus);
       metaGraph.setGraphDef(graph.toGraphDef());
       metaGraph.putSignatureDef(signature.key(), definition(signature));
     }

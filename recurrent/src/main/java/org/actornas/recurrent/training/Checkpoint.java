@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *     stream
  * @param bestScore the score of {@code best} on the validation split
  * @param weights the current weights
- * @param averages the running average of the weights; null before averaging starts
+ * @param averages the running average of the weights, or else their mean over the last steps of a
+ *     lease; null if there is neither
  * @param best the weights with the best score; null before the first epoch ends
  * @param moments the first and the second moments of AdamW; empty with SGD
  */

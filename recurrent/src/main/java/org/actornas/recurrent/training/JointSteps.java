@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.actornas.protocol.weights.Bfloat16;
 import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
@@ -34,6 +35,10 @@ final class JointSteps {
   private final long from;
   private final long until;
   private long done;
+
+  /** What scores have added to the numbers of the meetings, which must rise. */
+  private long scorings;
+
   private boolean hasMet = true;
 
   /**
@@ -47,12 +52,13 @@ final class JointSteps {
     this.worker = worker;
     this.from = from;
     this.until = work.until();
-    WeightSet start = model.read(CellModel.Weights.CURRENT);
+    Map<BlockName, float[]> start =
+        averagesGradients() ? Map.of() : blocks(model.read(CellModel.Weights.CURRENT));
     Map<String, int[]> shapes = model.shape().weights();
     this.weights =
         new JointWeights(
             worker,
-            blocks(start),
+            start,
             name -> {
               int[] shape = Objects.requireNonNull(shapes.get(name.text()));
               return shape[shape.length - 1];
@@ -70,6 +76,10 @@ final class JointSteps {
   Minibatch minibatch(Streams text, int position, int steps) {
     long start = ((long) team.rank() * text.length() + position) / team.workers();
     return text.at((int) start, steps);
+  }
+
+  boolean hasMet() {
+    return hasMet;
   }
 
   int parts() {
@@ -92,20 +102,40 @@ final class JointSteps {
    */
   TrainingStep train(Minibatch minibatch, float[] carry, float rate, long counter) {
     return averagesGradients()
-        ? model.train(
-            minibatch,
-            carry,
-            rate * (float) DataParallel.rateFactor(team.workers()),
-            counter,
-            this::average)
+        ? model.train(minibatch, carry, rate(rate), counter, this::average)
         : model.train(minibatch, carry, rate, counter);
+  }
+
+  /** The team's learning rate in place of a single worker's. */
+  float rate(float alone) {
+    return averagesGradients() ? alone * (float) DataParallel.rateFactor(team.workers()) : alone;
+  }
+
+  /** Lets each worker score some streams of a split. All get the same sum. */
+  SplitScore score(Streams split, Function<Streams, SplitScore> scoring) {
+    int first = team.rank() * split.batch() / team.workers();
+    int end = (team.rank() + 1) * split.batch() / team.workers();
+    double own = first == end ? 0 : scoring.apply(split.some(first, end)).totalLoss();
+    scorings++;
+    BlockDelta note =
+        BlockDelta.note("loss-" + team.rank(), (float) own, (float) (own - (float) own));
+    double sum =
+        worker.average(meeting(), List.of(note)).stream()
+            .mapToDouble(one -> (double) one.values()[0] + one.values()[1])
+            .sum();
+    scorings++; // the next gradient has the same minibatches
+    return new SplitScore(sum, split.targets(), split.leftOut());
+  }
+
+  private long meeting() {
+    return minibatches() + scorings;
   }
 
   private void average(List<float[]> gradients) {
     FloatBuffer all = FloatBuffer.allocate(gradients.stream().mapToInt(one -> one.length).sum());
     gradients.forEach(all::put);
     BlockDelta own = new BlockDelta(BlockDelta.GRADIENT, 0, Bfloat16.pack(all.array()));
-    Bfloat16.unpack(worker.average(minibatches(), List.of(own)).get(0).values(), 0, all.array());
+    Bfloat16.unpack(worker.average(meeting(), List.of(own)).get(0).values(), 0, all.array());
     gradients.forEach(all.flip()::get);
   }
 
@@ -144,7 +174,7 @@ final class JointSteps {
       return;
     }
     WeightSet own = model.read(CellModel.Weights.CURRENT);
-    Map<BlockName, float[]> mean = weights.meet(minibatches(), blocks(own));
+    Map<BlockName, float[]> mean = weights.meet(meeting(), blocks(own));
     Map<String, FloatArray> arrays = new LinkedHashMap<>();
     own.arrays()
         .forEach(

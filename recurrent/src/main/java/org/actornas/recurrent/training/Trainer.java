@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.Supplier;
@@ -67,6 +68,8 @@ public final class Trainer implements AutoCloseable {
   private TrainingProgress progress;
   private float[] carry;
   private long previewed; // the steps in the average for a preview
+  private boolean savesPreview;
+  private @Nullable SplitScore testScore;
   private @Nullable JointSteps joint;
   private boolean sparesValidations;
   private @Nullable WeightSet best;
@@ -117,9 +120,18 @@ public final class Trainer implements AutoCloseable {
       SessionSettings session,
       LongSupplier nanoTime) {
     this(settings, shape, cooling, corpus, session, nanoTime, new OpenModels(0));
+    try {
+      initialize();
+    } catch (RuntimeException | Error e) {
+      model.close();
+      throw e;
+    }
   }
 
-  /** Borrows the model if it is open already, and gives it back at {@link #close}. */
+  /**
+   * Borrows the model if it is open already, and gives it back at {@link #close}. It has no weights
+   * until {@link #initialize}, {@link #resume} or {@link #takeOver}.
+   */
   public Trainer(
       TrainingSettings settings,
       CellShape shape,
@@ -151,12 +163,31 @@ public final class Trainer implements AutoCloseable {
                     settings.method(),
                     session,
                     random));
-    try {
-      model.initialize(random, corpus::logFrequencies);
-    } catch (RuntimeException | Error e) {
-      model.close();
-      throw e;
+  }
+
+  /** Draws the initial weights. */
+  public void initialize() {
+    model.initialize(new CounterRandom(settings.seed()), corpus::logFrequencies);
+  }
+
+  /**
+   * Goes on where a closed trainer has ended. Returns false unless this one has borrowed the same
+   * model, which nobody may have used since.
+   */
+  public boolean takeOver(Trainer earlier) {
+    if (!model.equals(earlier.model)) {
+      return false;
     }
+    progress = earlier.progress;
+    carry = earlier.carry;
+    best = earlier.best;
+    bestScore = earlier.bestScore;
+    return true;
+  }
+
+  /** Trainers of one kind borrow the same model. */
+  public OpenModels.Kind kind() {
+    return new OpenModels.Kind(shape(), settings.regularization(), settings.method());
   }
 
   public TrainingProgress progress() {
@@ -204,13 +235,18 @@ public final class Trainer implements AutoCloseable {
     }
   }
 
+  /** Whether any teammates have the same weights now. */
+  public boolean isInStepWithTeam() {
+    return joint == null || joint.hasMet();
+  }
+
   public Checkpoint checkpoint() {
     return new Checkpoint(
         progress,
         carry.clone(),
         bestScore,
         model.read(CellModel.Weights.CURRENT),
-        progress.averaging() ? model.read(CellModel.Weights.AVERAGED) : null,
+        progress.averaging() || savesPreview ? model.read(CellModel.Weights.AVERAGED) : null,
         best,
         model.moments());
   }
@@ -298,6 +334,7 @@ public final class Trainer implements AutoCloseable {
       progress = progress.countedAs(joint.stepped(), step.applied());
     }
     carry = step.carry();
+    listener.learned(step.loss(), joint == null ? rate : joint.rate(rate));
     if (!step.applied()) {
       listener.dropped(
           progress.epoch(), progress.steps().taken() - 1, step.loss(), step.gradientNorm());
@@ -336,12 +373,29 @@ public final class Trainer implements AutoCloseable {
   private SplitScore validate(TrainingListener listener) {
     CellModel.Weights scored =
         progress.averaging() ? CellModel.Weights.AVERAGED : CellModel.Weights.CURRENT;
-    SplitScore score = SplitScore.of(model, scored, validation, listener::validating);
+    SplitScore score = score(scored, validation, listener);
     if (score.perplexity() < bestScore.perplexity()) {
       best = model.read(scored);
       bestScore = score;
     }
     return score;
+  }
+
+  private SplitScore score(CellModel.Weights weights, Streams split, TrainingListener listener) {
+    Function<Streams, SplitScore> alone =
+        streams -> SplitScore.of(model, weights, streams, listener::validating);
+    return joint != null && sharesTests() ? joint.score(split, alone) : alone.apply(split);
+  }
+
+  /**
+   * Whether the workers of a team divide each split among them. All must then {@link #conclude}.
+   */
+  public boolean sharesTests() {
+    return sparesInTeam() && !progress.averaging();
+  }
+
+  private boolean sparesInTeam() {
+    return sparesValidations && joint != null && validation.targets() > SHORT_SPLIT;
   }
 
   /** Begins to average the weights for a {@link #preview}. The training does not change. */
@@ -352,9 +406,13 @@ public final class Trainer implements AutoCloseable {
     }
   }
 
-  /** Tries the mean of the weights since {@link #beginPreview}. */
+  /**
+   * Tries the mean of the weights since {@link #beginPreview}. Unless the training has concluded,
+   * the next checkpoint has that mean.
+   */
   public Preview preview(TrainingListener listener) {
     previewed = 0;
+    savesPreview = ended == EndReason.STOPPED;
     int streams = Math.max(1, Math.min(settings.sizes().batch(), validation.targets() / 200));
     return Preview.of(
         model,
@@ -371,13 +429,13 @@ public final class Trainer implements AutoCloseable {
     if (progress.pass().position() > 0 || skipsValidation(progress.epochsDone())) {
       progress = progress.validated(validate(listener).perplexity());
     }
+    if (sharesTests() && best != null) {
+      testScore = test(listener);
+    }
   }
 
   private boolean skipsValidation(int epoch) {
-    return sparesValidations
-        && joint != null
-        && validation.targets() > SHORT_SPLIT
-        && epoch % joint.parts() != 0;
+    return joint != null && sparesInTeam() && epoch % joint.parts() != 0;
   }
 
   private void endEpoch(TrainingListener listener, double tokensPerSecond, DoubleSupplier spent) {
@@ -445,14 +503,7 @@ public final class Trainer implements AutoCloseable {
                   progress.steps().dropped(),
                   Remedy.DIVERGED_TRAINING.sentence()));
     }
-    SplitScore test =
-        withBest(
-            () ->
-                SplitScore.of(
-                    model,
-                    CellModel.Weights.AVERAGED,
-                    corpus.streams(Split.TEST, settings.testStreams()),
-                    listener::validating));
+    SplitScore test = testScore == null ? test(listener) : testScore;
     return new TrainedCell(
         model.shape(),
         best,
@@ -475,6 +526,11 @@ public final class Trainer implements AutoCloseable {
                     / training.minibatchCount(settings.sizes().steps()))));
   }
 
+  private SplitScore test(TrainingListener listener) {
+    Streams split = corpus.streams(Split.TEST, settings.testStreams());
+    return withBest(() -> score(CellModel.Weights.AVERAGED, split, listener));
+  }
+
   /** Whether the best weights fail to recover from a state that the validation split leads to. */
   public boolean runsAway(TrainingListener listener) {
     return best != null
@@ -495,7 +551,6 @@ public final class Trainer implements AutoCloseable {
 
   @Override
   public void close() {
-    open.giveBack(
-        new OpenModels.Kind(shape(), settings.regularization(), settings.method()), model);
+    open.giveBack(kind(), model);
   }
 }

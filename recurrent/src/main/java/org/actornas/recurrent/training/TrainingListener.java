@@ -43,6 +43,9 @@ public interface TrainingListener {
    */
   default void step(int epoch, double share) {}
 
+  /** Called after each step, with its loss and its learning rate. */
+  default void learned(double loss, double rate) {}
+
   /**
    * Called every {@link Trainer#REPORT_STEPS} steps.
    *

@@ -228,6 +228,13 @@ public record FinalsPlan(
         brackets);
   }
 
+  /** The plan whose latest round has a nearer goal. */
+  public FinalsPlan shortenedTo(long goal) {
+    List<Stretch> shorter = new ArrayList<>(rounds);
+    shorter.set(rounds.size() - 1, new Stretch(goal, total()));
+    return new FinalsPlan(finalists, shorter, lease, yardsticks, plannedAt, brackets);
+  }
+
   /** The minibatches of a whole training, as far as they are known. */
   public long total() {
     return rounds.get(rounds.size() - 1).total();

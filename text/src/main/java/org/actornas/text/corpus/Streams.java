@@ -2,6 +2,7 @@ package org.actornas.text.corpus;
 
 import java.nio.IntBuffer;
 import java.util.AbstractList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntBinaryOperator;
 import java.util.stream.IntStream;
@@ -68,6 +69,15 @@ public final class Streams {
   /** Returns these streams as separate texts, whose history begins with their own first token. */
   public Streams apart() {
     return new Streams(tokens, batch, corpus, isTraining, (stream, position) -> position);
+  }
+
+  /**
+   * Returns the streams from one index to before another, as separate texts. They must not be
+   * training text.
+   */
+  public Streams some(int from, int to) {
+    int[] own = Arrays.copyOfRange(tokens, from * tokensPerStream, to * tokensPerStream);
+    return new Streams(own, to - from, corpus, false).apart();
   }
 
   /**

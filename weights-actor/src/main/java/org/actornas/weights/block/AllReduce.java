@@ -111,6 +111,9 @@ public final class AllReduce {
 
   private static BlockDelta mean(List<BlockDelta> deltas) {
     BlockDelta first = deltas.get(0);
+    if (first.isNote()) {
+      return first;
+    }
     if (first.name().equals(BlockDelta.GRADIENT)) {
       return new BlockDelta(
           first.name(), 0, Bfloat16.mean(deltas.stream().map(BlockDelta::values).toList()));

@@ -85,6 +85,23 @@ public interface Engine extends AutoCloseable {
     default List<BlockDelta> average(long step, List<BlockDelta> deltas) {
       throw new UnsupportedOperationException("this worker trains alone");
     }
+
+    /**
+     * Called when steps of a model's training follow other work, which must not count as their
+     * time.
+     */
+    default void stepsBegin() {}
+
+    /** Called after one or more steps of a model's training. */
+    default void stepped(StepMeter.Steps steps) {}
+
+    /**
+     * Whether the lease should end now. All workers of a team learn that from the same {@link
+     * #average}.
+     */
+    default boolean endsEarly() {
+      return false;
+    }
   }
 
   /** Returns the untrained blocks of an {@link OpenSupernet}, at version 0. */

@@ -1,5 +1,9 @@
 package org.actornas.worker.engine;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.actornas.protocol.work.Work;
 import org.actornas.runs.ProblemDefinition;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.ResultRules;
@@ -24,6 +28,23 @@ public interface Problem extends ProblemDefinition {
    */
   default boolean trainsJointly() {
     return false;
+  }
+
+  /** Exports the model of an unfinished training, without a worker. */
+  @FunctionalInterface
+  interface StateExporter {
+
+    /**
+     * @param work any lease of the model
+     * @param state a folder that {@link Trainable#save} has written
+     */
+    void export(Work.TrainModel work, Path state, Path folder)
+        throws IOException, SearchFailedException;
+  }
+
+  /** Empty if only a worker can export a model. */
+  default Optional<StateExporter> stateExporter() {
+    return Optional.empty();
   }
 
   /**

@@ -39,7 +39,7 @@ public record ResumableTraining(FolderShelf shelf, Path workspace, Runnable prog
       // Each work has its own folder, because an expired lease may still be under way.
       Path folder = Files.createTempDirectory(workspace, work.name() + ".");
       try {
-        if (work.from() > 0) {
+        if (work.from() > 0 && !(work.continues() && model.recall())) {
           load(Work.TrainModel.state(work.name(), work.from()), model, folder.resolve("before"));
         }
         Report trained = model.train();
@@ -73,12 +73,13 @@ public record ResumableTraining(FolderShelf shelf, Path workspace, Runnable prog
       throws IOException {
     Files.createDirectory(folder);
     Report report = trained;
-    if (work.until() == work.total()) {
+    long done = work.until() - model.untrained();
+    if (done == work.total()) {
       report = model.export(trained, folder);
     } else {
       model.save(folder);
     }
-    shelf.save(Work.TrainModel.state(work.name(), work.until()), folder, progress);
+    shelf.save(Work.TrainModel.state(work.name(), done), folder, progress);
     return report;
   }
 }

@@ -7,6 +7,14 @@ import org.actornas.protocol.work.Report;
 /** The model's part of a {@link ResumableTraining}. It begins untrained, and serves one work. */
 public interface Trainable {
   /**
+   * Continues from the model that this worker has kept since its latest lease. Returns false if it
+   * has none.
+   */
+  default boolean recall() {
+    return false;
+  }
+
+  /**
    * Continues from a folder that {@link #save} has written. After an exception the model is still
    * untrained.
    *
@@ -21,6 +29,14 @@ public interface Trainable {
    * used.
    */
   Report train();
+
+  /**
+   * The minibatches of the work that {@link #train} has left, because the lease {@linkplain
+   * Engine.Listener#endsEarly ended early}.
+   */
+  default long untrained() {
+    return 0;
+  }
 
   default boolean hasDiverged(Report trained) {
     return trained.hasFailed();

@@ -59,6 +59,14 @@ public final class LeasedTask {
   /** Whether the controller has revoked the lease. */
   boolean isRevoked;
 
+  /**
+   * Whether the controller wants the training to end early. A team has yet to agree on the step.
+   */
+  boolean isAskedToEnd;
+
+  /** Whether the engine should end the training now. The engine's thread reads it. */
+  volatile boolean endsEarly;
+
   /** Sends the request that waits for the other workers of the lease. */
   Runnable meet = () -> {};
 

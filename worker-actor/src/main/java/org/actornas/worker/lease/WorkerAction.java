@@ -12,6 +12,7 @@ import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.StepTally;
 import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.Engine;
 
@@ -30,6 +31,9 @@ public sealed interface WorkerAction {
 
   /** Tell the controller that the worker is making progress on a lease. */
   record Renew(LeaseId lease) implements WorkerAction {}
+
+  /** Send the latest steps of a model's training to the controller. */
+  record ReportSteps(LeaseId lease, StepTally tally) implements WorkerAction {}
 
   /** Send the result of a lease to the controller. */
   record Report(LeaseId lease, Outcome outcome) implements WorkerAction {}

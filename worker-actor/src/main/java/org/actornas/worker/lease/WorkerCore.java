@@ -34,6 +34,7 @@ import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.StepTally;
 import org.actornas.protocol.work.Work;
 import org.actornas.tensorflow.DeviceMemoryException;
 import org.actornas.worker.engine.Engine;
@@ -68,6 +69,9 @@ public final class WorkerCore {
    * last output, the program usually exits within this time.
    */
   private static final Duration LAST_WORDS = Duration.ofMillis(100);
+
+  /** Tells a team that this meeting is the last of its lease. */
+  private static final BlockDelta LAST_MEETING = BlockDelta.note("last", 1);
 
   private final String workerId;
   private final WorkerSettings settings;
@@ -155,6 +159,10 @@ public final class WorkerCore {
         tasks.get(0).isStopped = true;
         actions.add(new WorkerAction.Interrupt());
       }
+    } else if (message instanceof WorkerProtocol.EndLease end) {
+      if (currentLease().equals(Optional.of(end.lease()))) {
+        endEarly(tasks.get(0));
+      }
     } else if (message instanceof Dismissed) {
       isRequestOpen = false;
       endIfIdle();
@@ -162,6 +170,13 @@ public final class WorkerCore {
       actions.add(new WorkerAction.End(Optional.of(rejected.reason())));
     } else {
       end();
+    }
+  }
+
+  private static void endEarly(LeasedTask task) {
+    task.isAskedToEnd = true;
+    if (!LeasedTask.isJoint(task.lease)) {
+      task.endsEarly = true;
     }
   }
 
@@ -367,7 +382,11 @@ public final class WorkerCore {
     } else if (answer instanceof Averaged averaged) {
       task.stage = Stage.COMPUTING;
       task.meet = () -> {};
-      actions.add(new WorkerAction.Resume(averaged.mean()));
+      List<BlockDelta> mean = new ArrayList<>(averaged.mean());
+      if (mean.remove(LAST_MEETING)) {
+        task.endsEarly = true;
+      }
+      actions.add(new WorkerAction.Resume(mean));
     } else if (answer instanceof Unseeded) {
       task.stage = Stage.SEEDING;
       actions.add(new WorkerAction.Initialize(task));
@@ -421,6 +440,11 @@ public final class WorkerCore {
         });
   }
 
+  /** Reports the latest steps of a model's training. */
+  public void onSteps(LeasedTask task, StepTally tally) {
+    actions.add(new WorkerAction.ReportSteps(task.lease.id(), tally));
+  }
+
   /** Sends the deltas of an engine that waits for the other workers of its lease. */
   public void onMeeting(LeasedTask task, long step, List<BlockDelta> deltas) {
     if (!tasks.contains(task) || task.isRevoked) {
@@ -431,7 +455,11 @@ public final class WorkerCore {
     DataParallel team = work.team().orElseThrow();
     Meeting meeting = new Meeting(work.name(), task.lease.id(), step, team.rank(), team.workers());
     task.stage = Stage.MEETING;
-    task.meet = () -> actions.add(new WorkerAction.Average(store.open(task), meeting, deltas));
+    List<BlockDelta> sent = new ArrayList<>(deltas);
+    if (task.isAskedToEnd && !deltas.isEmpty()) { // an empty list reports a divergence
+      sent.add(LAST_MEETING);
+    }
+    task.meet = () -> actions.add(new WorkerAction.Average(store.open(task), meeting, sent));
     task.meet.run();
   }
 

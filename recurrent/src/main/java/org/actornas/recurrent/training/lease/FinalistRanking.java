@@ -24,15 +24,16 @@ enum FinalistRanking {
     Report train(TrainingLease lease) {
       Work.TrainModel work = lease.work();
       Trainer trainer = lease.trainer();
+      TrainingProgress start = trainer.progress();
       TrainingProgress middle = lease.trainUntil((work.from() + work.until()) / 2);
       TrainingProgress end = lease.trainUntil(work.until());
-      double recent = end.perplexitySince(middle);
+      double recent = end.perplexitySince(end.steps().equals(middle.steps()) ? start : middle);
       if (lease.isLast()) {
         trainer.conclude(lease.listener());
       }
       double perplexity =
           end.epoch() > 1 || lease.isLast() ? trainer.progress().best().perplexity() : recent;
-      double guessing = work.until() < GRACE ? Double.MAX_VALUE : lease.vocabulary();
+      double guessing = end.steps().taken() < GRACE ? Double.MAX_VALUE : lease.vocabulary();
       boolean isStuck =
           2 * (end.steps().dropped() - middle.steps().dropped())
               > end.steps().taken() - middle.steps().taken();
@@ -53,10 +54,12 @@ enum FinalistRanking {
       lease.trainUntil(Math.max(work.from(), work.until() - Math.min(PREVIEWED, work.until() / 4)));
       trainer.beginPreview();
       lease.trainUntil(work.until());
+      if (lease.isLast()) {
+        trainer.conclude(lease.listener());
+      }
       Preview preview = trainer.preview(lease.listener());
       double perplexity = preview.perplexity();
       if (lease.isLast()) {
-        trainer.conclude(lease.listener());
         perplexity =
             trainer.runsAway(lease.listener())
                 ? Double.POSITIVE_INFINITY
@@ -64,7 +67,7 @@ enum FinalistRanking {
       }
       // A model that overfits a short text keeps the weights of its best epoch.
       boolean hasLearned =
-          work.until() < GRACE
+          trainer.progress().steps().taken() < GRACE
               || Math.min(perplexity, trainer.progress().best().perplexity()) < lease.vocabulary();
       WeightsShape sizes = trainer.shape().sizes();
       Map<String, Number> numbers = new LinkedHashMap<>();

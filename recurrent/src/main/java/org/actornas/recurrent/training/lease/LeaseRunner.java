@@ -11,7 +11,6 @@ import org.actornas.recurrent.engine.WorkerEngine;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.WorkerWeights;
 import org.actornas.recurrent.training.TrainingSettings;
-import org.actornas.recurrent.training.model.OpenModels;
 import org.actornas.text.corpus.Corpus;
 import org.actornas.text.corpus.Split;
 import org.actornas.worker.engine.Engine;
@@ -26,7 +25,7 @@ public record LeaseRunner(
     Workload.Seat seat,
     WorkerWeights shared,
     LongSupplier nanoTime,
-    OpenModels open)
+    KeptModels kept)
     implements WorkerEngine.ModelLeases {
   /** A GPU loads its kernels again for each session, so two models stay open there. */
   public LeaseRunner(
@@ -43,7 +42,7 @@ public record LeaseRunner(
         seat,
         shared,
         nanoTime,
-        new OpenModels(Math.max(shared.lastingModels(), seat.session().device().isGpu() ? 2 : 0)));
+        new KeptModels(Math.max(shared.lastingModels(), seat.session().device().isGpu() ? 2 : 0)));
   }
 
   @Override
@@ -61,7 +60,8 @@ public record LeaseRunner(
           new ResumableTraining(seat.shelf(), workspace, this::showProgress).run(work, model);
       long alone = model.minibatches();
       long steps = work.team().map(team -> team.workers() * team.steps(alone)).orElse(alone);
-      return new Outcome.Evaluated(List.of(report), steps * sizes.tokens(), 0);
+      return new Outcome.Evaluated(List.of(report), steps * sizes.tokens(), 0)
+          .leaving(model.untrained());
     }
   }
 
@@ -72,6 +72,6 @@ public record LeaseRunner(
 
   @Override
   public void close() {
-    open.close();
+    kept.close();
   }
 }

@@ -1,22 +1,18 @@
 package org.actornas.recurrent.training.lease;
 
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import org.actornas.checkpoint.Identity;
-import org.actornas.checkpoint.RunFile;
+import java.util.Optional;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
-import org.actornas.recurrent.form.NodeForm;
-import org.actornas.recurrent.form.Parts;
-import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.training.Trainer;
-import org.actornas.recurrent.training.TrainingCheckpoints;
 import org.actornas.recurrent.training.TrainingListener;
+import org.actornas.recurrent.training.TrainingProgress;
 import org.actornas.recurrent.training.TrainingSettings;
-import org.actornas.recurrent.training.model.CellShape;
 import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.StepMeter;
 import org.actornas.worker.engine.Trainable;
 
 /** A language model, for one lease of the final stage or of the retraining. */
@@ -28,62 +24,55 @@ final class TrainableModel implements Trainable, AutoCloseable {
   private final LeaseRunner runner;
   private final Work.TrainModel work;
   private final TrainingSettings settings;
-  private final Identity identity;
+  private final Work.TrainModel leased;
+  private final LeasedModel model;
   private final Engine.Listener worker;
   private final TrainingListener progress;
   private final Trainer trainer;
 
-  /** Whether an LSTM is trained in place of the architecture, which only gives its size. */
-  private final boolean standsIn;
+  private final Optional<KeptModels.Kept> kept;
+  private boolean hasWeights;
+  private boolean hasTrained;
 
   TrainableModel(LeaseRunner runner, Work.TrainModel leased, Engine.Listener listener) {
     this.runner = runner;
     this.worker = listener;
     this.progress = new Meter();
-    this.settings =
-        runner
-            .recipe()
-            .training()
-            .with(Report.of(0, leased.settings()).numbersByName())
-            .slowed(leased.rateFactor())
-            .within(TrainingSettings.Limits.NONE);
-    RecurrentCell cell = runner.recipe().cells().cell(leased.architectures().get(0));
-    NodeForm nodeForm = runner.recipe().cells().nodeForm();
-    this.identity =
-        TrainingCheckpoints.identity(
-            runner.trainings().identity().apply(runner.corpus().hash()), cell, nodeForm);
-    CellShape shape = settings.shape(cell, nodeForm, runner.corpus());
-    this.standsIn = leased.yardstick() && !cell.equals(RecurrentCell.lstm(Parts.NONE));
-    CellShape own = standsIn ? runner.recipe().lstmBeside(shape) : shape;
-    this.work =
-        leased.yardstick() ? leased.stretched(runner.recipe().yardstickLength(shape, own)) : leased;
+    this.leased = leased;
+    this.model = LeasedModel.of(runner.recipe(), runner.trainings(), runner.corpus(), leased);
+    this.settings = model.settings();
+    this.work = model.work();
     this.trainer =
         new Trainer(
             settings,
-            own,
+            model.shape(),
             work.isRetraining() ? settings.method().cooling(work::cooling) : work::cooling,
             runner.corpus(),
             runner.seat().session(),
             runner.nanoTime(),
-            runner.open());
+            runner.kept().open());
+    this.kept = runner.kept().take(trainer);
+  }
+
+  @Override
+  public boolean recall() {
+    hasWeights =
+        kept.filter(one -> one.state().equals(Work.TrainModel.state(work.name(), leased.from())))
+            .filter(one -> work.assists() || !one.assisted())
+            .map(one -> trainer.takeOver(one.trainer()))
+            .orElse(false);
+    return hasWeights;
   }
 
   @Override
   public void load(Path state) throws IOException {
-    trainer.resume(
-        checkpoints(state)
-            .load()
-            .orElseThrow(() -> new NoSuchFileException(state.toString()))
-            .value());
+    trainer.resume(model.load(state));
+    hasWeights = true;
   }
 
   @Override
   public void save(Path state) throws IOException {
-    checkpoints(state).save(trainer.checkpoint());
-  }
-
-  private TrainingCheckpoints checkpoints(Path state) {
-    return new TrainingCheckpoints(RunFile.WINNER_CHECKPOINT.in(state), identity);
+    model.save(trainer.checkpoint(), state);
   }
 
   @Override
@@ -92,17 +81,47 @@ final class TrainableModel implements Trainable, AutoCloseable {
     if (isVariant && !work.yardstick() && !settings.sizing().allows(trainer.shape())) {
       return Report.failed("The cell has more weights than nas.from-scratch.parameters allows.");
     }
+    if (!hasWeights) {
+      trainer.initialize();
+    }
     runner.shared().prepare(trainer, work);
     if (work.team().isPresent()) {
       trainer.join(work, worker);
     }
-    TrainingLease lease = lease();
-    if (work.assists()) {
-      return Objective.PERPLEXITY.report(lease.trainUntil(work.until()).trainPerplexity(), 0);
+    worker.stepsBegin();
+    Report report = work.assists() ? assist(lease()) : measure(lease());
+    hasTrained = true;
+    return report;
+  }
+
+  private Report assist(TrainingLease lease) {
+    TrainingProgress end = lease.trainUntil(work.until());
+    if (lease.isLast() && trainer.sharesTests()) {
+      trainer.conclude(progress);
     }
+    return Objective.PERPLEXITY.report(end.trainPerplexity(), 0);
+  }
+
+  private Report measure(TrainingLease lease) {
     return work.isRetraining()
         ? Objective.PERPLEXITY.report(retrain(lease), 0)
         : FinalistRanking.of(work).train(lease);
+  }
+
+  @Override
+  public long untrained() {
+    return hasTrained ? leased.until() - position() : 0;
+  }
+
+  /** The minibatches that are done, as the controller counts them. */
+  private long position() {
+    long taken = trainer.progress().steps().taken();
+    return taken >= work.until()
+        ? leased.until()
+        : leased.from()
+            + (taken - work.from())
+                * (leased.until() - leased.from())
+                / (work.until() - work.from());
   }
 
   @Override
@@ -119,22 +138,44 @@ final class TrainableModel implements Trainable, AutoCloseable {
   @Override
   public Report export(Report validated, Path state) throws IOException {
     save(state); // nas train continues from it
-    return new ModelExport(runner, lease(), standsIn).write(validated, state);
+    return new ModelExport(runner, lease(), model.standsIn()).write(validated, state);
   }
 
   private TrainingLease lease() {
     return new TrainingLease(
-        work, trainer, settings, progress, runner.corpus().vocabulary().size());
+        work, trainer, settings, progress, runner.corpus().vocabulary().size(), this::endsEarly);
+  }
+
+  /** A lease must advance, even if it has had to compute a lost state again. */
+  private boolean endsEarly() {
+    return worker.endsEarly() && position() > leased.from() && trainer.isInStepWithTeam();
   }
 
   /** The minibatches of this lease, as a single worker would take them. */
   long minibatches() {
-    return work.until() - work.from();
+    return Math.max(0, trainer.progress().steps().taken() - work.from());
   }
 
   @Override
   public void close() {
     trainer.close();
+    if (hasTrained && mayKeep()) {
+      runner
+          .kept()
+          .put(
+              new KeptModels.Kept(
+                  Work.TrainModel.state(work.name(), position()), work.assists(), trainer));
+    }
+  }
+
+  /**
+   * An assistant that averages weights has moments of its own, which a resumed search would lack.
+   * That does no harm on a GPU, where no search repeats.
+   */
+  private boolean mayKeep() {
+    return !work.assists()
+        || work.team().orElseThrow().period() == DataParallel.EVERY_STEP
+        || runner.seat().session().device().isGpu();
   }
 
   /** Shows the worker that the lease advances. */
@@ -152,7 +193,15 @@ final class TrainableModel implements Trainable, AutoCloseable {
     }
 
     @Override
+    public void learned(double loss, double rate) {
+      worker.stepped(
+          new StepMeter.Steps(
+              position(), 1, settings.sizes().tokens(), loss, rate, position() == leased.until()));
+    }
+
+    @Override
     public void validating() {
+      worker.stepsBegin();
       runner.showProgress();
     }
   }

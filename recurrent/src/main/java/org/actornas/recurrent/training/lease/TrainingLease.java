@@ -1,6 +1,7 @@
 package org.actornas.recurrent.training.lease;
 
 import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.training.Trainer;
 import org.actornas.recurrent.training.TrainingListener;
@@ -12,28 +13,33 @@ import org.actornas.recurrent.training.TrainingSettings;
  *
  * @param settings those of this model
  * @param vocabulary the number of different tokens, which is the perplexity of guessing
+ * @param endsEarly whether to stop before the next step
  */
 record TrainingLease(
     Work.TrainModel work,
     Trainer trainer,
     TrainingSettings settings,
     TrainingListener listener,
-    int vocabulary) {
-  /** Trains until the model has had this many minibatches. */
+    int vocabulary,
+    BooleanSupplier endsEarly) {
+  /** Trains until the model has had this many minibatches, or the lease ends early. */
   TrainingProgress trainUntil(long minibatches) {
     Thread thread = Thread.currentThread();
     trainer.train(
         listener,
         null,
-        () -> thread.isInterrupted() || trainer.progress().steps().taken() >= minibatches);
+        () ->
+            thread.isInterrupted()
+                || trainer.progress().steps().taken() >= minibatches
+                || endsEarly.getAsBoolean());
     if (thread.isInterrupted()) {
       throw new CancellationException("the training was interrupted");
     }
     return trainer.progress();
   }
 
-  /** Whether the lease ends the model's training. */
+  /** Whether the model's training has come to its end. */
   boolean isLast() {
-    return work.until() == work.total();
+    return work.until() == work.total() && trainer.progress().steps().taken() >= work.total();
   }
 }

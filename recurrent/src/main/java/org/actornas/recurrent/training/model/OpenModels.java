@@ -25,11 +25,15 @@ public final class OpenModels implements AutoCloseable {
     this.most = most;
   }
 
-  /** Lends a model, whose weights and moments are undefined. */
+  /** Lends a model, with any weights and moments that its last borrower has left. */
   public CellModel take(Kind kind, Supplier<CellModel> builder) {
     CellModel open = idle.remove(kind);
     closeAllBut(Math.max(0, most - 1));
     return Objects.requireNonNullElseGet(open, builder);
+  }
+
+  public boolean has(Kind kind) {
+    return idle.containsKey(kind);
   }
 
   public void giveBack(Kind kind, CellModel model) {

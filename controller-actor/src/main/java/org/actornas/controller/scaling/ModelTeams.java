@@ -1,0 +1,142 @@
+package org.actornas.controller.scaling;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.actornas.controller.lease.ModelLease;
+import org.actornas.controller.lease.Team;
+import org.actornas.controller.task.Task;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.work.DataParallel;
+import org.actornas.protocol.work.StepTally;
+import org.actornas.protocol.work.Work;
+
+/**
+ * Forms the teams that train the models of the final stage, and says when a team should change. On
+ * one machine it never does, because its size decides the result. Times are nanoseconds from a
+ * monotonic clock.
+ */
+final class ModelTeams {
+
+  /** A lease ends for further workers if they save this share of it. Ending it costs less. */
+  private static final double WORTHWHILE = 0.1;
+
+  private final Team team;
+  private final ScalingLog log;
+  private final TeamLimit limit = new TeamLimit();
+  private final TeamSpeeds speeds = new TeamSpeeds();
+  private final Map<Long, Start> running = new HashMap<>();
+  private int loggedSize = 1;
+  private boolean loggedGradients;
+
+  private record Start(Task.ModelTraining task, int workers, int period, long time) {}
+
+  ModelTeams(Team team, ScalingLog log) {
+    this.team = team;
+    this.log = log;
+    this.loggedGradients = team.perModel().averagesGradients();
+  }
+
+  /** The most workers of each model. */
+  int most(int available, int models) {
+    return Math.min(limit.most(), team.perModelWith(available, models));
+  }
+
+  boolean averagesGradients() {
+    return team.perModel().averagesGradients() && limit.allowsGradients();
+  }
+
+  boolean isSlow(String worker) {
+    return team.isElastic() && speeds.isSlow(worker);
+  }
+
+  boolean hasSlowMember(ModelLease lease) {
+    return lease.workers().stream().anyMatch(speeds::isSlow);
+  }
+
+  /** Notes a worker that was slow in the epochs. */
+  void suspect(String worker, double slowness, long now) {
+    if (team.isElastic()) {
+      speeds.suspect(worker, slowness, now);
+      log.workerSlow(worker, slowness, true);
+    }
+  }
+
+  /** Returns the work of each worker. */
+  List<Work> lease(Task.ModelTraining task, int workers, int period, long now) {
+    running.put(task.id(), new Start(task, workers, period, now));
+    if (task.stage() == Phase.FINALS && workers != loggedSize) {
+      loggedSize = workers;
+      log.teamsResized(workers);
+    }
+    if (workers == 1) {
+      return List.of(task.work());
+    }
+    if (loggedGradients != (period == DataParallel.EVERY_STEP)) {
+      loggedGradients = !loggedGradients;
+      log.averagingChanged(period);
+    }
+    return IntStream.range(0, workers)
+        .<Work>mapToObj(rank -> task.work().inTeam(new DataParallel(rank, workers, period)))
+        .toList();
+  }
+
+  /**
+   * Takes a worker's tally. Returns whether another team would train the model sooner.
+   *
+   * @param wanted the workers that a new lease would get
+   */
+  boolean shouldChange(ModelLease lease, String worker, StepTally tally, int wanted, long now) {
+    Task.ModelTraining task = lease.task();
+    int period = Objects.requireNonNull(running.get(task.id())).period();
+    speeds
+        .add(lease, period, worker, tally, now)
+        .ifPresent(slowness -> log.workerSlow(worker, slowness, team.isElastic()));
+    int size = lease.workers().size();
+    if (hasSlowMember(lease)) {
+      return size > 1 || !lease.free().isEmpty();
+    }
+    double rest =
+        (double) (task.until() - tally.minibatches()) / (task.until() - task.finalist().done());
+    double saved =
+        1
+            - DataParallel.cost(Math.min(wanted, size + lease.free().size()), period)
+                / DataParallel.cost(size, period);
+    return rest * saved > WORTHWHILE;
+  }
+
+  /**
+   * @param waited how long the holder has waited for the store and its teammates
+   * @param isWhole false if the lease has ended early, so that its waiting says nothing of the link
+   */
+  void finished(Task task, Duration waited, boolean isWhole, long now) {
+    Start start = running.remove(task.id());
+    speeds.leaseEnded(now);
+    if (start != null && isWhole && team.isElastic()) {
+      limit.finished(
+          start.workers(),
+          start.period(),
+          (double) waited.toNanos() / Math.max(1, now - start.time() - waited.toNanos()));
+    }
+  }
+
+  void lost(Task task) {
+    running.remove(task.id());
+  }
+
+  void left(String worker) {
+    speeds.left(worker);
+    limit.lift();
+  }
+
+  /** The workers of a running lease that ends its model's training; empty for any other task. */
+  Optional<Integer> ofLastLease(Task task) {
+    return Optional.ofNullable(running.get(task.id()))
+        .filter(start -> start.task().until() == start.task().total())
+        .map(Start::workers);
+  }
+}

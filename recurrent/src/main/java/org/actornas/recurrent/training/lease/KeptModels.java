@@ -1,0 +1,47 @@
+package org.actornas.recurrent.training.lease;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.actornas.recurrent.training.Trainer;
+import org.actornas.recurrent.training.model.OpenModels;
+
+/** A worker's open models, and the trainings whose state they still have. Not thread-safe. */
+public final class KeptModels implements AutoCloseable {
+
+  private final OpenModels open;
+  private final Map<OpenModels.Kind, Kept> kept = new HashMap<>();
+
+  /**
+   * @param state the name under which the lease's holder has saved the training
+   * @param assisted whether another worker was the holder. That one has read other streams
+   */
+  record Kept(String state, boolean assisted, Trainer trainer) {}
+
+  KeptModels(int most) {
+    this.open = new OpenModels(most);
+  }
+
+  OpenModels open() {
+    return open;
+  }
+
+  /** Returns what the model has that a trainer has just borrowed, and forgets it. */
+  Optional<Kept> take(Trainer borrower) {
+    Optional<Kept> own = Optional.ofNullable(kept.remove(borrower.kind()));
+    kept.keySet().removeIf(kind -> !open.has(kind));
+    return own;
+  }
+
+  /** Notes a trainer that has given its model back. */
+  void put(Kept training) {
+    if (open.has(training.trainer().kind())) {
+      kept.put(training.trainer().kind(), training);
+    }
+  }
+
+  @Override
+  public void close() {
+    open.close();
+  }
+}

@@ -1,0 +1,67 @@
+package org.actornas.recurrent.training.lease;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import org.actornas.checkpoint.Identity;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.Work;
+import org.actornas.recurrent.form.NodeForm;
+import org.actornas.recurrent.form.Parts;
+import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.training.Checkpoint;
+import org.actornas.recurrent.training.TrainingCheckpoints;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.CellShape;
+import org.actornas.text.corpus.Corpus;
+
+/**
+ * The model that a lease trains.
+ *
+ * @param work the lease in this model's own minibatches, of which a yardstick may take more
+ * @param standsIn whether it is an LSTM in place of the architecture, which only gives its size
+ */
+record LeasedModel(
+    Work.TrainModel work,
+    TrainingSettings settings,
+    CellShape shape,
+    Identity identity,
+    boolean standsIn) {
+
+  static LeasedModel of(Recipe recipe, Trainings trainings, Corpus corpus, Work.TrainModel leased) {
+    TrainingSettings settings =
+        recipe
+            .training()
+            .with(Report.of(0, leased.settings()).numbersByName())
+            .slowed(leased.rateFactor())
+            .within(TrainingSettings.Limits.NONE);
+    RecurrentCell cell = recipe.cells().cell(leased.architectures().get(0));
+    NodeForm nodeForm = recipe.cells().nodeForm();
+    CellShape shape = settings.shape(cell, nodeForm, corpus);
+    boolean standsIn = leased.yardstick() && !cell.equals(RecurrentCell.lstm(Parts.NONE));
+    CellShape own = standsIn ? recipe.lstmBeside(shape) : shape;
+    return new LeasedModel(
+        leased.yardstick() ? leased.stretched(recipe.yardstickLength(shape, own)) : leased,
+        settings,
+        own,
+        TrainingCheckpoints.identity(trainings.identity().apply(corpus.hash()), cell, nodeForm),
+        standsIn);
+  }
+
+  Checkpoint load(Path state) throws IOException {
+    return checkpoints(state)
+        .load()
+        .orElseThrow(() -> new NoSuchFileException(state.toString()))
+        .value();
+  }
+
+  void save(Checkpoint checkpoint, Path state) throws IOException {
+    checkpoints(state).save(checkpoint);
+  }
+
+  private TrainingCheckpoints checkpoints(Path state) {
+    return new TrainingCheckpoints(RunFile.WINNER_CHECKPOINT.in(state), identity);
+  }
+}
