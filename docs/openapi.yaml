@@ -449,8 +449,14 @@ paths:
     get:
       summary: The folder best/ of a search that has ended, as a ZIP file without symbolic links
       description: The files of the best trial are in best/trial/. With several objectives, it also has pareto.csv. The server breaks the connection if the folder changes during the download.
-      parameters: [{$ref: "#/components/parameters/run"}]
+      parameters:
+        - {$ref: "#/components/parameters/run"}
+        - name: unfinished
+          in: query
+          description: When to add the latest language model of an unfinished training. With always, the search may be running, and must have such a model.
+          schema: {enum: [never, stopped, always], default: never}
       responses:
+        "202": {description: The unfinished model is being exported. Repeat the request}
         "200": {description: OK, content: {application/zip: {}}}
         "404": {$ref: "#/components/responses/Message"}
   /api/front:

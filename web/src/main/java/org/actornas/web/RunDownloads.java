@@ -5,6 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.MediaTypes;
+import akka.http.javadsl.model.StatusCodes;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.RunFile;
@@ -45,6 +47,7 @@ final class RunDownloads {
           RunFile.CONFIG,
           RunFile.CORPUS,
           RunFile.EPOCHS,
+          RunFile.TRAINING_CURVE,
           RunFile.HISTORY,
           RunFile.BEST_ARCHITECTURE,
           RunFile.FINALS_RESULT,
@@ -68,11 +71,15 @@ final class RunDownloads {
     if (!isReady(run.folder(), state)) {
       throw new MissingException(
           OPEN.contains(state)
-              ? "search %s has no result yet: it is %s. It writes its result when it finishes or is stopped"
+              ? "search %s has no result yet: it is %s. It writes its result when it finishes or is stopped. nas fetch --latest takes a language model that is still training"
                   .formatted(run.name(), state.label())
               : "the %s search %s has no result: %s is missing"
                   .formatted(state.label(), run.name(), RunFile.BEST_ARCHITECTURE));
     }
+    return zip(run.name() + "-best", result(run), false);
+  }
+
+  private static List<Portion> result(Run run) throws IOException {
     Path folder = run.folder().toRealPath();
     List<Portion> portions = new ArrayList<>();
     portions.add(Portion.whole("best", RunFile.BEST.in(folder)));
@@ -81,7 +88,44 @@ final class RunDownloads {
         .ifPresent(
             best ->
                 portions.add(Portion.whole("best/trial", RunFile.evaluation(folder, best.step()))));
-    return zip(run.name() + "-best", portions, false);
+    return portions;
+  }
+
+  /**
+   * As {@link #best}, with the latest model if the training is unfinished.
+   *
+   * @param isRequired whether to take it from a running search too, and to fail without it
+   */
+  static HttpResponse withLatest(Run run, LatestExports exports, boolean isRequired)
+      throws IOException, MissingException, InterruptedException {
+    RunState state = run.state();
+    if (OPEN.contains(state)
+        ? !isRequired
+        : state == RunState.FINISHED || Files.exists(RunFile.TRAINING_RESULT.in(run.folder()))) {
+      return best(run);
+    }
+    try {
+      Path model =
+          exports
+              .await(run)
+              .orElseThrow(
+                  () ->
+                      new MissingException(
+                          "search %s has no language model yet. It has one from the end of the first lease that trains its result"
+                              .formatted(run.name())));
+      List<Portion> portions = new ArrayList<>(List.of(Portion.whole("best", model.toRealPath())));
+      if (isReady(run.folder(), state)) {
+        portions.addAll(result(run));
+      }
+      return zip(run.name() + "-latest", portions, false);
+    } catch (TimeoutException e) {
+      return HttpResponse.create().withStatus(StatusCodes.ACCEPTED);
+    } catch (MissingException e) {
+      if (isRequired) {
+        throw e;
+      }
+      return best(run);
+    }
   }
 
   private static Optional<Ranking.Entry> bestTrial(Run run) {
@@ -152,6 +196,7 @@ final class RunDownloads {
                 RunFile.FACTS,
                 RunFile.HISTORY,
                 RunFile.EPOCHS,
+                RunFile.TRAINING_CURVE,
                 RunFile.FRONT,
                 RunFile.CURVES,
                 RunFile.CHECKPOINTS,

@@ -37,8 +37,8 @@ import org.actornas.search.logging.RecordedLog;
 import org.actornas.web.Requests.MissingException;
 
 /**
- * Serves the web page at {@code /}, its files in {@code /assets/} and its data in {@code /api/}.
- * All endpoints are read-only. docs/openapi.yaml describes the requests.
+ * Serves the web page at {@code /}, its files in {@code /assets/} and its data in {@code /api/}. No
+ * endpoint changes a search. docs/openapi.yaml describes the requests.
  */
 public final class RunPages extends AllDirectives {
   /**
@@ -59,6 +59,7 @@ public final class RunPages extends AllDirectives {
   private final RunsFolder runs;
 
   private final Requests requests;
+  private final LatestExports exports;
   private final Executor reports = Executors.newSingleThreadExecutor(DaemonThreads.named("report"));
 
   /**
@@ -81,7 +82,9 @@ public final class RunPages extends AllDirectives {
    * @param nodeLogs the log folder of this node. It also holds the log lines of runs on a cluster,
    *     which have no log folder of their own
    */
-  public RunPages(ActorSystem<?> system, Path folder, Path nodeLogs, Place place) {
+  public RunPages(
+      ActorSystem<?> system, Path folder, Path nodeLogs, Place place, LatestExports.Source models) {
+    this.exports = new LatestExports(models);
     this.folder = folder;
     this.nodeLogs = nodeLogs;
     this.place = place;
@@ -124,7 +127,7 @@ public final class RunPages extends AllDirectives {
         requests.json("log", this::log),
         path("drawing", () -> requests.response(this::drawing)),
         path("export", () -> requests.response(this::export)),
-        path("best", () -> requests.response(asked -> RunDownloads.best(run(asked)))),
+        path("best", () -> requests.response(this::best)),
         path("front", () -> requests.response(asked -> RunDownloads.front(run(asked)))),
         path(
             "trial",
@@ -256,6 +259,20 @@ public final class RunPages extends AllDirectives {
       return OutputView.ofWorkers(run.folder());
     }
     return OutputView.of(run.folder(), record.history(), line(parameters, record));
+  }
+
+  private HttpResponse best(Parameters asked)
+      throws IOException, MissingException, InterruptedException {
+    Run run = run(asked);
+    String unfinished = asked.text("unfinished").orElse("never");
+    return switch (unfinished) {
+      case "never" -> RunDownloads.best(run);
+      case "stopped" -> RunDownloads.withLatest(run, exports, false);
+      case "always" -> RunDownloads.withLatest(run, exports, true);
+      default ->
+          throw new IllegalArgumentException(
+              "unfinished is %s. It must be never, stopped or always".formatted(unfinished));
+    };
   }
 
   private HttpResponse csv(Parameters parameters) throws Exception {

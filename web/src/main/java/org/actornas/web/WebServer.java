@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import org.actornas.search.lifecycle.LatestModel;
 
 /** Serves the page for the runs in a folder, without a cluster. */
 public final class WebServer implements AutoCloseable {
@@ -40,7 +41,12 @@ public final class WebServer implements AutoCloseable {
                 .resolve());
     Path folder = runs.toAbsolutePath().normalize();
     RunPages pages =
-        new RunPages(system, folder, folder, new RunPages.Place(folder.toString(), version, false));
+        new RunPages(
+            system,
+            folder,
+            folder,
+            new RunPages.Place(folder.toString(), version, false),
+            LatestModel::of);
     try {
       ServerBinding binding =
           Http.get(system)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -166,6 +167,9 @@ public final class ClusterClient {
   public void download(String path, List<Map.Entry<String, String>> query, Path zip)
       throws ClusterException, IOException, InterruptedException {
     HttpResponse<Path> response = download(api(path, query), Files.createFile(zip));
+    while (response.statusCode() == HttpURLConnection.HTTP_ACCEPTED) { // the node prepares the file
+      response = download(api(path, query), zip);
+    }
     String type = response.headers().firstValue("Content-Type").orElse("");
     if (response.statusCode() != OK && type.startsWith("application/json")) {
       throw rejection(response.statusCode(), read(Files.readString(zip), Answer.class).message());

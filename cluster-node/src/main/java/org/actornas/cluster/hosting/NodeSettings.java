@@ -9,6 +9,8 @@ import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.lifecycle.LatestModel;
+import org.actornas.search.lifecycle.LifeCycle;
 import org.actornas.search.problem.SentText;
 
 /**
@@ -51,6 +53,18 @@ public record NodeSettings(SearchConfig own, String name, int cores) {
   public SearchConfig onCore(SearchConfig search, String run, Path texts) {
     SearchConfig here = search.onNode(own, run, cores);
     return SentText.in(texts, here).map(here::withText).orElse(here);
+  }
+
+  /** Returns the unfinished model of a run on the core node with these settings. */
+  public static LatestModel latestModel(SearchConfig own, Path run)
+      throws SearchFailedException, InvalidConfigException {
+    SearchConfig here =
+        new NodeSettings(own, "", 1)
+            .onCore(
+                LifeCycle.stored(run).settings(),
+                String.valueOf(run.getFileName()),
+                RunFile.TEXT.in(run));
+    return new LatestModel(run, here.problem());
   }
 
   /** Reads the configuration of a new search. */

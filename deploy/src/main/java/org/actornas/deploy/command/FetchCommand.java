@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
@@ -16,6 +17,7 @@ import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.programs.files.TrialFiles;
 import org.actornas.recurrent.form.PartKind;
+import org.actornas.runs.UnfinishedModel;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Printable;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +62,12 @@ final class FetchCommand implements Callable<Integer> {
           "Download the search as the local run runs/NAME instead, for nas train or nas resume.")
   private boolean asRun;
 
+  @Option(
+      names = "--latest",
+      description =
+          "Download the language model as it is now into NAME/latest, also while it trains.")
+  private boolean latest;
+
   @Mixin private ClusterOptions cluster = new ClusterOptions();
 
   @Override
@@ -75,6 +83,9 @@ final class FetchCommand implements Callable<Integer> {
     }
     if (asRun && (front || trial != null)) {
       throw new CommandException(ExitCode.USAGE, "--as-run excludes --front and --trial");
+    }
+    if (latest && (asRun || front || trial != null)) {
+      throw new CommandException(ExitCode.USAGE, "--latest excludes --as-run, --front and --trial");
     }
     String run = given.search();
     Map.Entry<String, String> named = Map.entry("run", run);
@@ -97,11 +108,18 @@ final class FetchCommand implements Callable<Integer> {
       printed.printf(
           "the Pareto front of %s is in %s, with a folder for each trial%n", run, target);
     } else {
-      target = download("best", List.of(named), "best");
+      target =
+          download(
+              "best",
+              List.of(named, Map.entry("unfinished", latest ? "always" : "stopped")),
+              "best",
+              Path.of(run, latest ? "latest" : "best"));
       describeBest(run, target, printed);
       if (Files.exists(target.resolve(RunFile.TRAINING_RESULT.fileName()))) {
         printed.println(
             "To train it further, download the run: " + cluster.suggest("fetch", run, "--as-run"));
+      } else {
+        describeUntrained(run, target, printed);
       }
     }
     if (warnOfLeftFiles(target)) {
@@ -171,6 +189,22 @@ final class FetchCommand implements Callable<Integer> {
     } else if (Files.exists(target.resolve(RunFile.TRAINING_RESULT.fileName()))) {
       nameContents(target, printed);
       printed.println("To generate text: " + SuggestedCommand.of("generate", target.toString()));
+    }
+  }
+
+  private void describeUntrained(String run, Path target, PrintWriter printed) throws IOException {
+    Optional<UnfinishedModel> model = UnfinishedModel.in(target);
+    if (model.isPresent()) {
+      printed.println(model.get().sentence());
+      nameContents(target, printed);
+      printed.println("To generate text: " + SuggestedCommand.of("generate", target.toString()));
+      if (!latest) {
+        printed.println("To finish the training: " + cluster.suggest("resume", run));
+      }
+    } else if (!Files.isDirectory(target.resolve("trial"))) {
+      printed.println(
+          "It has an architecture, but no trained model. If the search was stopped, continue it: "
+              + cluster.suggest("resume", run));
     }
   }
 

@@ -11,15 +11,23 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.inference.ExportedModel;
+import org.actornas.runs.Run;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.UnfinishedModel;
+import org.actornas.search.config.InvalidConfigException;
+import org.actornas.search.config.Runs;
+import org.actornas.search.lifecycle.LatestModel;
+import org.actornas.search.lifecycle.RunDirectory;
 import org.actornas.text.corpus.Lexicon;
 import org.actornas.text.corpus.Reading;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** The trained model that a command line names. */
 final class GivenModel {
   private static final List<String> FILES =
-      List.of(
-          RunFile.TRAINING_RESULT.fileName(), Lexicon.VOCABULARY_FILE, ExportedModel.GRAPH_FILE);
+      List.of(Lexicon.VOCABULARY_FILE, ExportedModel.GRAPH_FILE);
 
   /** The rules of the releases that recorded none. */
   private static final Reading EARLIEST = new Reading(0, Reading.Tokens.ASCII_WORDS, "");
@@ -29,6 +37,9 @@ final class GivenModel {
       paramLabel = "RUN",
       description = "Name or folder of a trained run, or a copy of its folder best/.")
   private GivenRun given = GivenRun.NONE;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command = CommandSpec.create();
 
   /** Loads the model. The caller closes it. */
   ExportedModel open() throws CommandException {
@@ -43,12 +54,16 @@ final class GivenModel {
               .formatted(run));
     }
     if (isInRun && !Files.exists(RunFile.TRAINING_RESULT.in(run))) {
-      throw untrained(run);
+      best = latest(run);
     }
-    for (String file : FILES) {
+    String marker =
+        Files.exists(best.resolve(UnfinishedModel.FILE))
+            ? UnfinishedModel.FILE
+            : RunFile.TRAINING_RESULT.fileName();
+    for (String file : Stream.concat(Stream.of(marker), FILES.stream()).toList()) {
       if (!Files.isRegularFile(best.resolve(file))) {
         throw unreadable(
-            "%s is missing. A model needs the whole folder best/ of a trained run. A stopped search has none until you resume it."
+            "%s is missing. A model needs the whole folder best/ of a trained run. A search that was stopped before its model trained has none until you resume it."
                 .formatted(best.resolve(file)));
       }
     }
@@ -57,6 +72,8 @@ final class GivenModel {
             ? configuredReading(run).orElse(EARLIEST)
             : EARLIEST;
     try {
+      UnfinishedModel.in(best)
+          .ifPresent(model -> command.commandLine().getErr().println("note: " + model.sentence()));
       return ExportedModel.open(best, Lexicon.read(best, fallback));
     } catch (DamagedFileException e) {
       throw new CommandException(
@@ -93,20 +110,44 @@ final class GivenModel {
   }
 
   private static boolean isModel(Path folder) {
-    return Stream.concat(FILES.stream(), Stream.of(RunFile.BEST_ARCHITECTURE.fileName()))
+    return Stream.concat(
+            FILES.stream(),
+            Stream.of(RunFile.TRAINING_RESULT, RunFile.BEST_ARCHITECTURE).map(RunFile::fileName))
         .anyMatch(file -> Files.exists(folder.resolve(file)));
   }
 
-  private static CommandException untrained(Path run) throws CommandException {
+  /** Exports the model of a search whose training has not ended. */
+  private static Path latest(Path run) throws CommandException {
+    try {
+      Optional<Path> model = LatestModel.of(run).export();
+      if (model.isEmpty()) {
+        throw untrained(run);
+      }
+      return model.get();
+    } catch (InvalidConfigException e) {
+      throw new CommandException(ExitCode.UNREADABLE_RUN, e);
+    } catch (IOException | SearchFailedException e) {
+      throw new CommandException(
+          ExitCode.UNREADABLE_RUN, LatestModel.failure(run.toString(), e), e);
+    }
+  }
+
+  private static CommandException untrained(Path run)
+      throws CommandException, IOException, SearchFailedException {
     if (configuredReading(run).isEmpty()) {
       return unreadable(
           run + " has no language model, because it does not search recurrent cells.");
     }
-    return unreadable(
-        Files.exists(RunFile.BEST_ARCHITECTURE.in(run))
-            ? "%s has no trained model yet. Train it with: %s"
-                .formatted(run, SuggestedCommand.of("train", run.toString()))
-            : run + " has no trained model yet. Let its search finish first.");
+    String advice =
+        Run.isTraining(run) || RunDirectory.isComplete(run)
+            ? "Train it with: " + SuggestedCommand.of("train", run.toString())
+            : switch (Runs.at(run).state()) {
+              case QUEUED, RUNNING ->
+                  "Wait until its search has chosen one and has trained it for a while.";
+              default ->
+                  "Continue its search with: " + SuggestedCommand.of("resume", run.toString());
+            };
+    return unreadable(run + " has no trained model yet. " + advice);
   }
 
   /** Returns the rules for reading in a run's config.conf; empty if the run has no text. */

@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.actornas.cluster.ClusterNode;
 import org.actornas.cluster.NodeParts;
+import org.actornas.cluster.hosting.NodeSettings;
 import org.actornas.cluster.log.LogOutbox;
 import org.actornas.cluster.metrics.NodeMetrics;
 import org.actornas.deploy.terminal.TerminalProbe;
@@ -165,7 +166,8 @@ final class NodeCommand implements Callable<Integer> {
             system,
             runs,
             settings.cluster().storage().directory().resolve("logs"),
-            new RunPages.Place(runs.toString(), Version.current(), true));
+            new RunPages.Place(runs.toString(), Version.current(), true),
+            run -> NodeSettings.latestModel(settings, run));
     return pages.route();
   }
 

@@ -22,6 +22,7 @@ import org.actornas.deploy.cluster.ClusterSearch;
 import org.actornas.search.TestMachine;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.kept.KeptTrials;
+import org.actornas.search.lifecycle.LatestModel;
 import org.actornas.search.local.LocalSearch;
 import org.actornas.web.RunPages;
 import org.junit.jupiter.api.AfterEach;
@@ -286,7 +287,7 @@ class ClusterResultTest {
             ConfigFactory.empty(),
             "code",
             new NodeParts(new NodeMetrics(), new LogOutbox(), new KeptTrials()),
-            system -> new RunPages(system, runs, logs, place).route());
+            system -> new RunPages(system, runs, logs, place, LatestModel::of).route());
     await().atMost(1, TimeUnit.MINUTES).until(() -> nas("status").code() == 0);
     return started;
   }

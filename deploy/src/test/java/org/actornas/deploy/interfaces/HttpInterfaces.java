@@ -40,6 +40,7 @@ import org.actornas.runs.json.JsonText;
 import org.actornas.search.TestMachine;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.kept.KeptTrials;
+import org.actornas.search.lifecycle.LatestModel;
 import org.actornas.web.RunPages;
 
 /**
@@ -108,7 +109,7 @@ final class HttpInterfaces {
               system -> {
                 actors.set(system);
                 RunPages.Place place = new RunPages.Place(runs.toString(), "1", true);
-                return new RunPages(system, runs, folder, place).route();
+                return new RunPages(system, runs, folder, place, LatestModel::of).route();
               });
       try {
         URI example = ExampleNode.serve(actors.get(), TOKEN);

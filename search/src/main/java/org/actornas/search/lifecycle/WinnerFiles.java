@@ -131,9 +131,10 @@ public final class WinnerFiles {
     }
   }
 
-  /** Deletes the saved states of all finalists. */
+  /** Deletes the saved states of all finalists, and any model that was exported from one. */
   public void deleteStates() {
     try {
+      Disk.deleteAny(RunFile.LATEST.in(run));
       for (Path state : Disk.list(RunFile.copies(run))) {
         if (state.getFileName().toString().startsWith(Work.TrainModel.PREFIX)) {
           Disk.deleteAll(state);
