@@ -48,7 +48,7 @@ public final class Benchmarks implements Callable<Integer> {
       split = ",",
       paramLabel = "PART",
       description =
-          "Parts to measure: step, mixture, profile, checkpoint, scaling, ranking, demo, writing; one_stage, which needs 7z and zpaq;"
+          "Parts to measure: step, mixture, profile, checkpoint, scaling, slow_worker, stopped, ranking, demo, writing; one_stage, which needs 7z and zpaq;"
               + " optuna, conditions and held_out, which need Optuna; pytorch, worth, supernet_overhead, supernet_memory,"
               + " supernet_optuna and shrink, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
@@ -58,6 +58,8 @@ public final class Benchmarks implements Callable<Integer> {
           Part.PROFILE,
           Part.CHECKPOINT,
           Part.SCALING,
+          Part.SLOW_WORKER,
+          Part.STOPPED,
           Part.RANKING,
           Part.DEMO,
           Part.WRITING);

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.actornas.benchmarks.checkpoints.CheckpointProcess;
 import org.actornas.benchmarks.demo.OneStageProcess;
+import org.actornas.benchmarks.demo.StoppedProcess;
 import org.actornas.benchmarks.demo.WorthProcess;
 import org.actornas.benchmarks.demo.WritingProcess;
 import org.actornas.benchmarks.harness.ForkedJvm;
@@ -17,6 +18,7 @@ import org.actornas.benchmarks.harness.Result;
 import org.actornas.benchmarks.ranking.RankingProcess;
 import org.actornas.benchmarks.steps.StepProcess;
 import org.actornas.benchmarks.workers.ScalingProcess;
+import org.actornas.benchmarks.workers.SlowWorkerProcess;
 import org.actornas.recurrent.ConfiguredCorpus;
 
 /** The parts of the benchmarks. Each variant of a part runs in a JVM of its own. */
@@ -27,6 +29,8 @@ enum Part {
   PYTORCH,
   CHECKPOINT,
   SCALING,
+  SLOW_WORKER,
+  STOPPED,
   RANKING,
   DEMO,
   ONE_STAGE,
@@ -47,7 +51,7 @@ enum Part {
     return switch (this) {
       case STEP, MIXTURE, PYTORCH -> List.of("64", "200", "650", "1000");
       case PROFILE, CHECKPOINT, DEMO -> List.of("");
-      case SCALING -> List.of("4");
+      case SCALING, SLOW_WORKER, STOPPED -> List.of("4");
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
       case WORTH, ONE_STAGE -> List.of(ConfiguredCorpus.GLOSSES);
       case WRITING -> List.of(WritingProcess.LOG);
@@ -101,6 +105,8 @@ enum Part {
       case PYTORCH -> StepProcess.compare(Integer.parseInt(variant), threads, rounds);
       case CHECKPOINT -> CheckpointProcess.measure(rounds);
       case SCALING -> ScalingProcess.measure(variant);
+      case SLOW_WORKER -> SlowWorkerProcess.measure(variant);
+      case STOPPED -> StoppedProcess.measure(variant, directory);
       case RANKING -> RankingProcess.measure(RankingProcess.Variant.valueOf(variant));
       case DEMO -> OneStageProcess.measureDemo(directory);
       case ONE_STAGE -> OneStageProcess.measure(variant, directory);

@@ -14,7 +14,7 @@ public final class NasCommand {
   private NasCommand() {}
 
   /** Starts a command whose output is not needed. */
-  static Process start(List<String> arguments) throws IOException {
+  public static Process start(List<String> arguments) throws IOException {
     return new ProcessBuilder(Stream.concat(Stream.of(OWN), arguments.stream()).toList())
         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
         .redirectError(ProcessBuilder.Redirect.DISCARD)

@@ -21,7 +21,7 @@ import org.actornas.search.lifecycle.FittedDefaults;
  * rate, which is not tuned. The longer finals have only the larger one.
  */
 public final class ScalingProcess {
-  private static final int MEGABITS = 10_000;
+  static final int MEGABITS = 10_000;
   private static final List<Integer> WORKERS = List.of(4, 16);
   private static final double LONGER = 2.5;
   private static final double WARM_UP = 0.02;
