@@ -5,21 +5,26 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.actornas.controller.recorder.RunStorage;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.Progress;
 import org.actornas.search.lifecycle.ProgressListener;
 import org.actornas.search.lifecycle.RunDirectory;
+import org.actornas.search.lifecycle.RunningSearch;
 import org.actornas.search.lifecycle.SearchRequest;
 import org.actornas.search.local.LocalSearch;
 import org.actornas.search.logging.LogOrigin;
 import org.actornas.search.logging.RunLogging;
 import org.actornas.search.problem.StartFolder;
 import org.actornas.search.text.Style;
+import org.awaitility.Awaitility;
 
 /** Runs real searches on a corpus of a few words, without the command line. */
 public final class SmallRuns {
@@ -140,23 +145,56 @@ public final class SmallRuns {
         .option("the test", "run.id", id);
   }
 
+  /** Runs a search, and stops it once its finals have saved a model. */
+  public static Path stoppedInFinals(Path folder) throws IOException {
+    ConfigSources sources = small(new ConfigSources(), folder, "stopped");
+    List.of(
+            "finals.budget=1",
+            "finals.candidates=1",
+            "finals.minibatches=1000000",
+            "finals.minibatches-per-lease=60",
+            "from-scratch.epochs=100000")
+        .forEach(sources::assignment);
+    return assertDoesNotThrow(() -> search(sources, true));
+  }
+
   private static Path search(ConfigSources sources) throws Exception {
+    return search(sources, false);
+  }
+
+  private static Path search(ConfigSources sources, boolean stopsInFinals) throws Exception {
     ResolvedConfig config = StartFolder.record(sources).resolve().on(2);
     SearchConfig settings = config.settings();
     RunDirectory run = RunDirectory.create(config, settings.run().strategy().label());
     LogOrigin origin = new LogOrigin("local", "local", run.id());
     try (RunLogging log =
         RunLogging.open(settings.log(), run.path(), origin, Style.PLAIN, Set.of(), line -> {})) {
-      new LocalSearch()
-          .start(
-              new SearchRequest(
-                  run,
-                  settings,
-                  settings.problem().load(),
-                  System.nanoTime(),
-                  config.akka(),
-                  new Unwatched()))
-          .await();
+      RunningSearch search =
+          new LocalSearch()
+              .start(
+                  new SearchRequest(
+                      run,
+                      settings,
+                      settings.problem().load(),
+                      System.nanoTime(),
+                      config.akka(),
+                      new Unwatched()));
+      if (stopsInFinals) {
+        try {
+          Awaitility.await()
+              .atMost(Duration.ofMinutes(2))
+              .ignoreExceptions()
+              .until(
+                  () ->
+                      RunStorage.finalStage(run.path())
+                          .flatMap(stage -> stage.leader(Objectives.PERPLEXITY))
+                          .filter(leader -> leader.done() > 200)
+                          .isPresent());
+        } finally {
+          search.stop("the test");
+        }
+      }
+      search.await();
     }
     return run.path();
   }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.actornas.runs.json.JsonText;
+import org.actornas.search.SmallRuns;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -83,6 +84,16 @@ class TrialFilesTest {
 
   private static List<TrialOutput.Excerpt> printed(String query) throws Exception {
     return JsonText.read(text("printed?run=goals&" + query, 200), TrialOutput.class).files();
+  }
+
+  @Test
+  void a_stopped_search_has_its_unfinished_model_on_request() throws Exception {
+    SmallRuns.stoppedInFinals(folder);
+
+    assertThat(files("best?run=stopped")).doesNotContain("best/model.py");
+    assertThat(files("best?run=stopped&unfinished=stopped"))
+        .contains("best/model.py", "best/unfinished.json", "best/cell.svg");
+    assertThat(files("best?run=goals&unfinished=stopped")).isEqualTo(files("best?run=goals"));
   }
 
   @Test

@@ -34,7 +34,9 @@ final class TeamSpeeds {
   private static final Duration SHORTEST_TALLY = Duration.ofMillis(500);
 
   /** A worker that is n times as slow as its team sits out n times this many leases. */
-  private static final int REST = 8;
+  private static final int REST = 4;
+
+  private static final int LONGEST_REST = 32;
 
   /** Shorter leases count together, because another try costs a team some seconds. */
   private static final long LEASE_NANOS = Duration.ofSeconds(10).toNanos();
@@ -110,7 +112,7 @@ final class TeamSpeeds {
     if (slowness.isPresent()) {
       counted = now;
       recent.remove(worker);
-      resting.put(worker, (int) (REST * Math.min(slowness.getAsDouble(), REST)));
+      resting.put(worker, (int) Math.min(LONGEST_REST, REST * slowness.getAsDouble()));
     }
     return slowness;
   }

@@ -3,11 +3,13 @@ package org.actornas.controller.core;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -31,6 +33,7 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.StepTally;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
@@ -44,6 +47,7 @@ import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.Variants;
 import org.actornas.runs.results.EpochSummary;
 import org.actornas.runs.results.PolicyUpdate;
+import org.actornas.runs.results.TrainingPoint;
 import org.slf4j.helpers.NOPLogger;
 
 /** Runs a {@link ControllerCore} with workers of given speeds, in virtual time. */
@@ -86,6 +90,11 @@ final class TimedTeam {
   /** The time for which each push of a round occupies the core node. */
   Duration perPush = Duration.ZERO;
 
+  /** Whether the teams of the finals wait for each other at every step, and report it. */
+  boolean stepwise;
+
+  final List<TrainingPoint> points = new ArrayList<>();
+
   long policyNanos;
 
   /** The cost of a finalist's minibatch, in minibatches of shared training. */
@@ -95,7 +104,10 @@ final class TimedTeam {
 
   private final Map<String, Double> slowness = new HashMap<>();
   private final TreeMap<Long, Deque<Runnable>> agenda = new TreeMap<>();
+  private final Map<LeaseId, List<String>> teams = new HashMap<>();
+  private final Set<LeaseId> ending = new HashSet<>();
   private int pushes;
+  private long alarms;
   private long coreFreeAt;
   private long policyVersion;
 
@@ -127,6 +139,26 @@ final class TimedTeam {
       Schedule schedule,
       FinalStageRules variants,
       double... workers) {
+    this(
+        epochCount,
+        team,
+        stepsPerUpdate,
+        budget,
+        schedule,
+        variants,
+        new FinalsPlan(2, 50, 200, 100),
+        workers);
+  }
+
+  TimedTeam(
+      int epochCount,
+      Team team,
+      OptionalInt stepsPerUpdate,
+      Budget budget,
+      Schedule schedule,
+      FinalStageRules variants,
+      FinalsPlan finals,
+      double... workers) {
     boolean overlaps = schedule == Schedule.OVERLAPPED;
     SearchSettings search =
         new SearchSettings(
@@ -148,8 +180,7 @@ final class TimedTeam {
                     Objectives.PERPLEXITY,
                     id -> new StreamCursor(id, 0, new float[0]),
                     OptionalDouble.empty(),
-                    Optional.of(new FinalsPlan(2, 50, 200, 100))
-                        .filter(any -> !budget.equals(Budget.NONE)),
+                    Optional.of(finals).filter(any -> !budget.equals(Budget.NONE)),
                     List.of(),
                     ResultRules.USUAL,
                     new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), variants)),
@@ -218,6 +249,11 @@ final class TimedTeam {
         && tell.message() instanceof WorkerProtocol.LeaseRevoked lost) {
       revoked.computeIfAbsent(tell.worker(), id -> new HashSet<>()).add(lost.lease());
       after(0, () -> ask(tell.worker(), Optional.empty()));
+    } else if (action instanceof ControllerAction.Tell<String> tell
+        && tell.message() instanceof WorkerProtocol.EndLease end) {
+      ending.add(end.lease());
+    } else if (action instanceof ControllerAction.RecordTraining<String> record) {
+      points.add(record.point());
     } else if (action instanceof ControllerAction.Draw<String> draw) {
       after(0, () -> core.onDrawn(drawn(draw), policyVersion, now));
     } else if (action instanceof ControllerAction.Learn<String> learn) {
@@ -232,7 +268,14 @@ final class TimedTeam {
     } else if (action instanceof ControllerAction.Save<String>) {
       after(0, () -> core.onSaved(now));
     } else if (action instanceof ControllerAction.Wake<String> wake) {
-      after(wake.delay().toNanos(), () -> core.onTick(now));
+      long own = ++alarms; // as with the actor's timer, each replaces the one before
+      after(
+          wake.delay().toNanos(),
+          () -> {
+            if (own == alarms) {
+              core.onTick(now);
+            }
+          });
     } else if (action instanceof ControllerAction.RecordHistory<String> record) {
       history.addAll(record.lines());
     } else if (action instanceof ControllerAction.RecordEpoch<String> record) {
@@ -260,6 +303,13 @@ final class TimedTeam {
     double size = work.architectures().size();
     if (work instanceof Work.TrainModel leg && !leg.isRetraining()) {
       legs.add(leg);
+      if (stepwise) {
+        teams.computeIfAbsent(lease.id(), any -> new ArrayList<>()).add(id);
+        if (!leg.assists()) {
+          after(0, () -> step(lease.id(), leg, 1));
+        }
+        return;
+      }
       long alone = leg.until() - leg.from();
       size = finalsCost * leg.team().map(team -> team.steps(alone)).orElse(alone);
     } else if (work instanceof Work.TrainShared train) {
@@ -280,6 +330,38 @@ final class TimedTeam {
             report(id, lease, waited);
           } else {
             after(waited.toNanos(), () -> report(id, lease, waited));
+          }
+        });
+  }
+
+  private void step(LeaseId lease, Work.TrainModel leg, long number) {
+    List<String> team = Objects.requireNonNull(teams.get(lease));
+    List<Duration> times =
+        team.stream()
+            .map(id -> Duration.ofNanos((long) (slowness.getOrDefault(id, 0.0) * SECOND)))
+            .toList();
+    Duration longest = Collections.max(times);
+    long alone = leg.until() - leg.from();
+    long done = leg.from() + number * alone / leg.team().map(all -> all.steps(alone)).orElse(alone);
+    after(
+        longest.toNanos(),
+        () -> {
+          for (String id : team) {
+            Duration own = times.get(team.indexOf(id));
+            core.onSteps(
+                lease, id, new StepTally(done, 1, 640, 3, 0.5, own, longest.minus(own)), id, now);
+          }
+          if (done < leg.until() && !ending.contains(lease)) {
+            step(lease, leg, number + 1);
+            return;
+          }
+          for (int rank = team.size() - 1; rank >= 0; rank--) {
+            Outcome outcome =
+                rank > 0
+                    ? Outcome.Evaluated.of(List.of())
+                    : ((Outcome.Evaluated) SmallSchedule.outcome(leg)).leaving(leg.until() - done);
+            core.onDone(lease, team.get(rank), outcome, Duration.ZERO, now);
+            ask(team.get(rank), Optional.empty());
           }
         });
   }

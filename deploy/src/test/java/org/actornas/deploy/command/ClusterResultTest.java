@@ -75,6 +75,34 @@ class ClusterResultTest {
   }
 
   @Test
+  void the_model_can_be_fetched_and_used_while_it_trains_and_after_a_stop() throws Exception {
+    endNode();
+    node = node("core,worker");
+    List<String> finals =
+        List.of(
+            "finals { budget = 1, candidates = 1, minibatches = 1000000, minibatches-per-lease = 500 }",
+            "from-scratch.epochs = 100000");
+    Files.writeString(folder.resolve("search.conf"), new ClusterSearch(1, finals).config(folder));
+    Future<Integer> waiting = submitAndWait("long");
+
+    await()
+        .atMost(2, TimeUnit.MINUTES)
+        .until(
+            () -> nas("fetch", "long", "--latest", "--out=" + folder.resolve("early")).code() == 0);
+    assertThat(nas("fetch", "long").err()).contains("--latest");
+    assertThat(nas("stop", "long").code()).isZero();
+    assertThat(waiting.get()).isEqualTo(ExitCode.SEARCH_STOPPED.code());
+
+    assertThat(nas("fetch", "long", "--out=" + folder.resolve("late")).out())
+        .contains("The training is unfinished", "nas resume long");
+    for (String model : List.of("early", "late", "runs/long")) {
+      SmallSearch.Ended written = SmallSearch.plain("generate", folder.resolve(model).toString());
+      assertThat(written.code()).isZero();
+      assertThat(written.err()).contains("note: The training is unfinished");
+    }
+  }
+
+  @Test
   void the_log_of_a_search_comes_from_the_core_node_or_from_its_files() throws Exception {
     submit("first", 0);
     String line = "{\"time\":\"%s\",\"level\":\"info\",\"event\":\"%s\",\"run\":\"%s\"}";

@@ -57,6 +57,18 @@ class AllReduceTest {
   }
 
   @Test
+  void notes_reach_all_as_they_are() {
+    BlockDelta first = BlockDelta.note("a", 0.1f, 3);
+    BlockDelta second = BlockDelta.note("b", 1e-9f);
+    arrive(1, "winner", 1, 20, 0, List.of(first));
+    arrive(2, "winner", 1, 20, 1, List.of(second));
+
+    assertThat(answers)
+        .containsExactly(
+            new Averaged(1, List.of(first, second)), new Averaged(2, List.of(first, second)));
+  }
+
+  @Test
   void all_learn_that_one_has_diverged() {
     arrive(1, "winner", 1, 20, 0, deltas(1, 1, 1));
     arrive(2, "winner", 1, 20, 1, List.of());

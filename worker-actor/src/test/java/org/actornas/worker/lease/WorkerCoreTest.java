@@ -16,6 +16,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.WeightsProtocol.Pulled;
 import org.actornas.protocol.WeightsProtocol.Pushed;
@@ -36,10 +37,12 @@ import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Outcome;
+import org.actornas.protocol.work.StepTally;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.EdgeBlocks;
 import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.StepMeter;
 import org.actornas.worker.lease.WorkerAction.Compute;
 import org.actornas.worker.lease.WorkerAction.End;
 import org.actornas.worker.lease.WorkerAction.GiveBack;
@@ -144,6 +147,54 @@ class WorkerCoreTest {
     assertThat(again.meeting())
         .isEqualTo(new WeightsProtocol.Meeting("finals-1", joint(1, 1).id(), 20, 1, 2));
     assertThat(actions()).containsExactly(new WorkerAction.Resume(List.of()));
+  }
+
+  /** A listener whose team always sends the same deltas, after 300 ms. */
+  private Engine.Listener listener(Lease lease, AtomicLong millis) {
+    TaskListener.Mailbox mailbox =
+        new TaskListener.Mailbox() {
+          @Override
+          public void tell(Consumer<WorkerCore> event) {
+            event.accept(core);
+          }
+
+          @Override
+          public List<BlockDelta> ask(Consumer<WorkerCore> meeting) {
+            meeting.accept(core);
+            millis.addAndGet(300);
+            WorkerAction.Average sent = only(WorkerAction.Average.class);
+            core.onAnswer(new WeightsProtocol.Averaged(sent.request(), sent.deltas()));
+            return only(WorkerAction.Resume.class).mean();
+          }
+        };
+    return new TaskListener(begin(lease).task(), mailbox, () -> 1_000_000 * millis.get());
+  }
+
+  @Test
+  void a_team_ends_early_only_after_a_meeting_has_told_all() {
+    Engine.Listener engine = listener(joint(1, 1), new AtomicLong());
+    List<BlockDelta> deltas = List.of(new BlockDelta(BlockDelta.GRADIENT, 0, new float[] {1}));
+    core.onMessage(new WorkerProtocol.EndLease(joint(1, 1).id()));
+
+    assertThat(engine.endsEarly()).isFalse();
+    assertThat(engine.average(20, deltas)).isEqualTo(deltas);
+    assertThat(engine.endsEarly()).isTrue();
+  }
+
+  @Test
+  void steps_are_reported_once_a_second_with_their_waiting_apart() {
+    AtomicLong millis = new AtomicLong(7000);
+    Engine.Listener engine = listener(joint(1, 1), millis);
+    engine.stepsBegin();
+    for (int step = 1; step <= 3; step++) {
+      millis.addAndGet(100);
+      engine.average(step, List.of());
+      engine.stepped(new StepMeter.Steps(step, 1, 640, step, 0.5, false));
+    }
+
+    assertThat(only(WorkerAction.ReportSteps.class).tally())
+        .isEqualTo(
+            new StepTally(3, 3, 1920, 2, 0.5, Duration.ofMillis(300), Duration.ofMillis(900)));
   }
 
   @Test

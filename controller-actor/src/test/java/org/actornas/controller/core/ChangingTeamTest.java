@@ -1,0 +1,168 @@
+package org.actornas.controller.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import org.actornas.controller.Cells;
+import org.actornas.controller.lease.Team;
+import org.actornas.protocol.ControllerProtocol;
+import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.Work;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.Schedule;
+import org.actornas.runs.plan.WinnerRules;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A winner trains from about second 1,300 to 10,000, in leases of up to 1,000 seconds. */
+class ChangingTeamTest {
+
+  private static final long SECOND = TimedTeam.SECOND;
+
+  private static TimedTeam cluster(double... workers) {
+    return search(0, false, workers);
+  }
+
+  private static TimedTeam search(int fixedSize, boolean hasYardstick, double... workers) {
+    TimedTeam team =
+        new TimedTeam(
+            99,
+            new Team(fixedSize, 0, true, 2, true, 0, new Team.PerModel(8, true)),
+            OptionalInt.empty(),
+            new Budget(0, Duration.ofSeconds(10_000), OptionalDouble.empty(), false),
+            Schedule.ALTERNATING,
+            new WinnerRules(
+                Cells.cells(0, 1).get(0),
+                ranked -> ranked.subList(0, 1),
+                List.of(),
+                1,
+                0,
+                Long.MAX_VALUE),
+            new FinalsPlan(1, 200, 200, 1000).withYardstick(hasYardstick),
+            workers);
+    team.stepwise = true;
+    return team;
+  }
+
+  private static long trained(TimedTeam team) {
+    team.run(100);
+    return team.legs.get(team.legs.size() - 1).until();
+  }
+
+  private static List<ControllerProtocol.Status> statuses(TimedTeam team, long... seconds) {
+    List<ControllerProtocol.Status> all = new ArrayList<>();
+    for (long second : seconds) {
+      team.after(second * SECOND, () -> all.add(team.core.status(team.now)));
+    }
+    team.run(100);
+    return all;
+  }
+
+  private static List<String> idle(ControllerProtocol.Status status) {
+    return status.workers().stream().filter(one -> !one.busy()).map(WorkerStatus::id).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"w0, 10", "w1, 10", "w2, 10", "w3, 10", "w1, 2"})
+  void a_slow_worker_leaves_its_team_within_a_few_steps(String worker, int slowness) {
+    TimedTeam team = cluster(1, 1, 1, 1);
+    team.after(3000 * SECOND, () -> team.slowDown(worker, slowness));
+
+    List<ControllerProtocol.Status> seen = statuses(team, 2999, 3000 + 5L * slowness);
+
+    assertThat(idle(seen.get(0))).isEmpty();
+    assertThat(idle(seen.get(1))).containsExactly(worker);
+    assertThat(seen.get(1).usefulWorkers()).isLessThanOrEqualTo(seen.get(0).usefulWorkers());
+    assertThat(team.now).isBetween(9_800 * SECOND, 10_000 * SECOND);
+    assertThat(trained(team)).isGreaterThan(trained(cluster(1, 1, 1)));
+  }
+
+  @Test
+  void a_worker_stays_if_it_adds_more_than_it_costs_or_has_paused_once() {
+    TimedTeam team = cluster(1, 1);
+    team.after(3000 * SECOND, () -> team.slowDown("w1", 30));
+    team.after(3002 * SECOND, () -> team.slowDown("w1", 1.5));
+
+    assertThat(team.run(100).legs).allMatch(leg -> leg.team().isPresent());
+  }
+
+  @Test
+  void a_worker_that_has_recovered_returns() {
+    TimedTeam team = cluster(1, 1, 1, 1);
+    team.after(2000 * SECOND, () -> team.slowDown("w1", 1.6));
+    team.after(2100 * SECOND, () -> team.slowDown("w1", 1));
+
+    assertThat(statuses(team, 2100).get(0).workers()).anyMatch(one -> !one.busy());
+    assertThat(team.run(100).legs).last().matches(leg -> leg.team().orElseThrow().workers() == 4);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3000, 7000, 9000})
+  void the_time_holds_if_all_workers_slow_down(int second) {
+    TimedTeam team = cluster(1, 1);
+    team.after(second * SECOND, () -> List.of("w0", "w1").forEach(id -> team.slowDown(id, 10)));
+
+    assertThat(team.run(100).now).isBetween(9_000 * SECOND, 11_000 * SECOND);
+    assertThat(team.legs).allMatch(leg -> leg.team().isPresent());
+  }
+
+  @Test
+  void a_healthy_worker_takes_over_the_model_of_a_slow_one() {
+    TimedTeam team = search(0, true, 1, 1);
+    team.after(3000 * SECOND, () -> team.slowDown("w1", 20));
+
+    assertThat(idle(statuses(team, 5000).get(0))).containsExactly("w1");
+    assertThat(team.now).isLessThan(11_000 * SECOND);
+  }
+
+  @Test
+  void a_late_worker_need_not_wait_for_the_end_of_a_long_lease() {
+    TimedTeam team = cluster(1);
+    team.after(3000 * SECOND, () -> team.join(1));
+
+    assertThat(statuses(team, 3005).get(0).workers()).hasSize(2).allMatch(WorkerStatus::busy);
+    assertThat(team.legs)
+        .as("each loads the model once")
+        .filteredOn(leg -> !leg.continues())
+        .extracting(Work.TrainModel::assists)
+        .containsExactly(false, true);
+  }
+
+  @Test
+  void two_models_stay_on_their_workers() {
+    assertThat(search(0, true, 1, 1.2, 1).run(100).legs)
+        .hasSizeGreaterThan(10)
+        .allMatch(leg -> leg.continues() == (leg.from() > 0));
+  }
+
+  @Test
+  void on_one_machine_a_slow_worker_stays_in_its_team() {
+    TimedTeam team = search(2, false, 1, 1);
+    team.after(3000 * SECOND, () -> team.slowDown("w1", 3));
+
+    assertThat(team.run(100).legs).allMatch(leg -> leg.team().isPresent());
+  }
+
+  @Test
+  void the_curve_has_the_loss_and_the_speed_of_the_whole_team_every_ten_seconds() {
+    TimedTeam team = cluster(1, 1);
+
+    assertThat(statuses(team, 5000).get(0).standing().metrics())
+        .contains(new Report.NamedNumber("training_tokens_per_second", 1280));
+    assertThat(team.points)
+        .filteredOn(point -> Double.isNaN(point.validation()))
+        .hasSizeBetween(800, 900)
+        .allMatch(point -> point.loss() == 3 && point.learningRate() == 0.5);
+    assertThat(team.points)
+        .filteredOn(point -> point.validation() > 0)
+        .hasSize(team.legs.size() / 2);
+  }
+}

@@ -1,0 +1,47 @@
+package org.actornas.search.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.actornas.checkpoint.Disk;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.recurrent.inference.ExportedModel;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.UnfinishedModel;
+import org.actornas.runs.json.JsonText;
+import org.actornas.search.SmallRuns;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LatestModelTest {
+
+  @TempDir private Path folder;
+
+  @Test
+  void a_stopped_search_exports_its_leader_once_and_replaces_an_older_export() throws Exception {
+    Path run = SmallRuns.stoppedInFinals(folder);
+    Path latest = Files.createDirectory(RunFile.LATEST.in(run));
+    Files.writeString(
+        latest.resolve(UnfinishedModel.FILE),
+        JsonText.write(new UnfinishedModel("older", 1, 2, 3)));
+
+    assertThat(LatestModel.of(run).export()).contains(latest);
+
+    UnfinishedModel model = UnfinishedModel.in(latest).orElseThrow();
+    assertThat(model.minibatches()).isBetween(59L, 999_999L);
+    assertThat(model.sentence()).endsWith("of 1,000,000 minibatches.");
+    assertThat(latest.resolve(ExportedModel.GRAPH_FILE)).isNotEmptyFile();
+    assertThat(RunFile.copies(run).resolve(model.state() + ".zip"))
+        .as("what a resume reads")
+        .exists();
+
+    Disk.deleteAll(folder.resolve("text"));
+    assertThat(LatestModel.of(run).export()).contains(latest);
+    Disk.deleteAll(latest);
+    assertThatThrownBy(() -> LatestModel.of(run).export())
+        .isInstanceOf(SearchFailedException.class)
+        .hasMessageContaining(folder.resolve("text").toString());
+  }
+}
