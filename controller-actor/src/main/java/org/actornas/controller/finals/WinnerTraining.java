@@ -148,16 +148,16 @@ final class WinnerTraining extends FinalStage {
             ? Math.round(left / pace / steps(1, budget.workers()))
             : plan.total() - done;
     long rest = Math.max(SHORTEST_LEASE, Math.min(rules.longest() - done, affordable));
-    long length = nextLength(plan.rounds().size(), done, rest, budget.isLate(left));
+    long length = nextLength(done, rest, budget.isLate(left));
     return plan.plus(new FinalsPlan.Stretch(done + length, done + rest), budget.spent());
   }
 
   /**
    * The first leases are short, because the speed of a process that has just started says little.
    */
-  private long nextLength(int leases, long done, long rest, boolean isLate) {
+  private long nextLength(long done, long rest, boolean isLate) {
     boolean isLast = isLate || rest <= 2 * SHORTEST_LEASE;
-    if (isLast && !isLate && leases < PACES - 1) {
+    if (isLast && !isLate && latestPaces.size() < PACES - 1) {
       return rest / 4;
     }
     long wanted =

@@ -54,15 +54,26 @@ final class TeamSpeeds {
   /** A worker's latest tallies, the newest first. */
   private record Recent(String training, List<StepTally> tallies) {
 
-    /** The time of a step in the second slowest tally, because any process pauses now and then. */
+    /**
+     * The time of a step, by the latest tally and one more, because any process pauses now and
+     * then.
+     */
     double pace() {
+      return Math.min(secondSlowest(), latest());
+    }
+
+    private double latest() {
+      return perStep(StepTally::computing).findFirst().orElseThrow();
+    }
+
+    private double secondSlowest() {
       double[] all = perStep(StepTally::computing).sorted().toArray();
       return all[Math.max(0, all.length - 2)];
     }
 
     /** The pace with which others are compared. If all slow down, one of them reports first. */
     double rivalPace() {
-      return Math.max(pace(), perStep(StepTally::computing).findFirst().orElseThrow());
+      return Math.max(secondSlowest(), latest());
     }
 
     DoubleStream perStep(Function<StepTally, Duration> time) {
@@ -88,7 +99,7 @@ final class TeamSpeeds {
    * @param period the steps between two averages of its team
    */
   OptionalDouble add(ModelLease lease, int period, String worker, StepTally tally, long now) {
-    if (isSlow(worker) || tally.time().compareTo(SHORTEST_TALLY) < 0) {
+    if (isSlow(worker)) {
       return OptionalDouble.empty();
     }
     String training = lease.task().work().name();
@@ -101,10 +112,10 @@ final class TeamSpeeds {
                 .limit(TALLIES)
                 .toList());
     recent.put(worker, own);
-    if (own.tallies().size() < FEWEST_TALLIES) {
+    if (own.tallies().size() < FEWEST_TALLIES || tally.time().compareTo(SHORTEST_TALLY) < 0) {
       return OptionalDouble.empty();
     }
-    fastest.merge(training, own.pace(), Math::min);
+    fastest.merge(training, own.rivalPace(), Math::min);
     OptionalDouble slowness =
         lease.workers().size() == 1
             ? alone(own, lease.free())
