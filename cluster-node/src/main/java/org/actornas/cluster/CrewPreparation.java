@@ -47,8 +47,7 @@ record CrewPreparation(NodeSettings node, WorkFolders work) {
     String program = work.prepare(sent, search.identity(), folder, leader);
     SearchConfig prepared =
         sent.hasCommand() ? node.of(search.run(), search.config() + "\n" + program) : sent;
-    SearchConfig settings =
-        work.text(sent, search.identity(), leader).map(prepared::withText).orElse(prepared);
+    SearchConfig settings = work.withText(prepared, search.identity(), leader);
     SearchParts own = new SearchParts(settings, folder, settings.problem().load());
     SettingNotes.onNode(own.config()).forEach(SettingNote::log);
     if (node.own().cluster().access().allowPrograms() && own.config().text().isPresent()) {

@@ -136,11 +136,17 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, Wording
                 withBits(FROM_SCRATCH, finals.get().lstm(ModelNumbers.VALID_BITS))));
       }
       rows.add(
-          new ValueTable.Row("best sample", summary.samples().values().min(), "shared weights"));
+          recipe.searches()
+              ? new ValueTable.Row(
+                  "best sample", summary.samples().values().min(), "shared weights")
+              : new ValueTable.Row(
+                  "base model", summary.samples().values().min(), "before this training"));
     } else {
       rows.add(new ValueTable.Row("best cell", perplexity(), isEarly ? "on one minibatch" : ""));
     }
-    rows.addAll(ValueTable.averages(summary, "cells"));
+    if (recipe.searches()) {
+      rows.addAll(ValueTable.averages(summary, "cells"));
+    }
     rows.add(
         new ValueTable.Row(
             text.rawText().isEmpty() ? "word frequencies only" : "subword frequencies",

@@ -1,10 +1,12 @@
 package org.actornas.recurrent;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.UnknownWords;
+import org.actornas.recurrent.export.BaseModel;
 import org.actornas.recurrent.training.TrainingChecks;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.text.corpus.Corpus;
@@ -25,10 +27,16 @@ import org.slf4j.LoggerFactory;
  * @param path {@link #GLOSSES}, a folder or a file
  * @param maxScored about the most tokens of the validation split, and of the test split; 0 for no
  *     limit
+ * @param base the folder of the model that the run trains further, whose tokens the text gets
  */
-public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
+public record ConfiguredCorpus(String path, Reading reading, int maxScored, Optional<Path> base) {
   /** The special path that selects the bundled corpus. */
   public static final String GLOSSES = "glosses";
+
+  /** A corpus with tokens of its own. */
+  public ConfiguredCorpus(String path, Reading reading, int maxScored) {
+    this(path, reading, maxScored, Optional.empty());
+  }
 
   public boolean isGlosses() {
     return path.equals(GLOSSES);
@@ -61,6 +69,13 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored) {
    * kind of tokens.
    */
   public Corpus load(Optional<Lexicon> known) throws SearchFailedException {
+    if (known.isEmpty() && base.isPresent()) {
+      try {
+        return load(Optional.of(Lexicon.read(base.get(), reading)));
+      } catch (IOException e) {
+        throw BaseModel.unreadable(base.get(), e);
+      }
+    }
     try {
       Optional<Vocabulary> words = known.map(Lexicon::vocabulary);
       Corpus whole;

@@ -60,7 +60,16 @@ final class LanguageModelPresentation extends CellPresentation {
   }
 
   private Optional<FinalsTable> models(FinalsResult finals) {
-    return recipe.models(finals).table();
+    return recipe.models(finals).table().filter(any -> recipe.searches());
+  }
+
+  /** Says what the search has chosen, or what further training has gained. */
+  private Optional<String> origin(RunSnapshot run, LstmComparison comparison) {
+    return recipe.searches()
+        ? comparison.choice()
+        : run.candidates()
+            .findFirst()
+            .map(base -> comparison.changeFrom(PERPLEXITY.of(base.result())));
   }
 
   @Override
@@ -184,7 +193,7 @@ final class LanguageModelPresentation extends CellPresentation {
     List<Note> notes = new ArrayList<>();
     Optional<LstmComparison> comparison = run.finals().map(this::comparison);
     comparison
-        .flatMap(LstmComparison::choice)
+        .flatMap(both -> origin(run, both))
         .ifPresent(choice -> notes.add(new Note("info", choice)));
     comparison
         .flatMap(LstmComparison::contents)
@@ -201,7 +210,7 @@ final class LanguageModelPresentation extends CellPresentation {
         .flatMap(Repetition::warning)
         .map(Note::bad)
         .ifPresent(notes::add);
-    hardlyTrained(run).ifPresent(notes::add);
+    hardlyTrained(run).filter(any -> recipe.searches()).ifPresent(notes::add);
     notes.addAll(super.notes(run, general));
     if (!notes.isEmpty() && run.plan().strategy() != StrategyName.RANDOM) {
       notes.add(
@@ -276,7 +285,7 @@ final class LanguageModelPresentation extends CellPresentation {
               paragraphs.put(
                   "Result",
                   Stream.of(
-                          comparison.choice(),
+                          origin(summary.result(), comparison),
                           Optional.of(comparison.sentence()),
                           summary
                               .result()
@@ -346,7 +355,9 @@ final class LanguageModelPresentation extends CellPresentation {
     }
     List<String> train = new ArrayList<>(List.of("train", run.toString()));
     int epochs = trainedEpochs(run);
-    if (epochs >= recipe.training().limits().maxEpochs()) {
+    if (!recipe.searches()) {
+      train.add("--new-run");
+    } else if (epochs >= recipe.training().limits().maxEpochs()) {
       train.addAll(List.of("--epochs", Integer.toString(2 * epochs)));
     }
     commands.put(isTrained ? "train it further" : "train the best cell", train);

@@ -59,6 +59,16 @@ record LstmComparison(FinalsModels models) {
         .map(one -> "Chosen for this text: %s.".formatted(models.cell(one).description()));
   }
 
+  /** Compares the model with the one at which its training began. */
+  String changeFrom(double before) {
+    double now = cell(Objective.PERPLEXITY.name());
+    return "The validation perplexity was %s before this training, and is %s now.%s"
+        .formatted(
+            Objective.PERPLEXITY.text(before),
+            Objective.PERPLEXITY.text(now),
+            now < before ? "" : " So keep the first model.");
+  }
+
   /** Says that the model contains its training text; empty if it has no lookup. */
   Optional<String> contents() {
     return Optional.of(cell(ModelNumbers.LOOKUP_TOKENS))

@@ -271,8 +271,9 @@ public final class Run {
     return Stream.of(
             RunFile.HISTORY,
             RunFile.EPOCHS,
-            RunFile.FACTS,
             RunFile.CLUSTER_SEARCH,
+            RunFile.TRAINING_CHECKPOINTS,
+            isTraining(folder) ? RunFile.CONFIG : RunFile.FACTS,
             RunFile.TRAINING_RESULT)
         .map(this::time)
         .max(FileTime::compareTo)

@@ -1,6 +1,7 @@
 package org.actornas.runs;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
@@ -28,6 +29,11 @@ public enum RunState implements Labelled {
 
   static RunState of(Path run) throws IOException {
     if (RunFacts.exist(run) && RunFacts.read(run).complete()) {
+      return FINISHED;
+    }
+    if (Run.isTraining(run)
+        && Files.exists(RunFile.TRAINING_RESULT.in(run))
+        && !LockFile.isLocked(run)) {
       return FINISHED;
     }
     Optional<SearchStage> stage = SearchBook.stage(run);

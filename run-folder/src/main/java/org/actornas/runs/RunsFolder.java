@@ -69,9 +69,18 @@ public final class RunsFolder {
   }
 
   private Optional<Run> runIn(Path path) {
-    return Files.isRegularFile(RunFile.HISTORY.in(path), NOFOLLOW_LINKS) || Run.isSubmitted(path)
+    return Files.isRegularFile(RunFile.HISTORY.in(path), NOFOLLOW_LINKS)
+            || Run.isSubmitted(path)
+            || isOwnTraining(path)
         ? Optional.of(known.computeIfAbsent(path, run -> new Run(name(run), run, plans)))
         : Optional.empty();
+  }
+
+  /** A trial of a search may run {@code nas train} too. */
+  private static boolean isOwnTraining(Path path) {
+    return Run.isTraining(path)
+        && RunFile.areIn(path)
+        && !path.resolveSibling("").endsWith(RunFile.EVALUATIONS.fileName());
   }
 
   /** Finds one of the {@link #runs} by its name, without looking at the others. */

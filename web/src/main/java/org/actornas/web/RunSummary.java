@@ -1,16 +1,21 @@
 package org.actornas.web;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.Run;
 import org.actornas.runs.RunOutline;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.json.ObjectiveRow;
+import org.actornas.search.evidence.RunModel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,10 +59,16 @@ public record RunSummary(
     String submitter,
     boolean bestIsOfSupernet) {
 
+  /** Stands for the strategy in a folder of {@code nas train}, which has no history. */
+  private static final String TRAINING = "training";
+
+  /** Stands for the strategy in a run of {@code nas train --new-run}. */
+  private static final String FURTHER = "further-training";
+
   public static RunSummary of(Run run) {
     try {
-      return of(run, run.outline());
-    } catch (UnreadableRunException e) {
+      return Run.isTraining(run.folder()) ? ofTraining(run) : of(run, run.outline());
+    } catch (UnreadableRunException | IOException e) {
       double unknown = Double.NaN;
       return new RunSummary(
           run.name(),
@@ -90,7 +101,7 @@ public record RunSummary(
         folder.name(),
         run.state().label(),
         "",
-        run.plan().strategy(),
+        RunModel.hasBase(folder.folder()) ? FURTHER : run.plan().strategy(),
         run.plan().seed(),
         byProgram ? "" : run.plan().corpus(),
         run.epochs().size(),
@@ -101,7 +112,7 @@ public record RunSummary(
         run.curve(),
         ObjectiveRow.of(run.objectives()),
         run.mean(),
-        run.best(),
+        best(folder.folder(), run),
         byProgram,
         ObjectiveRow.each(run.shown()),
         byProgram ? run.reached().trials() : 0,
@@ -111,6 +122,49 @@ public record RunSummary(
             && !run.objectives().main().ofPaper()
             && !run.reached().isTrained()
             && !Double.isNaN(run.best()));
+  }
+
+  private static RunSummary ofTraining(Run run) throws UnreadableRunException, IOException {
+    RunModel model = RunModel.read(run.folder());
+    return new RunSummary(
+        run.name(),
+        run.state().label(),
+        "",
+        TRAINING,
+        model.seed(),
+        model.text(),
+        model.epochs(),
+        model.epochsPlanned(),
+        Double.NaN,
+        Double.NaN,
+        run.changed().toString(),
+        List.of(),
+        ObjectiveRow.of(model.objectives()),
+        Double.NaN,
+        model.value(),
+        false,
+        ObjectiveRow.each(model.objectives()),
+        0,
+        0,
+        "",
+        false);
+  }
+
+  /**
+   * The value of the model in best/ if {@code nas train} has written that, or else the best one of
+   * the search.
+   */
+  private static double best(Path folder, RunOutline run) {
+    if (!run.objectives().main().equals(Objective.PERPLEXITY)
+        || Files.notExists(RunFile.TRAINING_CHECKPOINTS.in(folder))) {
+      return run.best();
+    }
+    try {
+      double trained = RunModel.read(folder).value();
+      return Double.isNaN(trained) ? run.best() : trained;
+    } catch (UnreadableRunException e) {
+      return run.best(); // nas show says what is wrong with the file
+    }
   }
 
   /** The mean and the best value under the names of the two objectives that have such keys. */

@@ -12,6 +12,7 @@ import { Controller } from './controller.js';
 import { Decisions } from './decisions.js';
 import { Output } from './trial.js';
 import { Log } from './log.js';
+import { Training } from './training.js';
 import { Compare } from './compare.js';
 import { Cluster, Trouble } from './cluster.js';
 
@@ -68,6 +69,7 @@ function App() {
 function View({ view, run, tab, place, query }) {
   switch (view) {
     case 'run': return html`<${Run} ...${{ run, query, place }} tab=${Object.hasOwn(RUN_VIEWS, tab) ? tab : 'overview'} />`;
+    case 'training': return html`<${Training} ...${{ run, query }} />`;
     case 'compare': return html`<${Compare} query=${query} />`;
     case 'cluster': return html`<${Cluster} />`;
     case 'log': return html`<h1 tabindex="-1">Log</h1><${Log} run="" query=${query} />`;

@@ -114,6 +114,7 @@ export function Runs({ query, place }) {
 }
 
 function Row({ run, columns, selected, select, tick }) {
+  const isTraining = run.strategy === 'training';
   // a running search draws the table every second, so the cells of the other runs are reused
   const cells = useMemo(
     () => run.problem || columns.map(({ text, value }) => html`<td class=${text ? 'text' : ''}>${value(run)}</td>`),
@@ -121,9 +122,9 @@ function Row({ run, columns, selected, select, tick }) {
   return html`
     <tr class=${selected ? 'selected' : ''}>
       <th scope="row" class="text">
-        <input type="checkbox" aria-label=${'Select ' + run.run} checked=${selected}
+        <input type="checkbox" aria-label=${'Select ' + run.run} checked=${selected} disabled=${isTraining}
           onChange=${event => select(run.run, event.target.checked)} />
-        <a href=${address(['run', run.run, 'overview'])}>${run.run}</a>
+        <a href=${address(isTraining ? ['training', run.run] : ['run', run.run, 'overview'])}>${run.run}</a>
       </th>
       <td class="text"><${State} state=${run.state} failed=${run.trials_failed} />${run.remaining_seconds !== null && html`
         <span class="soft left"> ${duration(run.remaining_seconds)} left</span>`}</td>

@@ -126,6 +126,25 @@ final class Page {
         .toString();
   }
 
+  /** Writes a page with one table, which needs no script. */
+  static String of(String title, Table table) throws IOException {
+    return """
+        <!DOCTYPE html>
+        <html lang="en">
+        <head>
+        <meta charset="utf-8"/>
+        <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'"/>
+        <meta name="viewport" content="width=device-width, initial-scale=1"/>
+        <title>%1$s</title>
+        <style>
+        %2$s</style>
+        </head>
+        <body><header><h1>%1$s</h1></header><main>%3$s</main></body>
+        </html>
+        """
+        .formatted(Markup.escape(title), resource("report.css"), table(table));
+  }
+
   /** The length of each search, such as "6 epochs" or "1 to 6 epochs". */
   private static String count(
       List<RunEvidence> runs, ToIntFunction<RunEvidence> length, String unit) {

@@ -60,6 +60,17 @@ public final class ReportFiles {
     return page;
   }
 
+  /** Writes a report that has only one table, and returns the path of the page. */
+  public static Path write(Path directory, ResultTable only) throws IOException {
+    Table table = new Table(only.name(), only.caption(), only.head(), only.rows());
+    write(
+        Files.createDirectories(directory.resolve("figures")).resolve(only.name() + ".csv"),
+        table.csv());
+    Path page = directory.resolve("report.html");
+    write(page, Page.of(only.title(), table));
+    return page;
+  }
+
   /** The sections for which the runs have data, or should have. */
   private static List<Section> sections(Study study) {
     boolean hasCandidates = study.findings().answers().isPresent();

@@ -52,7 +52,7 @@ public record NodeSettings(SearchConfig own, String name, int cores) {
    */
   public SearchConfig onCore(SearchConfig search, String run, Path texts) {
     SearchConfig here = search.onNode(own, run, cores);
-    return SentText.in(texts, here).map(here::withText).orElse(here);
+    return SentText.readFrom(texts, here);
   }
 
   /** Returns the unfinished model of a run on the core node with these settings. */

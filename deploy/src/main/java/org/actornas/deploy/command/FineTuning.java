@@ -26,6 +26,7 @@ import org.actornas.recurrent.training.model.SgdMethod;
 import org.actornas.recurrent.training.model.WeightSet;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.TextFiles;
+import org.actornas.search.config.BaseKeys;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.FailureText;
@@ -59,6 +60,14 @@ record FineTuning(
   /** Whether a configuration names another text than that of a run, and not just its new place. */
   static boolean isWanted(Path run, SearchConfig settings)
       throws CommandException, SearchFailedException {
+    return Files.exists(RunFile.TRAINING_RESULT.in(run))
+        && !hashOf(run)
+            .equals(
+                Optional.of(
+                    settings.corpus().load(baseOf(run, settings).map(BaseModel::lexicon)).hash()));
+  }
+
+  private static Optional<String> hashOf(Path run) throws SearchFailedException {
     Optional<String> hash = CorpusChecks.hashOfSearch(run);
     try {
       hash =
@@ -68,10 +77,7 @@ record FineTuning(
     } catch (IOException e) {
       hash = Optional.empty(); // the model can go on without its checkpoints
     }
-    return Files.exists(RunFile.TRAINING_RESULT.in(run))
-        && !hash.equals(
-            Optional.of(
-                settings.corpus().load(baseOf(run, settings).map(BaseModel::lexicon)).hash()));
+    return hash;
   }
 
   /** Says how to train with a text that is not that of a run. */
@@ -100,9 +106,10 @@ record FineTuning(
     requireTokens(run, base.lexicon().reading(), wanted);
     ResolvedConfig config =
         withChoices(
-                wanted,
+                BaseKeys.without(wanted),
                 TrainingRun.settings(run, wanted.settings())
-                    .slowed(BaseModel.isIn(run) ? 1 : SLOWER))
+                    .slowed(
+                        BaseModel.isIn(run) || !wanted.settings().recipe().searches() ? 1 : SLOWER))
             .with("nas.run.text", "")
             .with("nas.run.warm-start", "");
     config =
@@ -172,7 +179,11 @@ record FineTuning(
    * Finds the files that a run has had too. All count if much of the test split is in the run's
    * text.
    */
-  private static TextFiles seen(Path run, BaseModel base, Corpus corpus) throws CommandException {
+  private static TextFiles seen(Path run, BaseModel base, Corpus corpus)
+      throws CommandException, SearchFailedException {
+    if (hashOf(run).equals(Optional.of(corpus.hash()))) {
+      return TextFiles.NONE; // the splits are the same too
+    }
     ConfiguredCorpus first = GivenRun.settings(run).corpus();
     boolean isSamePlace = Path.of(first.path()).equals(corpus.files().text());
     try {
@@ -190,6 +201,10 @@ record FineTuning(
     } catch (SearchFailedException e) {
       return false; // the model needs its first text no more
     }
+  }
+
+  boolean repeatsFiles() {
+    return !seen.files().isEmpty();
   }
 
   /** Puts the first model into the new run. */

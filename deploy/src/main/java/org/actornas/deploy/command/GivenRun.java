@@ -69,7 +69,7 @@ record GivenRun(String text) {
   /** Whether the folder is that of a search, or has searches inside. */
   static boolean hasSearches(Path folder) {
     try {
-      return !Runs.below(folder).runs().isEmpty();
+      return Runs.below(folder).runs().stream().anyMatch(run -> !Run.isTraining(run.folder()));
     } catch (IOException e) {
       return false; // the path is a file or cannot be read
     }

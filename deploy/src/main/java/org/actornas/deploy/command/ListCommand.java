@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
     description = {
-      "List the searches in a folder or on a cluster, the latest one last.",
+      "List the searches and trainings in a folder or on a cluster, the latest one last.",
       "MEAN is that of the last epoch, and BEST the best architecture."
     })
 final class ListCommand implements Callable<Integer> {

@@ -141,7 +141,7 @@ public final class Nas {
     commands.put("rm", RemoveCommand::new);
     commands.put("web", WebCommand::new);
     commands.put("report", ReportCommand::new);
-    commands.put("train", () -> new TrainCommand(out, err));
+    commands.put("train", () -> new TrainCommand(runner, out, err));
     commands.put("generate", GenerateCommand::new);
     commands.put("score", ScoreCommand::new);
     commands.put("export", ExportCommand::new);

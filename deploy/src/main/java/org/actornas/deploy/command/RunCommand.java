@@ -122,6 +122,15 @@ final class RunCommand implements Callable<Integer> {
     }
   }
 
+  /** Runs what another command has created, with that command's options for the output. */
+  int runCreated(LocalRun created, boolean asJson, boolean quietly) throws Exception {
+    json = asJson;
+    quiet = quietly;
+    try (created) {
+      return run(created, SettingNotes.ofDevices(created.config()));
+    }
+  }
+
   /** Continues a run with the configuration that it was started with. */
   private int resume(Path directory) throws Exception {
     RunDirectory run = RunDirectory.existing(directory);

@@ -1,11 +1,14 @@
 package org.actornas.deploy.command;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.ClusterException;
+import org.actornas.recurrent.export.BaseModel;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.SearchConfig;
@@ -21,19 +24,21 @@ final class TextUpload {
       throws CommandException, ClusterException, InterruptedException {
     try {
       Optional<SentText> found = SentText.of(search);
+      List<Path> model = model(search, lines);
       if (found.isEmpty()) {
-        return "";
+        return sendAlone(model, client);
       }
       SentText text = found.get();
-      boolean fits = text.bytes() <= CodeVersion.MOST_BYTES;
-      String snapshot = fits ? client.upload(text.archive()) : "";
+      boolean fits = text.bytes() + bytes(model) <= CodeVersion.MOST_BYTES;
+      String snapshot = fits ? client.upload(SentText.archive(model, found)) : "";
       lines.accept(
           snapshot.isEmpty()
               ? "note: the text is not sent, because %s. Each node needs the same files at %s, at that path relative to its own folder, or at its cluster.corpus-path"
                   .formatted(
                       fits
                           ? "only a core node takes it"
-                          : "it has more than %d MiB".formatted(CodeVersion.MOST_BYTES >> 20),
+                          : "it has more than %d MiB"
+                              .formatted((CodeVersion.MOST_BYTES - bytes(model)) >> 20),
                       search.corpus().path())
               : String.format(
                   Locale.ROOT,
@@ -43,7 +48,9 @@ final class TextUpload {
                   text.count() == 1 ? "" : "s",
                   (text.bytes() + 1023) >> 10,
                   search.corpus().path()));
-      return text.version(snapshot).text();
+      return fits || model.isEmpty()
+          ? text.version(snapshot).text()
+          : text.versionBeside(sendAlone(model, client)).text();
     } catch (SearchFailedException e) {
       lines.accept(
           "note: the text is not sent, so the nodes need their own copy. " + e.getMessage());
@@ -52,5 +59,26 @@ final class TextUpload {
       throw new CommandException(
           ExitCode.CORPUS, "the text can't be read: " + FailureText.of(e), e);
     }
+  }
+
+  /** Lists the files of the base model; none if there is no such model, or if it is too large. */
+  private static List<Path> model(SearchConfig search, Consumer<String> lines) {
+    List<Path> files = search.corpus().base().map(BaseModel::files).orElse(List.of());
+    if (bytes(files) <= CodeVersion.MOST_BYTES) {
+      return files;
+    }
+    lines.accept(
+        "note: the model is not sent, because it has more than %d MiB. Each node needs the same files at %s"
+            .formatted(CodeVersion.MOST_BYTES >> 20, search.corpus().base().orElseThrow()));
+    return List.of();
+  }
+
+  private static String sendAlone(List<Path> model, ClusterClient client)
+      throws ClusterException, InterruptedException, IOException {
+    return model.isEmpty() ? "" : client.upload(SentText.archive(model, Optional.empty()));
+  }
+
+  private static long bytes(List<Path> files) {
+    return files.stream().mapToLong(file -> file.toFile().length()).sum();
   }
 }

@@ -38,6 +38,7 @@ import org.actornas.recurrent.training.standalone.TrainingPlan;
 import org.actornas.runs.LockFile;
 import org.actornas.runs.Run;
 import org.actornas.runs.SearchFailedException;
+import org.actornas.search.config.BaseKeys;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.RecipeLines;
@@ -46,6 +47,7 @@ import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.FolderLock;
 import org.actornas.search.lifecycle.LifeCycle;
 import org.actornas.search.lifecycle.RunDirectory;
+import org.actornas.search.lifecycle.SearchRunner;
 import org.actornas.search.local.LocalTraining;
 import org.actornas.search.logging.LogOrigin;
 import org.actornas.search.logging.RunLogging;
@@ -67,12 +69,14 @@ import picocli.CommandLine.Parameters;
       "Train one architecture from scratch, score it on the test split and export it.",
       "With RUN, a cell continues the training of the finals. More --epochs extend a finished training.",
       "With RUN and another --text or --data, the model goes on from its weights, in a new folder.",
+      "With --new-run or --submit, it does so on all workers, with any text.",
       "To continue a training that was stopped, repeat the command with RUN or the same --run-id."
     })
 final class TrainCommand implements Callable<Integer> {
   private static final String BEST = "best";
   private static final Duration LOCK_CHECK = Duration.ofSeconds(1);
 
+  private final SearchRunner runner;
   private final PrintStream out;
   private final PrintStream err;
 
@@ -97,6 +101,8 @@ final class TrainCommand implements Callable<Integer> {
 
   @Mixin private TrainingOptions config = new TrainingOptions();
 
+  @Mixin private NewRunOptions newRun = new NewRunOptions();
+
   @Option(names = "--quiet", description = "Write only warnings and the result.")
   private boolean quiet;
 
@@ -113,10 +119,13 @@ final class TrainCommand implements Callable<Integer> {
           "With --json and --architecture, also print microseconds_per_token, from the measurement in this folder of runs. Measures first if there is none.")
   private @Nullable Path tokenTimes;
 
-  /** An option of {@code nas run}, accepted so that existing scripts keep working. */
-  @Option(names = "--workers", hidden = true)
+  @Option(
+      names = "--workers",
+      paramLabel = "N",
+      description = "With --new-run, the number of workers. Default: auto.")
   private @Nullable String workers;
 
+  /** An option of {@code nas run}, accepted so that existing scripts keep working. */
   @Option(names = "--strategy", hidden = true)
   private @Nullable String strategy;
 
@@ -129,7 +138,8 @@ final class TrainCommand implements Callable<Integer> {
   /** This field is volatile, because other threads write log lines to the screen. */
   private volatile @Nullable TrainingScreen screen;
 
-  TrainCommand(PrintStream out, PrintStream err) {
+  TrainCommand(SearchRunner runner, PrintStream out, PrintStream err) {
+    this.runner = runner;
     this.out = out;
     this.err = err;
   }
@@ -144,8 +154,9 @@ final class TrainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    if (workers != null) {
-      err.println("note: --workers has no effect, because nas train uses one worker");
+    if (workers != null && !newRun.areGiven()) {
+      err.println(
+          "note: --workers has no effect, because nas train uses one worker. With --new-run, the model of a run trains on with several");
     }
     if (strategy != null) {
       err.println("note: --strategy has no effect, because nas train does not search");
@@ -155,6 +166,12 @@ final class TrainCommand implements Callable<Integer> {
           ExitCode.USAGE, "--token-times needs --json, and --architecture with a file or text");
     }
     Path run = run();
+    if (run != null) {
+      TrainingRun.requireSettings(run);
+    }
+    if (newRun.areGiven()) {
+      return inNewRun(run);
+    }
     if (isBest() && run == null) {
       throw new CommandException(
           ExitCode.USAGE,
@@ -174,17 +191,20 @@ final class TrainCommand implements Callable<Integer> {
       return trainSupernet(
           run, run == null ? StartFolder.record(sources).resolve() : wanted, given);
     }
+    if (isBest() && run != null) {
+      TrainingRun.protectSearch(run, err::println);
+    }
     Assignment assignment;
     if (isBest()
         && run != null
         && config.namesText()
         && !hasSameText
-        && FineTuning.isWanted(run, wanted.settings())) {
+        && (namesOtherFolder(run, wanted) || FineTuning.isWanted(run, wanted.settings()))) {
       assignment = fineTuning(run, here(wanted, false));
     } else if (isBest() && run != null && showsEarlierResult(run, wanted)) {
       return ExitCode.OK.code();
     } else {
-      assignment = assignment(run, here(wanted, run == null));
+      assignment = assignment(run, here(isBest() ? wanted : BaseKeys.without(wanted), run == null));
     }
     return inFolder(
         assignment.directory(),
@@ -193,6 +213,41 @@ final class TrainCommand implements Callable<Integer> {
           ConfiguredCorpus.log(assignment.corpus());
           train(assignment, () -> interruption.cause().isPresent());
         });
+  }
+
+  /** Whether --run-id asks for a new folder in which a trained model goes on. */
+  private static boolean namesOtherFolder(Path run, ResolvedConfig wanted) {
+    return wanted.source("nas.run.id").startsWith("--")
+        && !run.toAbsolutePath().normalize().endsWith(wanted.settings().run().id())
+        && Files.exists(RunFile.TRAINING_RESULT.in(run));
+  }
+
+  /** Trains the model of a run on as the winner of a search is trained. */
+  private int inNewRun(@Nullable Path run) throws Exception {
+    if (run == null || !isBest()) {
+      throw new CommandException(
+          ExitCode.USAGE,
+          "--new-run and --submit go on from a trained model, so name its run, and give no --architecture");
+    }
+    ConfigSources sources = config.sourcesOver(RunDirectory.config(run));
+    SourceOptions.set(sources, "--workers", "workers.count", workers);
+    ResolvedConfig wanted =
+        SentText.orOfRun((newRun.submits() ? sources.forCluster() : sources).resolve(), run);
+    TrainingRun.requireModel(run, wanted.settings());
+    config.requireUnit(false);
+    wanted.notes().forEach(err::println);
+    CorpusChecks.requireFiles(wanted);
+    FineTuning next = nextOf(run, wanted.absolute());
+    TrainingChecks.require(
+        next.config().settings().training(), cellsOf(next.cell()), next.corpus());
+    if (next.repeatsFiles()) {
+      err.println("warning: " + TrainingSummary.REPEATS_FILES);
+    }
+    ResolvedConfig further = BaseKeys.with(next.config(), RunFile.BEST.in(run), next.cell());
+    return newRun.submits()
+        ? newRun.submit(further, out, err)
+        : new RunCommand(runner, out, err)
+            .runCreated(NewRunOptions.create(further, next), json, quiet);
   }
 
   private int trainSupernet(@Nullable Path run, ResolvedConfig wanted, String given)
@@ -327,7 +382,7 @@ final class TrainCommand implements Callable<Integer> {
     }
     if (resolved.source("nas.run.id").startsWith("--")) {
       err.printf(
-          "note: --run-id has no effect without another text, so the training continues in %s%n",
+          "note: --run-id has no effect without another text, so the training continues in %s. --new-run makes a new run%n",
           run);
     }
     Optional<BaseModel> base = FineTuning.baseOf(run, settings);
@@ -339,6 +394,12 @@ final class TrainCommand implements Callable<Integer> {
 
   private Assignment fineTuning(Path run, ResolvedConfig resolved)
       throws CommandException, SearchFailedException {
+    FineTuning next = nextOf(run, resolved);
+    return inOwnFolder(next.config(), next.cell(), next.corpus(), Optional.of(next));
+  }
+
+  private FineTuning nextOf(Path run, ResolvedConfig resolved)
+      throws CommandException, SearchFailedException {
     ArchitectureJson cell = GivenArchitecture.best(run).or(resolved.settings().recipe().cells());
     FineTuning next = FineTuning.of(run, resolved, cell);
     log(
@@ -347,15 +408,16 @@ final class TrainCommand implements Callable<Integer> {
     if (!next.cell().architecture().equals(cell.architecture())) {
       log("the new model is %s, without the lookup".formatted(next.cell().architecture()));
     }
-    return inOwnFolder(next.config(), next.cell(), next.corpus(), Optional.of(next));
+    return next;
+  }
+
+  private static Cells cellsOf(ArchitectureJson cell) {
+    return new Cells(cell.architecture().nodes(), cell.nodeForm(), cell.architecture().output());
   }
 
   private static void requireFit(SearchConfig settings, ArchitectureJson cell, Corpus corpus)
       throws SearchFailedException {
-    TrainingChecks.require(
-        settings.training(),
-        new Cells(cell.architecture().nodes(), cell.nodeForm(), cell.architecture().output()),
-        corpus);
+    TrainingChecks.require(settings.training(), cellsOf(cell), corpus);
     FoundDevices.require(settings);
   }
 
@@ -463,6 +525,11 @@ final class TrainCommand implements Callable<Integer> {
     config.training().limits().timeBudget().ifPresent(rows::endWithin);
     try {
       Double time = time(plan);
+      Optional<Double> before =
+          assignment
+              .base()
+              .filter(any -> !json)
+              .map(base -> CellTraining.perplexity(plan, base.weights()));
       Optional<TrainedCell> trained;
       try {
         screen = rows;
@@ -485,6 +552,9 @@ final class TrainCommand implements Callable<Integer> {
                 plan.directory(),
                 TrainingRun.origin(plan.directory())),
             time);
+        before.ifPresent(
+            value ->
+                TrainingSummary.afterFineTuning(value, plan.directory()).forEach(out::println));
       } else if (!json) {
         out.println(
             "stopped; %s continues, with the same options"

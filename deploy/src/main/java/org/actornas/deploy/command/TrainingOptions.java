@@ -28,7 +28,7 @@ final class TrainingOptions extends SourceOptions {
   @Option(
       names = "--run-id",
       paramLabel = "NAME",
-      description = "Name of the new folder with --architecture, another text or a supernet.")
+      description = "Name of the new folder with --architecture, --new-run, a text or a supernet.")
   private @Nullable String id;
 
   @Option(

@@ -7,7 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.SuggestedCommand;
@@ -15,6 +17,7 @@ import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TextTable;
 import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.deploy.terminal.TrainingSummary.Origin;
+import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.TrainedResult;
 import org.actornas.recurrent.export.BaseModel;
 import org.actornas.recurrent.export.TrainingResult;
@@ -25,11 +28,13 @@ import org.actornas.recurrent.training.TrainingCheckpoints;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.runs.KeptModel;
 import org.actornas.runs.LockFile;
+import org.actornas.runs.Run;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.LifeCycle;
+import org.actornas.search.lifecycle.RunDirectory;
 import org.actornas.search.text.FailureText;
 
 /** Reads what {@code nas train} has written to a folder. */
@@ -56,6 +61,65 @@ final class TrainingRun {
             Optional.empty(),
             run,
             origin(run)));
+  }
+
+  /** Rejects the folder of a model that was fetched without its run. */
+  static void requireSettings(Path run) throws CommandException {
+    if (!GivenRun.isRun(run)
+        && Stream.of(run, RunFile.BEST.in(run)).anyMatch(one -> !BaseModel.files(one).isEmpty())) {
+      throw new CommandException(
+          ExitCode.UNREADABLE_RUN,
+          "%s has a model, but no config.conf with the settings of its training. Name the folder of its run. From a cluster, nas fetch NAME --as-run gets that folder"
+              .formatted(run));
+    }
+  }
+
+  /** Checks that a run has a trained language model. */
+  static void requireModel(Path run, SearchConfig settings)
+      throws CommandException, SearchFailedException {
+    if (settings.text().isEmpty()) {
+      throw new CommandException(
+          ExitCode.USAGE,
+          "--new-run and --submit need a run of a language model, and %s is none".formatted(run));
+    }
+    if (Files.notExists(RunFile.TRAINING_RESULT.in(run))) {
+      throw new CommandException(
+          ExitCode.UNREADABLE_RUN,
+          "%s has no finished model yet. To get one: %s"
+              .formatted(
+                  run,
+                  SuggestedCommand.of(
+                      RunDirectory.isComplete(run) ? "train" : "resume", run.toString())));
+    }
+  }
+
+  /**
+   * Rejects a training from scratch in a search whose final stage has saved a model. Warns in any
+   * other unfinished search.
+   */
+  static void protectSearch(Path run, Consumer<String> notes)
+      throws CommandException, SearchFailedException, IOException {
+    if (!RunFile.hasCheckpoints(run)
+        || Run.isTraining(run)
+        || RunDirectory.isComplete(run)
+        || Files.exists(RunFile.TRAINING_CHECKPOINTS.in(run))
+        || Files.exists(RunFile.TRAINING_RESULT.in(run))) {
+      return;
+    }
+    String resume = SuggestedCommand.of("resume", run.toString());
+    Path states = RunFile.copies(run);
+    if (Files.isDirectory(states)
+        && Disk.list(states).stream()
+            .anyMatch(
+                file -> String.valueOf(file.getFileName()).startsWith(Work.TrainModel.PREFIX))) {
+      throw new CommandException(
+          ExitCode.CONFIGURATION,
+          "%s has not finished the training of its model, and nas train would begin at random weights. To go on from the saved weights: %s. To train from scratch in a new folder, add --architecture %s"
+              .formatted(run, resume, run));
+    }
+    notes.accept(
+        "note: the search is unfinished. This training begins at random weights, and keeps %s from continuing the search"
+            .formatted(resume));
   }
 
   /** The weights at which the model of a run has begun. */

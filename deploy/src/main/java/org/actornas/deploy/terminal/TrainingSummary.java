@@ -48,6 +48,21 @@ public record TrainingSummary(
   public static final String CONTAINS_TEXT =
       "The model contains its training text, so share it only with those who may read the text.";
 
+  public static final String REPEATS_FILES =
+      "The first model has trained on a part of this text, which may now be in the validation and test splits. So the scores are too good.";
+
+  /**
+   * Returns the lines that follow the result of a model which began with this validation
+   * perplexity.
+   */
+  public static List<String> afterFineTuning(double before, Path run) {
+    return List.of(
+        "",
+        "Before this training, the validation perplexity was %s."
+            .formatted(PERPLEXITY.text(before)),
+        "To let the model write: " + SuggestedCommand.of("generate", run.toString()));
+  }
+
   public List<String> lines(TerminalProbe probe) {
     String heading = "%-23s".formatted(origin.heading());
     List<String> lines = new ArrayList<>(probe.wrapped(List.of(heading + cell)));
@@ -118,9 +133,7 @@ public record TrainingSummary(
     return Stream.of(
             Optional.of(CONTAINS_TEXT).filter(any -> cell.parts().size(PartKind.LOOKUP) > 0),
             quality().or(this::shortness),
-            Optional.of(
-                    "The first model has trained on a part of this text, which may now be in the validation and test splits. So the scores are too good.")
-                .filter(any -> origin.repeatsFiles()),
+            Optional.of(REPEATS_FILES).filter(any -> origin.repeatsFiles()),
             result.repetition().flatMap(Repetition::warning),
             Optional.ofNullable(result.unknownWords()).flatMap(UnknownWords::warning))
         .flatMap(Optional::stream)

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -23,12 +25,23 @@ public final class CodeArchive {
 
   private CodeArchive() {}
 
+  /** Names each file by its path within a project. */
+  public static Map<String, Path> entries(Path project, List<Path> files) {
+    Map<String, Path> entries = new LinkedHashMap<>();
+    files.forEach(file -> entries.put(project.relativize(file).toString(), file));
+    return entries;
+  }
+
   public static byte[] of(Path project, List<Path> files) throws IOException {
+    return of(entries(project, files));
+  }
+
+  public static byte[] of(Map<String, Path> entries) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-      for (Path file : files) {
-        ZipEntry entry =
-            new ZipEntry(project.relativize(file) + (Files.isDirectory(file) ? "/" : ""));
+      for (Map.Entry<String, Path> named : entries.entrySet()) {
+        Path file = named.getValue();
+        ZipEntry entry = new ZipEntry(named.getKey() + (Files.isDirectory(file) ? "/" : ""));
         entry.setTimeLocal(TIME);
         entry.setComment(Files.isExecutable(file) ? EXECUTABLE : "");
         zip.putNextEntry(entry);

@@ -77,7 +77,7 @@ public final class WorkerEngine implements Engine {
     this.hidden = settings.model().shape().sharedState();
     this.training = corpus.streams(Split.TRAIN, settings.model().batch());
     this.validation = corpus.streams(Split.VALID, settings.evaluationStreams());
-    this.scoring = corpus.streams(Split.VALID, settings.scoring().streams());
+    this.scoring = model.scoring(corpus, settings.scoring().streams());
     this.progress = progress;
     this.model = model;
   }

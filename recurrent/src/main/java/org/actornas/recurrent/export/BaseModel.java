@@ -3,13 +3,23 @@ package org.actornas.recurrent.export;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.random.CounterRandom;
+import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.CellModel;
+import org.actornas.recurrent.training.model.CellShape;
 import org.actornas.recurrent.training.model.WeightSet;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.tensorflow.SessionSettings;
 import org.actornas.text.corpus.Lexicon;
 import org.actornas.text.corpus.Reading;
+import org.actornas.text.subword.TokenizerFile;
 
 /** A trained model from which a training on another text begins. */
 public record BaseModel(Lexicon lexicon, WeightSet weights) {
@@ -26,6 +36,56 @@ public record BaseModel(Lexicon lexicon, WeightSet weights) {
   /** Reads the model from which a run began; empty if it began from scratch. */
   public static Optional<BaseModel> of(Path run, Reading fallback) throws IOException {
     return isIn(run) ? Optional.of(read(RunFile.BASE.in(run), fallback)) : Optional.empty();
+  }
+
+  /** Lists those files of an exported model that {@link #read} needs. */
+  public static List<Path> files(Path folder) {
+    return Stream.of(
+            BestCellFolder.WEIGHTS,
+            Lexicon.VOCABULARY_FILE,
+            Lexicon.READING_FILE,
+            TokenizerFile.NAME)
+        .map(folder::resolve)
+        .filter(Files::exists)
+        .toList();
+  }
+
+  /** Reads the weights that a model takes from a folder, which may also have those of a lookup. */
+  public static WeightSet weights(Path folder, CellShape shape) throws IOException {
+    WeightSet all = Npz.read(folder.resolve(BestCellFolder.WEIGHTS));
+    try {
+      return shape.collect(one -> all.get(one.name()).values());
+    } catch (IllegalArgumentException e) {
+      throw new IOException("it has other sizes than the settings give: " + e.getMessage(), e);
+    }
+  }
+
+  public static SearchFailedException unreadable(Path folder, IOException e) {
+    return new SearchFailedException(
+        SearchFailedException.Reason.CORPUS,
+        "the model in %s (nas.run.base) can't be read: %s%s"
+            .formatted(
+                folder, e.getMessage(), e instanceof NoSuchFileException ? " is missing" : ""),
+        e);
+  }
+
+  /** Builds a model with these weights, which the caller closes. */
+  public static CellModel open(
+      WeightSet weights, CellShape shape, TrainingSettings settings, SessionSettings session) {
+    CellModel model =
+        new CellModel(
+            shape,
+            settings.sizes().batch(),
+            settings.regularization(),
+            session,
+            new CounterRandom(settings.seed()));
+    try {
+      model.write(CellModel.Weights.CURRENT, weights);
+      return model;
+    } catch (RuntimeException | Error e) {
+      model.close();
+      throw e;
+    }
   }
 
   public static boolean isIn(Path run) {

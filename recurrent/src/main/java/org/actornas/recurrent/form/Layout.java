@@ -6,7 +6,13 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 
 /** The decisions of a search for a language model, and the model that they describe. */
-public sealed interface Layout permits PaperLayout, PartsLayout {
+public sealed interface Layout permits PaperLayout, PartsLayout, SingleLayout {
+
+  /** One decision, whose only choice is this model. */
+  static Layout of(RecurrentCell model) {
+    return new SingleLayout(model);
+  }
+
   /** The decisions of the paper, which wire one cell. */
   static Layout ofCell() {
     return new PaperLayout();

@@ -10,7 +10,10 @@ import org.actornas.recurrent.cell.ChoiceGraph;
 import org.actornas.recurrent.cell.MinibatchScore;
 import org.actornas.recurrent.cell.TrainingStep;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.actornas.text.corpus.Corpus;
 import org.actornas.text.corpus.Minibatch;
+import org.actornas.text.corpus.Split;
+import org.actornas.text.corpus.Streams;
 
 /**
  * A worker's copy of the shared weights, with graphs that train and score any architecture of the
@@ -51,6 +54,11 @@ public interface SharedNetwork extends AutoCloseable {
       RecurrentCell cell, Minibatch minibatch, float[] carry, float learningRate, long counter);
 
   MinibatchScore evaluate(RecurrentCell cell, Minibatch minibatch, float[] carry);
+
+  /** Returns the text on which the final candidates are scored. */
+  default Streams scoring(Corpus text, int streams) {
+    return text.streams(Split.VALID, streams);
+  }
 
   default ChoiceGraph.Scored evaluateChoices(RecurrentCell cell, Minibatch minibatch) {
     throw new UnsupportedOperationException("the choices of this model have no gradient");

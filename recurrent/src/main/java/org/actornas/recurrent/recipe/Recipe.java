@@ -32,6 +32,11 @@ public interface Recipe {
 
   Cells cells();
 
+  /** Whether the run chooses its model. Otherwise it trains a given one further. */
+  default boolean searches() {
+    return true;
+  }
+
   /** The settings for each training of one model. */
   TrainingSettings training();
 

@@ -29,7 +29,7 @@ public record SplitScore(double totalLoss, long tokensScored, int tokensLeftOut)
    *
    * @param progress called after each minibatch
    */
-  static SplitScore of(
+  public static SplitScore of(
       CellModel model, CellModel.Weights weights, Streams streams, Runnable progress) {
     float[] carry = new float[streams.batch() * model.shape().sizes().state()];
     double totalLoss = 0;

@@ -145,6 +145,18 @@ public record SearchSettings(
         budget);
   }
 
+  /** Returns the settings for a run whose only candidate is a trained model. One step scores it. */
+  public SearchSettings ofOneModel() {
+    return new SearchSettings(
+        1,
+        new SharedPhase(0, 1, shared.learningRate(), true),
+        new ControllerPhase(1, 1, controller.rewardScale(), 0, OptionalInt.of(1), 1),
+        new Asynchrony(Schedule.ALTERNATING, 0, 0, asynchrony.maxImportanceWeight()),
+        memory,
+        new Candidates(1, 1, 0),
+        budget);
+  }
+
   /** Returns the settings for an engine that scores each candidate on all validation data. */
   public SearchSettings withoutRaces() {
     Candidates single = new Candidates(candidates.count(), 1, candidates.retrained());

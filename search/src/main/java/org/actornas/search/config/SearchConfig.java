@@ -21,6 +21,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.recipe.onestage.FurtherRecipe;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.Plan;
@@ -130,6 +131,10 @@ public record SearchConfig(
           "nas.from-scratch.patience",
           "nas.from-scratch.time-budget",
           "nas.from-scratch.decay-with-time");
+
+  public SearchConfig {
+    search = recipe.searches() ? search : search.ofOneModel();
+  }
 
   /** Whether no resumed search may change a key. */
   static boolean isFixed(String key) {
@@ -471,7 +476,10 @@ public record SearchConfig(
             run.warmStart(),
             run.strategyClass()),
         new ConfiguredCorpus(
-            text.isEmpty() ? textOnNode() : text, corpus.reading(), corpus.maxScored()),
+            text.isEmpty() ? textOnNode() : text,
+            corpus.reading(),
+            corpus.maxScored(),
+            corpus.base()),
         new Workers(
             node.workers().givenCount(),
             node.workers().devices(),
@@ -495,7 +503,18 @@ public record SearchConfig(
   /** Returns a copy that reads the files of the text that were sent to another place. */
   public SearchConfig withText(Path path) {
     return with(
-        new ConfiguredCorpus(path.toString(), corpus.reading().ofCopy(), corpus.maxScored()));
+        new ConfiguredCorpus(
+            path.toString(), corpus.reading().ofCopy(), corpus.maxScored(), corpus.base()));
+  }
+
+  /** Returns a copy that reads the base model, if it has one, from another folder. */
+  public SearchConfig withBase(Path folder) {
+    return recipe instanceof FurtherRecipe further
+        ? with(
+            new ConfiguredCorpus(
+                corpus.path(), corpus.reading(), corpus.maxScored(), Optional.of(folder)),
+            new FurtherRecipe(further.first(), further.model(), folder))
+        : this;
   }
 
   private SearchConfig with(Object... components) {

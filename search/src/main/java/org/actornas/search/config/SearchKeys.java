@@ -114,7 +114,8 @@ final class SearchKeys {
           whole(
               "corpus.max-scored-tokens",
               "0 for no limit, or at least 1000",
-              tokens -> tokens == 0 || tokens >= 1000));
+              tokens -> tokens == 0 || tokens >= 1000),
+          BaseKeys.FOLDER);
 
   private static final Key<Integer> NODES = whole("search-space.nodes", 1, RecurrentCell.MAX_NODES);
   static final Key<Boolean> PARTS = flag("search-space.parts");
@@ -327,7 +328,7 @@ final class SearchKeys {
                   whole("evaluation.cores", 0, 4096),
                   choice("evaluation.timeout-counts", TrialSettings.TimeoutCounts.class)),
               flag("evaluation.keep-alive")),
-          RECIPE,
+          BaseKeys.around(RECIPE),
           record(
               SearchConfig.RecipeChoice.class,
               NamedRecipe.KEY.as(Optional::isPresent),
@@ -430,6 +431,7 @@ final class SearchKeys {
     Optional<SearchConfig> settings = ALL.read(reader);
     NamedRecipe.check(reader);
     OneStageKeys.check(reader);
+    BaseKeys.check(reader);
     SearchRules.check(reader);
     TrainingKeys.check(reader);
     ClusterKeys.compare(reader);

@@ -3,7 +3,6 @@ package org.actornas.search.config;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.actornas.recurrent.form.PartsLayout;
 import org.actornas.recurrent.training.model.SgdMethod;
 
 /**
@@ -49,7 +48,7 @@ public record UnusedKeys(List<String> groups, String cause, String value, String
             OPTIMIZER,
             config.training().method() instanceof SgdMethod ? "sgd" : "adamw",
             SearchKeys.PARTS.path(),
-            String.valueOf(config.recipe().cells().layout() instanceof PartsLayout));
+            String.valueOf(config.values().get("nas." + SearchKeys.PARTS.path())));
     return Stream.concat(ALL.stream(), OneStageKeys.UNUSED.stream())
         .filter(unused -> unused.value.equals(causes.get(unused.cause)))
         .toList();

@@ -37,7 +37,7 @@ final class ComparedRuns {
       throws UnreadableRunException, IncomparableRunsException {
     List<Path> runs = new ArrayList<>();
     for (Path folder : given) {
-      runs.addAll(runsIn(folder));
+      runs.addAll(Run.isTraining(folder) ? List.of(folder) : runsIn(folder));
     }
     Set<Path> folders = new HashSet<>();
     for (Path run : runs) {

@@ -10,6 +10,7 @@ import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.analysis.measure.StudyFindings;
 import org.actornas.analysis.report.ReportFiles;
 import org.actornas.runs.Plan;
+import org.actornas.runs.Run;
 import org.actornas.runs.UnreadableRunException;
 
 /**
@@ -36,7 +37,14 @@ public record RunReport(Path page, String summary, List<String> verdict) {
       MeasureSettings settings,
       Consumer<String> warnings)
       throws IOException, UnreadableRunException, IncomparableRunsException {
-    List<Path> runs = ComparedRuns.folders(given);
+    List<Path> all = ComparedRuns.folders(given);
+    List<Path> runs =
+        all.stream().filter(run -> !Run.isTraining(run) && !RunModel.hasBase(run)).toList();
+    // a training that only lies in a given folder does not displace the searches beside it
+    if (runs.isEmpty()
+        || given.stream().anyMatch(one -> all.contains(one) && !runs.contains(one))) {
+      return ModelsReport.write(directory, all, plans);
+    }
     StudyFindings findings =
         StudyFindings.of(ComparedRuns.read(runs, plans, new EvidenceReader(warnings)), settings);
     List<String> sentences = new ArrayList<>();

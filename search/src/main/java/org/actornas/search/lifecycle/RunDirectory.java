@@ -248,6 +248,12 @@ public record RunDirectory(String id, Path path) {
    * "the run in ... is complete", so these words must stay.
    */
   void requireResumable(SearchConfig stored, SearchConfig config) throws SearchFailedException {
+    if (!config.recipe().searches() && isComplete(path)) {
+      throw new SearchFailedException(
+          Reason.COMPLETE,
+          "the run in %s is complete. To train its model further, use nas train with --new-run."
+              .formatted(path));
+    }
     SearchSettings schedule = config.problem().schedule();
     Budget budget = schedule.budget();
     if (!budget.parts().isEmpty() && isComplete(path)) {

@@ -100,13 +100,12 @@ public final class WorkFolders {
             command.stream().map(ConfigUtil::quoteString).toList());
   }
 
-  /** Downloads a search's text if it was sent, and returns its place. */
-  public Optional<Path> text(SearchConfig search, String identity, FolderCopier leader)
+  /** Downloads a search's text and base model if they were sent, and lets it read them. */
+  public SearchConfig withText(SearchConfig search, String identity, FolderCopier leader)
       throws IOException, SearchFailedException {
     Path texts = RunFile.TEXT.in(of(identity));
     CodeVersion sent = search.shipping().sentText();
-    Optional<Path> text = SentText.in(texts, search);
-    if (text.isPresent() && Files.notExists(text.get())) {
+    if (SentText.isNeeded(texts, search) && Files.notExists(texts.resolve(sent.snapshot()))) {
       byte[] archive = leader.text();
       if (!Sha256.brief(archive).equals(sent.snapshot())) {
         throw new SearchFailedException(
@@ -117,7 +116,7 @@ public final class WorkFolders {
       FileChanges.unfenced().write(sent.in(Files.createDirectories(texts)), archive);
       SentText.unpack(texts, sent);
     }
-    return text;
+    return SentText.readFrom(texts, search);
   }
 
   /** The download holds no lock, because a leader that has vanished may never answer. */

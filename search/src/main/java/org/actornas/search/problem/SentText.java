@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.actornas.checkpoint.Disk;
@@ -18,6 +20,7 @@ import org.actornas.programs.files.CodeArchive;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.SearchFailedException;
+import org.actornas.search.config.BaseKeys;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.FailureText;
@@ -28,6 +31,9 @@ import org.actornas.search.text.FailureText;
  */
 public final class SentText {
   public static final String KEY = "nas.run.text";
+
+  /** The folder of the base model within a snapshot. */
+  private static final String BASE = ".base-model";
 
   private final Path path;
   private final List<Path> files;
@@ -61,9 +67,13 @@ public final class SentText {
     return String.valueOf(text.toAbsolutePath().normalize().getFileName());
   }
 
-  /** Returns a ZIP file with the text's file or folder at its top. */
-  public byte[] archive() throws IOException {
-    return CodeArchive.of(path.resolveSibling(""), files);
+  /** Returns a ZIP file with the files of a base model, and those of a text if one is given. */
+  public static byte[] archive(List<Path> model, Optional<SentText> text) throws IOException {
+    Map<String, Path> entries = new LinkedHashMap<>();
+    text.ifPresent(
+        one -> entries.putAll(CodeArchive.entries(one.path.resolveSibling(""), one.files)));
+    model.forEach(file -> entries.put(BASE + "/" + file.getFileName(), file));
+    return CodeArchive.of(entries);
   }
 
   /**
@@ -73,6 +83,14 @@ public final class SentText {
    */
   public CodeVersion version(String snapshot) throws IOException {
     return new CodeVersion(snapshot, name() + "@" + hash());
+  }
+
+  /**
+   * Returns the value of {@link #KEY} for a snapshot that has only the base model. It omits the
+   * text's name.
+   */
+  public CodeVersion versionBeside(String snapshot) throws IOException {
+    return new CodeVersion(snapshot, "@" + hash());
   }
 
   private String hash() throws IOException {
@@ -118,11 +136,48 @@ public final class SentText {
     return Optional.of(folder.resolve(sent.snapshot()).resolve(name)).filter(any -> applies);
   }
 
+  /** Whether a node needs a search's snapshot, for its text or for its base model. */
+  public static boolean isNeeded(Path folder, SearchConfig search) {
+    return in(folder, search).isPresent() || baseIn(folder, search).isPresent();
+  }
+
+  private static Optional<Path> baseIn(Path folder, SearchConfig search) {
+    String snapshot = search.shipping().sentText().snapshot();
+    return search
+        .corpus()
+        .base()
+        .filter(any -> !snapshot.isEmpty())
+        .map(any -> folder.resolve(snapshot).resolve(BASE));
+  }
+
+  /** Lets a search read what was sent with it from a folder of unpacked snapshots. */
+  public static SearchConfig readFrom(Path folder, SearchConfig search) {
+    SearchConfig next = in(folder, search).map(search::withText).orElse(search);
+    return baseIn(folder, search).filter(Files::exists).map(next::withBase).orElse(next);
+  }
+
   /**
-   * Lets a local command read the text that a cluster has put into a run, if the submitted path is
-   * missing.
+   * Lets a local command read a run's own copy of its base model, and of its text if the submitted
+   * path is missing.
    */
-  public static ResolvedConfig orOfRun(ResolvedConfig config, Path run) {
+  public static ResolvedConfig orOfRun(ResolvedConfig stored, Path run) {
+    ResolvedConfig config =
+        baseIn(RunFile.TEXT.in(run), stored.settings())
+            .or(() -> stored.settings().corpus().base().map(any -> RunFile.BASE.in(run)))
+            .filter(Files::exists)
+            // a fetched run has no copy, but once it has finished it needs only the tokens
+            .or(
+                () ->
+                    stored
+                        .settings()
+                        .corpus()
+                        .base()
+                        .filter(any -> Files.exists(RunFile.TRAINING_RESULT.in(run)))
+                        .map(any -> RunFile.BEST.in(run)))
+            .map(
+                copy ->
+                    stored.with(BaseKeys.FOLDER_KEY, copy.toAbsolutePath().normalize().toString()))
+            .orElse(stored);
     return in(RunFile.TEXT.in(run), config.settings())
         .filter(
             copy -> Files.exists(copy) && !Files.exists(Path.of(config.settings().corpus().path())))

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Sha256;
 import org.actornas.runs.CodeVersion;
@@ -44,7 +46,7 @@ class SentTextTest {
       throws Exception {
     Path notes = notes();
     SentText text = SentText.of(search(notes, "")).orElseThrow();
-    CodeVersion sent = text.version(Sha256.brief(text.archive()));
+    CodeVersion sent = text.version(Sha256.brief(SentText.archive(List.of(), Optional.of(text))));
     Files.createDirectories(dir.resolve("node/.git"));
     Files.writeString(dir.resolve("node/.gitignore"), "*.log\n");
     Path texts = Files.createDirectories(dir.resolve("node/text"));

@@ -22,17 +22,23 @@ import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.recurrent.drawing.CellDot;
 import org.actornas.recurrent.drawing.CellSvg;
+import org.actornas.recurrent.export.BaseModel;
 import org.actornas.recurrent.export.BestCellFolder;
 import org.actornas.recurrent.training.Checkpoint;
 import org.actornas.recurrent.training.EndReason;
+import org.actornas.recurrent.training.SplitScore;
 import org.actornas.recurrent.training.TrainedCell;
 import org.actornas.recurrent.training.Trainer;
 import org.actornas.recurrent.training.TrainingCheckpoints;
 import org.actornas.recurrent.training.TrainingListener;
 import org.actornas.recurrent.training.TrainingSettings;
+import org.actornas.recurrent.training.model.CellModel;
+import org.actornas.recurrent.training.model.CellShape;
 import org.actornas.recurrent.training.model.WeightSet;
 import org.actornas.runs.KeptModel;
 import org.actornas.text.corpus.Quality;
+import org.actornas.text.corpus.Split;
+import org.actornas.text.corpus.Streams;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -124,6 +130,18 @@ public final class CellTraining {
           reason.label(),
           trainer.progress().secondsSpent());
       return Optional.of(trained);
+    }
+  }
+
+  /**
+   * Returns the validation perplexity of trained weights, measured as after each epoch of a plan.
+   */
+  public static double perplexity(TrainingPlan plan, WeightSet weights) {
+    TrainingSettings settings = plan.settings();
+    CellShape shape = settings.shape(plan.cell(), plan.nodeForm(), plan.corpus());
+    Streams split = plan.corpus().streams(Split.VALID, settings.testStreams());
+    try (CellModel model = BaseModel.open(weights, shape, settings, plan.session())) {
+      return SplitScore.of(model, CellModel.Weights.CURRENT, split, () -> {}).perplexity();
     }
   }
 
