@@ -874,7 +874,7 @@ components:
           enum: [queued, running, paused, finished, unfinished, stopped, failed, unreadable]
           description: nas resume continues an unfinished run
         problem: {type: string, description: why the run can't be read; empty if it can}
-        strategy: {type: string}
+        strategy: {type: string, description: training or further-training for a run of nas train}
         seed: {type: integer}
         corpus: {type: string, description: the text; empty if there is none or a program evaluates the architectures}
         epochs: {type: integer, description: number of finished epochs}

@@ -3,6 +3,7 @@ package org.actornas.recurrent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -10,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.actornas.checkpoint.Disk;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.Supernet;
@@ -24,6 +28,7 @@ import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.recipe.Recipe;
+import org.actornas.recurrent.recipe.onestage.FurtherRecipe;
 import org.actornas.recurrent.speed.CostModel;
 import org.actornas.recurrent.training.Choice;
 import org.actornas.recurrent.training.SmallTraining;
@@ -179,6 +184,45 @@ class RecurrentProblemTest {
     assertThat(problem.sizes(text).pass() < text.validTokens())
         .as("scores a part")
         .isEqualTo(isOneStage);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void further_training_begins_at_the_score_and_the_weights_of_an_exported_model(boolean isOneStage)
+      throws Exception {
+    RecurrentProblem first = problem(isOneStage);
+    double exported;
+    try (Engine engine = engine(first, 1)) {
+      exported = train(engine, model(first), false, TOTAL).number("perplexity");
+    }
+    Path state = Files.createDirectory(run.resolve("state"));
+    String saved =
+        Disk.list(RunFile.copies(run)).get(0).getFileName().toString().replace(".zip", "");
+    FolderShelf.in(RunFile.copies(run)).load(saved, state, () -> {});
+    Path base = RunFile.BEST.in(state);
+    RecurrentProblem further =
+        new RecurrentProblem(
+            new ConfiguredCorpus(
+                first.corpus().path(), first.corpus().reading(), 0, Optional.of(base)),
+            first.schedule().ofOneModel(),
+            first.validation(),
+            new FurtherRecipe(first.recipe(), first.recipe().cells().cell(model(first)), base),
+            first.trainings());
+    Workload work = further.load();
+    Architecture only = model(further);
+
+    try (Engine engine =
+        work.engine(
+            new Workload.Seat(
+                SessionSettings.singleThreaded(), new AtomicLong(), state, Optional.empty()))) {
+      Report before = engine.score(new Work.Score(List.of(only)), 0, () -> {}).reports().get(0);
+
+      assertThat(before.number("perplexity") / exported).isBetween(0.9999, 1.0001);
+      assertThat(train(engine, only, false, 4).number("perplexity")).isLessThan(1.5 * exported);
+    }
+    assertThat(further.space().size()).isOne();
+    assertThat(further.finalStage(work.corpus().orElseThrow())).isInstanceOf(WinnerRules.class);
+    assertThat(further.finals(work.corpus().orElseThrow()).orElseThrow().yardsticks()).isZero();
   }
 
   /** Scores one candidate, and trains it and the yardstick to the end. */

@@ -12,6 +12,21 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RunsFolderTest {
   @Test
+  void a_training_is_listed_unless_it_is_a_trial(@TempDir Path root) throws IOException {
+    for (String run : List.of("two", "evaluations/3")) {
+      Files.createFile(
+          Files.createDirectories(root.resolve(run + "/best")).resolve("architecture.json"));
+      Files.createFile(root.resolve(run + "/config.conf"));
+    }
+    List<Run> runs = new RunsFolder(root, config -> fail("a list needs no configuration")).runs();
+
+    assertThat(runs).extracting(Run::name).containsExactly("two");
+    assertThat(runs.get(0).state()).isEqualTo(RunState.UNFINISHED);
+    Files.createFile(root.resolve("two/best/result.json"));
+    assertThat(runs.get(0).state()).isEqualTo(RunState.FINISHED);
+  }
+
+  @Test
   void a_name_finds_exactly_the_runs_that_are_listed(@TempDir Path root) throws IOException {
     for (String run : List.of("", "runs", "runs/a", "runs/study/b", "runs/x/y/deep", "other/c")) {
       Files.createFile(Files.createDirectories(root.resolve(run)).resolve("history.jsonl"));

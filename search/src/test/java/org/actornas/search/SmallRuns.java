@@ -155,15 +155,23 @@ public final class SmallRuns {
             "finals.minibatches-per-lease=60",
             "from-scratch.epochs=100000")
         .forEach(sources::assignment);
-    return assertDoesNotThrow(() -> search(sources, true));
+    return assertDoesNotThrow(() -> search(resolved(sources), true));
   }
 
   private static Path search(ConfigSources sources) throws Exception {
-    return search(sources, false);
+    return search(resolved(sources));
   }
 
-  private static Path search(ConfigSources sources, boolean stopsInFinals) throws Exception {
-    ResolvedConfig config = StartFolder.record(sources).resolve().on(2);
+  private static ResolvedConfig resolved(ConfigSources sources) throws Exception {
+    return StartFolder.record(sources).resolve().on(2);
+  }
+
+  /** Runs a search whose configuration is complete, and returns the folder of the run. */
+  public static Path search(ResolvedConfig config) throws Exception {
+    return search(config, false);
+  }
+
+  private static Path search(ResolvedConfig config, boolean stopsInFinals) throws Exception {
     SearchConfig settings = config.settings();
     RunDirectory run = RunDirectory.create(config, settings.run().strategy().label());
     LogOrigin origin = new LogOrigin("local", "local", run.id());

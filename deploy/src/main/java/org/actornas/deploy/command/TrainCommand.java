@@ -240,6 +240,7 @@ final class TrainCommand implements Callable<Integer> {
     FineTuning next = nextOf(run, wanted.absolute());
     TrainingChecks.require(
         next.config().settings().training(), cellsOf(next.cell()), next.corpus());
+    noteLookup(next.cell());
     if (next.repeatsFiles()) {
       err.println("warning: " + TrainingSummary.REPEATS_FILES);
     }
@@ -441,11 +442,15 @@ final class TrainCommand implements Callable<Integer> {
     Assignment assignment = new Assignment(created.path(), cell, settings, corpus, base);
     write(assignment, origin);
     log("run " + created.id() + " in " + created.path());
+    noteLookup(cell);
+    return assignment;
+  }
+
+  private void noteLookup(ArchitectureJson cell) {
     if (!json && LookupSetting.hasLookup(cell.architecture())) {
       log(
           "with its lookup, the new model will contain this text. See docs/parts.md on search-space.lookup=false");
     }
-    return assignment;
   }
 
   /**

@@ -58,7 +58,7 @@ public record TrainingSummary(
   public static List<String> afterFineTuning(double before, Path run) {
     return List.of(
         "",
-        "Before this training, the validation perplexity was %s."
+        "On this text, the first model's validation perplexity was %s."
             .formatted(PERPLEXITY.text(before)),
         "To let the model write: " + SuggestedCommand.of("generate", run.toString()));
   }

@@ -6,10 +6,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.actornas.checkpoint.Disk;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.command.SmallSearch.Ended;
+import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.work.Work;
+import org.actornas.runs.RunFacts;
+import org.actornas.runs.UnreadableRunException;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
+import org.actornas.search.evidence.RunModel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +47,56 @@ class TrainCommandTest {
     assertThat(trained.err())
         .contains("model.hidden-size = 8, but the training uses from-scratch.hidden-size = 6");
     assertThat(SmallSearch.plain("show", run).out()).contains("best cell", "trained from scratch");
+  }
+
+  private String succeeds(String... words) {
+    Ended ended = SmallSearch.plain(words);
+    assertThat(ended.code()).as(ended.err()).isZero();
+    return ended.out();
+  }
+
+  private String value(String run) throws UnreadableRunException {
+    return Objective.PERPLEXITY.text(RunModel.read(folder.resolve(run)).value());
+  }
+
+  @Test
+  void each_kind_of_training_is_listed_and_reported_with_its_latest_value() throws Exception {
+    String search = SmallSearch.run(folder, "random").toString();
+    String team = folder.resolve("team").toString();
+    assertThat(SmallSearch.plain("train", search, "--new-run").err()).contains("no finished model");
+    succeeds("train", search);
+    String before = value("run-random");
+
+    assertThat(succeeds("train", search, "--new-run", "--workers=2", "--run-id=team"))
+        .contains("perplexity was " + before);
+    assertThat(succeeds("train", team, "--data=" + folder.resolve("text"), "--run-id=alone"))
+        .contains("perplexity was " + value("team"), "nas generate")
+        .doesNotContain("The first model has trained on");
+
+    assertThat(RunFacts.read(Path.of(team)).machine().workers()).isEqualTo(2);
+    assertThat(succeeds("ls", folder.toString()))
+        .containsPattern("run-random .* perplexity " + before)
+        .containsPattern("team +finished +further-training .* " + value("team"))
+        .containsPattern("alone +finished +training .* " + value("alone"));
+    assertThat(succeeds("report", folder.resolve("alone").toString())).contains(value("alone"));
+    assertThat(SmallSearch.plain("resume", team, "--epochs=9").err())
+        .contains("is complete", "--new-run");
+    assertThat(SmallSearch.plain("train", team + "/best").err()).contains("--as-run");
+  }
+
+  @Test
+  void a_search_that_has_saved_weights_is_not_trained_from_scratch() throws IOException {
+    Path run = SmallSearch.run(folder, "random");
+    Files.delete(RunFile.FACTS.in(run));
+    Files.createFile(
+        Files.createDirectories(RunFile.copies(run))
+            .resolve(Work.TrainModel.PREFIX + "1-0-50.zip"));
+
+    Ended ended = SmallSearch.plain("train", run.toString());
+
+    assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());
+    assertThat(ended.err()).contains("random weights", "nas resume " + run);
+    assertThat(RunFile.TRAINING_CHECKPOINTS.in(run)).doesNotExist();
   }
 
   @Test

@@ -50,7 +50,7 @@ class SentTextTest {
     Files.createDirectories(dir.resolve("node/.git"));
     Files.writeString(dir.resolve("node/.gitignore"), "*.log\n");
     Path texts = Files.createDirectories(dir.resolve("node/text"));
-    Files.write(sent.in(texts), text.archive());
+    Files.write(sent.in(texts), SentText.archive(List.of(), Optional.of(text)));
 
     SentText.unpack(texts, sent);
 
