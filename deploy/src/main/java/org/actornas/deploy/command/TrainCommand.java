@@ -192,7 +192,7 @@ final class TrainCommand implements Callable<Integer> {
           run, run == null ? StartFolder.record(sources).resolve() : wanted, given);
     }
     if (isBest() && run != null) {
-      TrainingRun.protectSearch(run, err::println);
+      TrainingRun.warnIfUnfinished(run, err::println);
     }
     Assignment assignment;
     if (isBest()

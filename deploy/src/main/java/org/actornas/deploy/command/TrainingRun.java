@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.SuggestedCommand;
@@ -17,7 +16,6 @@ import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TextTable;
 import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.deploy.terminal.TrainingSummary.Origin;
-import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.TrainedResult;
 import org.actornas.recurrent.export.BaseModel;
 import org.actornas.recurrent.export.TrainingResult;
@@ -93,12 +91,8 @@ final class TrainingRun {
     }
   }
 
-  /**
-   * Rejects a training from scratch in a search whose final stage has saved a model. Warns in any
-   * other unfinished search.
-   */
-  static void protectSearch(Path run, Consumer<String> notes)
-      throws CommandException, SearchFailedException, IOException {
+  /** Warns before a training from scratch in a search that is unfinished. */
+  static void warnIfUnfinished(Path run, Consumer<String> notes) throws SearchFailedException {
     if (!RunFile.hasCheckpoints(run)
         || Run.isTraining(run)
         || RunDirectory.isComplete(run)
@@ -106,20 +100,9 @@ final class TrainingRun {
         || Files.exists(RunFile.TRAINING_RESULT.in(run))) {
       return;
     }
-    String resume = SuggestedCommand.of("resume", run.toString());
-    Path states = RunFile.copies(run);
-    if (Files.isDirectory(states)
-        && Disk.list(states).stream()
-            .anyMatch(
-                file -> String.valueOf(file.getFileName()).startsWith(Work.TrainModel.PREFIX))) {
-      throw new CommandException(
-          ExitCode.CONFIGURATION,
-          "%s has not finished the training of its model, and nas train would begin at random weights. To go on from the saved weights: %s. To train from scratch in a new folder, add --architecture %s"
-              .formatted(run, resume, run));
-    }
     notes.accept(
-        "note: the search is unfinished. This training begins at random weights, and keeps %s from continuing the search"
-            .formatted(resume));
+        "warning: the search is unfinished, and this training begins at random weights. To go on from what the search has saved, press Ctrl-C and use: "
+            + SuggestedCommand.of("resume", run.toString()));
   }
 
   /** The weights at which the model of a run has begun. */

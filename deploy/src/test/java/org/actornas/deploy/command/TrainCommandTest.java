@@ -9,7 +9,6 @@ import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.command.SmallSearch.Ended;
 import org.actornas.protocol.trial.Objective;
-import org.actornas.protocol.work.Work;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.search.config.ConfigSources;
@@ -85,18 +84,14 @@ class TrainCommandTest {
   }
 
   @Test
-  void a_search_that_has_saved_weights_is_not_trained_from_scratch() throws IOException {
+  void a_training_in_an_unfinished_search_names_the_way_to_its_saved_work() throws IOException {
     Path run = SmallSearch.run(folder, "random");
     Files.delete(RunFile.FACTS.in(run));
-    Files.createFile(
-        Files.createDirectories(RunFile.copies(run))
-            .resolve(Work.TrainModel.PREFIX + "1-0-50.zip"));
 
     Ended ended = SmallSearch.plain("train", run.toString());
 
-    assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());
+    assertThat(ended.code()).isZero();
     assertThat(ended.err()).contains("random weights", "nas resume " + run);
-    assertThat(RunFile.TRAINING_CHECKPOINTS.in(run)).doesNotExist();
   }
 
   @Test
