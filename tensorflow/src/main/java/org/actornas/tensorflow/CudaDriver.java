@@ -2,10 +2,12 @@ package org.actornas.tensorflow;
 
 import com.sun.jna.Library;
 import com.sun.jna.Native;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Asks NVIDIA's driver about the GPUs. TensorFlow cannot be asked instead: it hides an unfit GPU
@@ -32,6 +34,8 @@ public final class CudaDriver {
     int cuDeviceGetName(byte[] name, int length, int handle);
 
     int cuDeviceGetAttribute(int[] value, int attribute, int handle);
+
+    int cuDeviceTotalMem_v2(long[] bytes, int handle);
 
     int cuDevicePrimaryCtxRetain(long[] context, int handle);
 
@@ -119,6 +123,25 @@ public final class CudaDriver {
           && model(number(result -> calls.cuDeviceGet(result, gpu.index()))).major() >= 8;
     } catch (GpuException e) {
       return false; // the check of a configured GPU reports the error
+    }
+  }
+
+  /** See {@link Gpus#bytesPerWorker}. */
+  long bytesPerWorker(List<Device> workers) {
+    try {
+      LongStream.Builder shares = LongStream.builder();
+      for (Device gpu : visible()) {
+        if (workers.contains(gpu)) {
+          long[] bytes = new long[1];
+          succeed(
+              calls.cuDeviceTotalMem_v2(
+                  bytes, number(result -> calls.cuDeviceGet(result, gpu.index()))));
+          shares.add(bytes[0] / Collections.frequency(workers, gpu));
+        }
+      }
+      return shares.build().min().orElse(0);
+    } catch (GpuException e) {
+      return 0; // the check of a configured GPU reports the error
     }
   }
 

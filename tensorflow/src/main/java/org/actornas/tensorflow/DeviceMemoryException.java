@@ -4,7 +4,7 @@ package org.actornas.tensorflow;
 public final class DeviceMemoryException extends RuntimeException {
   DeviceMemoryException(Device device, Throwable cause) {
     super(
-        "%s has not enough free memory, which other workers and programs on it take as well: %s"
+        "%s has not enough free memory, which other workers and programs on it take as well: %s. A new search needs less with a lower from-scratch.batch-size or hidden-size; see docs/gpu.md#memory"
             .formatted(device, firstLine(cause)),
         cause);
   }

@@ -103,6 +103,18 @@ public final class Gpus {
     }
   }
 
+  /**
+   * Returns the least GPU memory that a worker has; 0 if none is known. Workers on one GPU divide
+   * its memory. This opens no GPU.
+   *
+   * @param workers the device of each worker
+   */
+  public static long bytesPerWorker(List<Device> workers) {
+    return workers.stream().anyMatch(Device::isGpu) && isCudaBuild()
+        ? CudaDriver.find().map(driver -> driver.bytesPerWorker(workers)).orElse(0L)
+        : 0;
+  }
+
   /** Checks and sets all that TensorFlow needs for a GPU, but leaves the GPU closed. */
   public static CudaDriver.Model prepare(Device gpu, GpuMath math) throws GpuException {
     if (!isCudaBuild()) {

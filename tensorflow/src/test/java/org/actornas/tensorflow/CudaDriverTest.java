@@ -3,8 +3,10 @@ package org.actornas.tensorflow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -49,6 +51,12 @@ class CudaDriverTest {
     @Override
     public int cuDeviceGetAttribute(int[] value, int attribute, int handle) {
       return give(value, attribute == 75 ? capability / 10 : capability % 10);
+    }
+
+    @Override
+    public int cuDeviceTotalMem_v2(long[] bytes, int handle) {
+      bytes[0] = (handle == 0 ? 24L : 16L) << 30;
+      return 0;
     }
 
     @Override
@@ -158,5 +166,19 @@ class CudaDriverTest {
     gpus.capability = 75;
     assertThat(asked.hasMatrixUnits(Device.gpu(1))).isFalse();
     assertThat(gpus.contexts).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"gpu:0, 24", "cpu gpu:0 gpu:1, 16", "gpu:0 gpu:1 gpu:0, 12", "cpu gpu:2, 0"})
+  void the_worker_with_the_least_gpu_memory_counts(String workers, long gib) {
+    assertThat(driver.bytesPerWorker(Stream.of(workers.split(" ")).map(Device::new).toList()))
+        .isEqualTo(gib << 30);
+  }
+
+  @Test
+  void a_failing_driver_knows_no_memory() {
+    calls.started = 803;
+
+    assertThat(driver.bytesPerWorker(List.of(Device.gpu(0)))).isZero();
   }
 }

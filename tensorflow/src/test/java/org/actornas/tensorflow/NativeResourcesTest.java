@@ -49,7 +49,7 @@ class NativeResourcesTest {
         .hasCauseInstanceOf(DeviceMemoryException.class)
         .cause()
         .hasMessage(
-            "gpu:1 has not enough free memory, which other workers and programs on it take as well: OOM on /device:GPU:1");
+            "gpu:1 has not enough free memory, which other workers and programs on it take as well: OOM on /device:GPU:1. A new search needs less with a lower from-scratch.batch-size or hidden-size; see docs/gpu.md#memory");
     assertThat(ends).isEmpty();
   }
 
