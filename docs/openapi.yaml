@@ -1244,6 +1244,7 @@ components:
               tokens_per_second: {type: integer, description: 0 if the node has been silent for 6 seconds}
               run: {type: string, description: the search that it works on; may be empty}
               draining: {type: boolean}
+              gpu_bytes_per_worker: {type: integer, description: the least GPU memory that a worker has; 0 if none is known}
               failure: {type: string, description: why the node cannot work on the search; may be empty}
               transfer_bytes_per_second:
                 $ref: "#/components/schemas/Number"

@@ -52,6 +52,8 @@ import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.config.ClusterConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.WorkFolders;
+import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.Gpus;
 import org.actornas.web.KnownHosts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -264,7 +266,11 @@ public final class ClusterNode {
                 WorkerHost.create(
                     new WorkerHost.Partners(
                         new NodeDescription(
-                            name, self(), devices(), settings.cluster().access().allowPrograms()),
+                            name,
+                            self(),
+                            devices(),
+                            settings.cluster().access().allowPrograms(),
+                            Gpus.bytesPerWorker(devices().stream().map(Device::new).toList())),
                         search ->
                             crews.crew(search, parts.metrics()::transferredBytes, parts.trials()),
                         host,

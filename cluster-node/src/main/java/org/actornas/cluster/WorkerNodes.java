@@ -356,7 +356,8 @@ final class WorkerNodes {
         entry.flatMap(known -> known.search).map(NodeProtocol.Assigned::run).orElse(""),
         entry.filter(known -> known.draining).isPresent(),
         entry.map(this::failure).orElse(""),
-        entry.filter(this::isAlive).flatMap(known -> known.last.load()));
+        entry.filter(this::isAlive).flatMap(known -> known.last.load()),
+        entry.map(known -> known.last.node().gpuBytesPerWorker()).orElse(0L));
   }
 
   private String failure(Entry entry) {

@@ -95,7 +95,8 @@ public final class ExampleNode {
             "cells",
             false,
             "",
-            Optional.of(new NodeLoad(List.of(0.5, 0.5), 1e6)));
+            Optional.of(new NodeLoad(List.of(0.5, 0.5), 1e6)),
+            0);
     return new Overview(List.of(search("program", true), search("cells", false)), List.of(node));
   }
 

@@ -51,7 +51,7 @@ class WorkerNodesTest {
   private void enlist(String name, TestInbox<NodeProtocol> node, String session, long tokens) {
     nodes.enlist(
         new Enlist(
-            new NodeDescription(name, name + ":1", List.of("cpu", "gpu:0"), false),
+            new NodeDescription(name, name + ":1", List.of("cpu", "gpu:0"), false, 8L << 30),
             session,
             tokens,
             "",
@@ -288,5 +288,15 @@ class WorkerNodesTest {
 
   private List<String> runs() {
     return nodes.statuses().stream().skip(1).map(NodeStatus::run).toList();
+  }
+
+  @Test
+  void the_status_has_the_gpu_memory_of_a_node() {
+    enlist("a", a, "", 0);
+
+    assertThat(nodes.statuses())
+        .filteredOn(node -> node.name().equals("a"))
+        .extracting(NodeStatus::gpuBytesPerWorker)
+        .containsExactly(8L << 30);
   }
 }

@@ -209,7 +209,8 @@ public record ClusterStatus(
       String run,
       boolean draining,
       String failure,
-      double transferBytesPerSecond) {
+      double transferBytesPerSecond,
+      long gpuBytesPerWorker) {
 
     static NodeRow of(NodeStatus node, List<WorkerStatus> aside, String run) {
       String failure =
@@ -229,7 +230,8 @@ public record ClusterStatus(
           run,
           node.draining(),
           failure,
-          node.load().map(NodeLoad::transferBytesPerSecond).orElse(Double.NaN));
+          node.load().map(NodeLoad::transferBytesPerSecond).orElse(Double.NaN),
+          node.gpuBytesPerWorker());
     }
   }
 

@@ -80,7 +80,8 @@ class ClusterStatusTest {
             "r",
             false,
             "",
-            Optional.of(new NodeLoad(List.of(0.75), 4e6)));
+            Optional.of(new NodeLoad(List.of(0.75), 4e6)),
+            0);
 
     String json =
         JsonText.write(
@@ -124,7 +125,7 @@ class ClusterStatusTest {
                     + "'submitter':'','waiting':false}],"
                     + "'nodes':[{'name':'w','address':'10.0.0.2:25520','roles':['worker'],"
                     + "'member':'up','reachable':true,'devices':['cpu','cpu'],'tokens_per_second':9000,"
-                    + "'run':'r','draining':false,'failure':'','transfer_bytes_per_second':4000000.0}],"
+                    + "'run':'r','draining':false,'failure':'','transfer_bytes_per_second':4000000.0,'gpu_bytes_per_worker':0}],"
                     + "'useful_workers':4}"));
   }
 

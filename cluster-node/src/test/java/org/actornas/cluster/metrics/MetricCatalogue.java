@@ -112,7 +112,8 @@ public final class MetricCatalogue {
             "",
             false,
             "",
-            Optional.empty());
+            Optional.empty(),
+            0);
     return new Overview(List.of(search("cells", false), search("program", true)), List.of(node));
   }
 

@@ -136,7 +136,8 @@ class NodeMetricsTest {
                 "first",
                 false,
                 "",
-                Optional.empty())));
+                Optional.empty(),
+                0)));
   }
 
   @Test

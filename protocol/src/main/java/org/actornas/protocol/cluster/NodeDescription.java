@@ -9,10 +9,21 @@ import java.util.List;
  * @param address the address of the node in the cluster, {@code host:port}
  * @param devices the device of each worker, {@code cpu} or {@code gpu:N}
  * @param allowsPrograms whether the node runs users' programs
+ * @param gpuBytesPerWorker the least GPU memory that a worker has; 0 if none is known
  */
 public record NodeDescription(
-    String name, String address, List<String> devices, boolean allowsPrograms) {
+    String name,
+    String address,
+    List<String> devices,
+    boolean allowsPrograms,
+    long gpuBytesPerWorker) {
   public NodeDescription {
     devices = List.copyOf(devices);
+  }
+
+  /** Describes a node whose GPU memory is unknown. */
+  public NodeDescription(
+      String name, String address, List<String> devices, boolean allowsPrograms) {
+    this(name, address, devices, allowsPrograms, 0);
   }
 }

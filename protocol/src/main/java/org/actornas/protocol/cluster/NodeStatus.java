@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param draining whether a user has drained the node
  * @param failure why the node can't work on its search; empty if it can
  * @param load the load of its workers; empty if no workers run or their load is not known yet
+ * @param gpuBytesPerWorker the least GPU memory that a worker has; 0 if none is known
  */
 public record NodeStatus(
     String name,
@@ -30,7 +31,8 @@ public record NodeStatus(
     String run,
     boolean draining,
     String failure,
-    Optional<NodeLoad> load) {
+    Optional<NodeLoad> load,
+    long gpuBytesPerWorker) {
   /** The tag that begins a failure if the controller has rejected the node's workers. */
   public static final String REJECTED = "refused: ";
 

@@ -259,7 +259,8 @@ final class SampleMessages {
                     "lstm",
                     true,
                     "",
-                    Optional.empty()))),
+                    Optional.empty(),
+                    0))),
         new NodeProtocol.Unassigned(),
         new NodeProtocol.Drain(),
         new NodeProtocol.Assigned(

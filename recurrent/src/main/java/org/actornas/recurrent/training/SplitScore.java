@@ -17,7 +17,7 @@ import org.actornas.text.corpus.Streams;
  */
 public record SplitScore(double totalLoss, long tokensScored, int tokensLeftOut) {
   /** The number of positions that are scored at once. It affects only the speed. */
-  private static final int STEPS = 35;
+  public static final int STEPS = 35;
 
   /** Returns exp(mean loss), or infinity if the loss is NaN. */
   public double perplexity() {

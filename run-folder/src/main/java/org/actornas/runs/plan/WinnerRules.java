@@ -22,6 +22,7 @@ public record WinnerRules(
     double closing,
     long longest)
     implements FinalStageRules {
+  public static final int MOST_WORKERS = 16;
 
   @Override
   public int variantCount() {
@@ -31,6 +32,6 @@ public record WinnerRules(
   /** The winner has all workers to itself. */
   @Override
   public int mostWorkers() {
-    return 16;
+    return MOST_WORKERS;
   }
 }
