@@ -8,8 +8,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.LongStream;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.fit.ExpectedWorkers;
+import org.actornas.recurrent.fit.ExpectedWorkers.Announced;
+import org.actornas.recurrent.fit.ExpectedWorkers.Node;
+import org.actornas.recurrent.fit.ExpectedWorkers.Teamwork;
 import org.actornas.recurrent.fit.OpenKeys;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.Cells;
@@ -22,9 +27,13 @@ import org.actornas.recurrent.training.model.LstmSize;
 import org.actornas.recurrent.training.model.Sizing;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.tensorflow.Device;
+import org.assertj.core.data.Offset;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TextFitTest {
   private static final String TRAINING = OpenKeys.TRAINING;
@@ -37,6 +46,7 @@ class TextFitTest {
           32,
           1);
   private static final OpenKeys ALL = new OpenKeys(key -> true, true);
+  private static final Teamwork USUAL_TEAM = new Teamwork(OptionalInt.empty(), true);
   private static final Device GPU = new Device("gpu:0");
 
   @TempDir private static Path folder;
@@ -65,7 +75,12 @@ class TextFitTest {
     return TextFit.of(
             problem,
             open,
-            new ExpectedWorkers(List.of(List.of(devices)), devices[0], false),
+            new ExpectedWorkers(
+                List.of(new Node(List.of(devices), 0)),
+                Announced.NOTHING,
+                USUAL_TEAM,
+                devices[0],
+                false),
             () -> 0)
         .orElseThrow();
   }
@@ -140,11 +155,109 @@ class TextFitTest {
             new Cells(2, NodeForm.HIGHWAY, CellOutput.LEAVES), USUAL, List.of());
     RecurrentProblem problem = SmallRecipes.problem(fixed, text, Duration.ofMinutes(1));
 
-    assertThat(TextFit.of(problem, ALL, new ExpectedWorkers(List.of(), Device.CPU, true), () -> 0))
+    assertThat(
+            TextFit.of(
+                problem,
+                ALL,
+                new ExpectedWorkers(List.of(), Announced.NOTHING, USUAL_TEAM, Device.CPU, true),
+                () -> 0))
         .isEmpty();
     assertThat(FitLines.whyNone(problem, ALL))
         .singleElement()
         .asString()
         .contains("do not follow from --time");
+  }
+
+  private static TextFit onCards(RecurrentProblem problem, OpenKeys open, long... mib)
+      throws SearchFailedException {
+    List<Node> nodes =
+        LongStream.of(mib).mapToObj(one -> new Node(List.of(GPU), one << 20)).toList();
+    return TextFit.of(
+            problem,
+            open,
+            new ExpectedWorkers(nodes, Announced.NOTHING, USUAL_TEAM, Device.CPU, true),
+            () -> 0)
+        .orElseThrow();
+  }
+
+  @Test
+  void the_smallest_card_shrinks_the_minibatch_and_then_the_model() throws SearchFailedException {
+    RecurrentProblem problem = oneStage(CostModel.GPU, 3600);
+
+    TextFit ample = onCards(problem, ALL, 16_000, 16_000);
+    TextFit tight = onCards(problem, ALL, 16_000, 1700);
+    TextFit tiny = onCards(problem, ALL, 16_000, 1600);
+
+    assertThat(ample.values()).containsEntry(TRAINING + "batch-size", 64);
+    assertThat(tight.values()).doesNotContainKey(TRAINING + "batch-size");
+    assertThat(value(tight, "hidden-size"))
+        .isEqualTo(value(ample, "hidden-size"))
+        .isGreaterThan(value(tiny, "hidden-size"));
+    assertThat(String.join("\n", FitLines.of(tiny, problem, problem)))
+        .contains("has 1.6 GiB per worker, which limits the model")
+        .doesNotContain("warning");
+  }
+
+  private static RecurrentProblem withBound(int parameters) {
+    return SmallRecipes.problem(
+        SmallRecipes.oneStage(
+            4, USUAL.with(new Sizing.Filling(0, parameters)), LstmSize.NONE, CostModel.GPU),
+        text,
+        Duration.ofHours(24));
+  }
+
+  @Test
+  void a_given_size_that_exceeds_a_card_gets_a_warning_with_its_key() throws SearchFailedException {
+    RecurrentProblem problem = withBound(100_000_000);
+
+    assertThat(FitLines.of(onCards(problem, ALL, 4096), problem, problem))
+        .anyMatch(
+            line ->
+                line.matches(
+                    "warning: .* GiB of GPU memory.* has 4.0 GiB .* or from-scratch.parameters"));
+  }
+
+  @Test
+  void a_lease_of_a_large_model_takes_at_least_a_second_for_each_million_parameters()
+      throws SearchFailedException {
+    TextFit fit = fit(withBound(100_000_000), ALL, GPU);
+
+    int lease =
+        (Integer) Objects.requireNonNull(fit.values().get("nas.finals.minibatches-per-lease"));
+    // a token takes 6 operations for each parameter, at 9 TFLOP/s
+    assertThat(6e6 / 9e12 * lease * value(fit, "batch-size") * 20).isGreaterThan(1);
+  }
+
+  /** The parameters times the tokens for which a search with so many announced workers is sized. */
+  private static double work(int workers, Teamwork teamwork) throws SearchFailedException {
+    var expected =
+        new ExpectedWorkers(
+            List.of(), new Announced(OptionalInt.of(workers), 0), teamwork, Device.CPU, true);
+    return TextFit.of(
+            oneStage(CostModel.CPU, 10),
+            new OpenKeys(key -> !key.endsWith("hidden-size"), true),
+            expected,
+            () -> 0)
+        .orElseThrow()
+        .chosen()
+        .rules()
+        .work();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2, true, , 1.67",
+    "16, true, , 7.8",
+    "16, false, , 4",
+    "64, true, , 7.8",
+    "16, true, 4, 3.31"
+  })
+  void a_team_is_sized_for_the_way_in_which_it_averages(
+      int workers, boolean gradients, @Nullable Integer most, double speedUp)
+      throws SearchFailedException {
+    var teamwork =
+        new Teamwork(most == null ? OptionalInt.empty() : OptionalInt.of(most), gradients);
+
+    assertThat(work(workers, teamwork) / work(1, teamwork)).isCloseTo(speedUp, Offset.offset(0.01));
   }
 }

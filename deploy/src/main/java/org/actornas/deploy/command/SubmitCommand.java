@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.ClusterException;
@@ -14,6 +15,7 @@ import org.actornas.deploy.study.StudyRun;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.WaitScreen;
+import org.actornas.recurrent.fit.ExpectedWorkers;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
@@ -39,6 +41,8 @@ import picocli.CommandLine.Spec;
           + " end some cells are trained from scratch."
     })
 final class SubmitCommand implements Callable<Integer> {
+  private static final int MOST_EXPECTED = 10_000;
+
   private final PrintStream out;
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -61,6 +65,19 @@ final class SubmitCommand implements Callable<Integer> {
       defaultValue = "1",
       description = "A search with weight 2 gets twice as many workers as one with weight 1 (1).")
   private int weight;
+
+  @Option(
+      names = "--expect-workers",
+      paramLabel = "N",
+      description =
+          "Size the model of the recipe one-stage for N workers in all (those that the cluster has now).")
+  private @Nullable Integer expectedWorkers;
+
+  @Option(
+      names = "--expect-gpu-memory",
+      paramLabel = "GIB",
+      description = "Size that model for workers on GPUs, of which the smallest has this many GiB.")
+  private @Nullable Double expectedGib;
 
   @Option(names = "--wait", description = AwaitedSearches.HELP)
   private boolean waits;
@@ -87,6 +104,8 @@ final class SubmitCommand implements Callable<Integer> {
     if (directory != null) {
       throw rejected("--out", "the core node sets run.directory");
     }
+    requireExpectable("--expect-workers", expectedWorkers);
+    requireExpectable("--expect-gpu-memory", expectedGib);
     ClusterClient client = cluster.client();
     ResolvedConfig resolved = StartFolder.record(config.sources().forCluster()).resolve();
     PrintWriter err = spec.commandLine().getErr();
@@ -161,7 +180,8 @@ final class SubmitCommand implements Callable<Integer> {
     ResolvedConfig resolved = StartFolder.record(sources.forCluster()).resolve();
     PrintWriter err = spec.commandLine().getErr();
     try {
-      resolved = FittedDefaults.onCluster(resolved, devices(client, resolved), err::println);
+      resolved =
+          FittedDefaults.onCluster(resolved, nodes(client, resolved), announced(), err::println);
     } catch (SearchFailedException e) {
       RecipeLines.ofSearch(resolved.settings()).forEach(err::println);
       err.println(
@@ -190,15 +210,33 @@ final class SubmitCommand implements Callable<Integer> {
     return run;
   }
 
-  /** Returns the device of each worker that can take a new search, if it has a text to fit. */
-  private static List<List<Device>> devices(ClusterClient client, ResolvedConfig search)
+  private static void requireExpectable(String option, @Nullable Number given)
+      throws CommandException {
+    if (given != null && !(given.doubleValue() >= 1 && given.doubleValue() <= MOST_EXPECTED)) {
+      throw new CommandException(
+          ExitCode.USAGE,
+          "%s is %s. It must be between 1 and %d".formatted(option, given, MOST_EXPECTED));
+    }
+  }
+
+  private ExpectedWorkers.Announced announced() {
+    return new ExpectedWorkers.Announced(
+        expectedWorkers == null ? OptionalInt.empty() : OptionalInt.of(expectedWorkers),
+        expectedGib == null ? 0 : Math.round(expectedGib * (1 << 30)));
+  }
+
+  /** Returns the nodes that can take a new search, if it has a text to fit. */
+  private static List<ExpectedWorkers.Node> nodes(ClusterClient client, ResolvedConfig search)
       throws ClusterException, InterruptedException {
     if (search.settings().text().isEmpty()) {
       return List.of();
     }
     return client.status("").nodes().stream()
         .filter(node -> node.reachable() && !node.draining())
-        .map(node -> node.devices().stream().map(Device::new).toList())
+        .map(
+            node ->
+                new ExpectedWorkers.Node(
+                    node.devices().stream().map(Device::new).toList(), node.gpuBytesPerWorker()))
         .toList();
   }
 

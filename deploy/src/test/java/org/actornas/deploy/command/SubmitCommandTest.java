@@ -309,4 +309,27 @@ class SubmitCommandTest {
         .doesNotContain("lease-timeout");
     assertThat(submitted).isEmpty();
   }
+
+  @Test
+  void a_model_is_sized_for_the_announced_workers_and_the_smallest_card() {
+    assertThat(submit("--time=1h").err()).contains("sized for 2 CPU cores", "--expect-workers N");
+    assertThat(submit("--time=1h", "--expect-workers=8", "--expect-gpu-memory=16").err())
+        .contains("sized for 8 GPUs", "has 16.0 GiB")
+        .doesNotContain("--expect-");
+
+    status =
+        """
+        {"nodes": [{"reachable": true, "devices": ["gpu:0"], "gpu_bytes_per_worker": 8589934592}]}
+        """;
+
+    assertThat(submit("--time=1h", "--expect-workers=4", "--expect-gpu-memory=16").err())
+        .contains("sized for 4 GPUs", "has 8.0 GiB");
+  }
+
+  @Test
+  void impossible_workers_cannot_be_announced() {
+    assertThat(submit("--expect-workers=0").err()).contains("--expect-workers is 0. It must be");
+    assertThat(submit("--expect-gpu-memory=NaN").code()).isEqualTo(ExitCode.USAGE.code());
+    assertThat(submitted).isEmpty();
+  }
 }

@@ -19,6 +19,7 @@ import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.warmstart.WarmStart;
 import org.actornas.tensorflow.Device;
+import org.actornas.tensorflow.Gpus;
 import org.actornas.text.corpus.Reading;
 
 /** Chooses the defaults of a new search that follow from its text, its time and its warm start. */
@@ -38,9 +39,10 @@ public final class FittedDefaults {
       throws SearchFailedException {
     SearchConfig.Workers own = written.settings().workers();
     List<Device> devices = IntStream.range(0, workers).mapToObj(own::device).toList();
+    var node = new ExpectedWorkers.Node(devices, Gpus.bytesPerWorker(devices));
     return of(
         written,
-        new ExpectedWorkers(List.of(devices), own.device(0), false),
+        expected(written, List.of(node), ExpectedWorkers.Announced.NOTHING, false),
         System::nanoTime,
         lines);
   }
@@ -48,16 +50,27 @@ public final class FittedDefaults {
   /**
    * Returns the configuration that is fitted to a cluster.
    *
-   * @param nodes the device of each worker that the cluster has now, by node
+   * @param nodes the nodes that the cluster has now
    */
   public static ResolvedConfig onCluster(
-      ResolvedConfig written, List<List<Device>> nodes, Consumer<String> lines)
+      ResolvedConfig written,
+      List<ExpectedWorkers.Node> nodes,
+      ExpectedWorkers.Announced announced,
+      Consumer<String> lines)
       throws SearchFailedException {
-    return of(
-        written,
-        new ExpectedWorkers(nodes, written.settings().workers().device(0), true),
-        System::nanoTime,
-        lines);
+    return of(written, expected(written, nodes, announced, true), System::nanoTime, lines);
+  }
+
+  private static ExpectedWorkers expected(
+      ResolvedConfig written,
+      List<ExpectedWorkers.Node> nodes,
+      ExpectedWorkers.Announced announced,
+      boolean areRemote) {
+    SearchConfig settings = written.settings();
+    var teamwork =
+        new ExpectedWorkers.Teamwork(
+            settings.workers().perModel(), settings.weights().averagesGradients());
+    return new ExpectedWorkers(nodes, announced, teamwork, settings.workers().device(0), areRemote);
   }
 
   static ResolvedConfig of(

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Identity;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.recurrent.fit.ExpectedWorkers.Announced;
+import org.actornas.recurrent.fit.ExpectedWorkers.Node;
 import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
@@ -203,6 +205,8 @@ class OneStageKeysTest {
       throws Exception {
     List<Device> workers =
         Stream.of(devices.split(" ")).filter(one -> !one.isEmpty()).map(Device::new).toList();
-    return FittedDefaults.onCluster(demo(keys), List.of(workers), lines::add).settings();
+    return FittedDefaults.onCluster(
+            demo(keys), List.of(new Node(workers, 0)), Announced.NOTHING, lines::add)
+        .settings();
   }
 }

@@ -3,8 +3,12 @@ package org.actornas.search.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicLong;
 import org.actornas.recurrent.fit.ExpectedWorkers;
+import org.actornas.recurrent.fit.ExpectedWorkers.Announced;
+import org.actornas.recurrent.fit.ExpectedWorkers.Node;
+import org.actornas.recurrent.fit.ExpectedWorkers.Teamwork;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.tensorflow.Device;
@@ -21,7 +25,12 @@ class FittedDefaultsTest {
     ResolvedConfig fitted =
         FittedDefaults.of(
             new ConfigSources().demo().assignment("budget.time=60s").resolve(),
-            new ExpectedWorkers(List.of(List.of(Device.CPU, Device.CPU)), Device.CPU, false),
+            new ExpectedWorkers(
+                List.of(new Node(List.of(Device.CPU, Device.CPU), 0)),
+                Announced.NOTHING,
+                new Teamwork(OptionalInt.empty(), true),
+                Device.CPU,
+                false),
             () -> clock.getAndAdd(reading * 1_000_000_000 + 100_000_000),
             line -> {});
 

@@ -1,9 +1,12 @@
 package org.actornas.recurrent.recipe.onestage;
 
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.actornas.protocol.work.DataParallel;
+import org.actornas.recurrent.fit.ExpectedWorkers;
 import org.actornas.recurrent.fit.Fit;
 import org.actornas.recurrent.fit.FitRequest;
 import org.actornas.recurrent.fit.FittedValues;
@@ -11,8 +14,10 @@ import org.actornas.recurrent.fit.OpenKeys;
 import org.actornas.recurrent.fit.TextRules;
 import org.actornas.recurrent.fit.TextSurvey;
 import org.actornas.recurrent.form.Cells;
+import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.speed.CostModel;
+import org.actornas.recurrent.training.SplitScore;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.recurrent.training.model.AdamWMethod;
 import org.actornas.recurrent.training.model.CellShape;
@@ -20,6 +25,7 @@ import org.actornas.recurrent.training.model.LstmSize;
 import org.actornas.recurrent.training.model.Sizing;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.WinnerRules;
 import org.actornas.text.subword.Subwords;
 
 /**
@@ -28,6 +34,9 @@ import org.actornas.text.subword.Subwords;
  */
 final class OneStageFit {
   private static final String TRAINING = OpenKeys.TRAINING;
+  private static final String GRADIENTS = "nas.finals.average-gradients";
+  private static final String EVALUATED = "nas.evaluation.batch-size";
+  private static final String SPLIT_STREAMS = "nas.evaluation.split-streams";
 
   /** A GPU needs no more launches for a minibatch of this many streams than for a small one. */
   private static final int MOST_STREAMS = 256;
@@ -49,6 +58,9 @@ final class OneStageFit {
 
   /** A lost worker costs its team a lease, and a new one waits for the end of one. */
   private static final int SECONDS_OF_LEASE = 15;
+
+  /** Each lease saves the model, which should take less than 5 % of the lease. */
+  private static final double LEASE_SECONDS_PER_MILLION_PARAMETERS = 2;
 
   private static final int TOKENS_PER_PARAMETER = 12;
   private static final int MOST_PARAMETERS_PER_TOKEN = 2;
@@ -94,7 +106,11 @@ final class OneStageFit {
         request.open().has(TRAINING + "epochs") ? MOST_PASSES : training.limits().maxEpochs();
   }
 
-  /** For GPUs, takes the largest minibatch that the text and the time allow. */
+  /**
+   * For GPUs, takes the largest minibatch that the text, the time and the memory allow. The
+   * minibatch shrinks before the model does, because a large model spends little of its time on
+   * launches.
+   */
   static OneStageFit of(Recipe recipe, FitRequest request) {
     var usual = new OneStageFit(recipe, request, 1);
     if (recipe.device() != CostModel.GPU || !request.open().has(TRAINING + "batch-size")) {
@@ -103,23 +119,54 @@ final class OneStageFit {
     return IntStream.iterate(
             MOST_STREAMS / usual.minibatch.batch(), times -> times > 1, times -> times / 2)
         .mapToObj(times -> new OneStageFit(recipe, request, times))
-        .filter(OneStageFit::fillsMinibatches)
+        .filter(OneStageFit::allowsMinibatch)
         .findFirst()
         .orElse(usual);
   }
 
-  private boolean fillsMinibatches() {
-    CellShape model = choose();
-    return trained(model) / minibatch.tokens() >= FEWEST_STEPS
+  private boolean allowsMinibatch() {
+    CellShape model = choose(any -> true);
+    return fitsCards(model)
+        && trained(model) / minibatch.tokens() >= FEWEST_STEPS
         && TextRules.streams(tokens(model), minibatch.batch()) == minibatch.batch();
   }
 
+  /** Whether no GPU is known to be too small for a model. */
+  boolean fitsCards(CellShape model) {
+    return request.workers().gpuBytes().stream()
+        .allMatch(card -> memory(model).cardBytes() <= (double) card);
+  }
+
+  /** Whether the time and the text would allow a wider model than the GPUs do. */
+  boolean isNarrowed() {
+    return choose().parameters() < choose(any -> true).parameters();
+  }
+
+  OneStageMemory memory(CellShape model) {
+    Map<String, Object> values = fit(model).values();
+    long compared =
+        Math.max(
+            (int) values.getOrDefault(EVALUATED, request.scoring().batch()),
+            (int) values.getOrDefault(SPLIT_STREAMS, request.scoring().splitStreams()));
+    long validated = (int) values.getOrDefault(TRAINING + "score-streams", training.testStreams());
+    RecurrentCell largest = recipe.cells().largest();
+    return new OneStageMemory(
+        new CellShape(largest, model.sizes().with(largest.parts())),
+        recipe.lstm() == LstmSize.NONE ? 1 : 2,
+        minibatch.tokens(),
+        compared * minibatch.steps(),
+        validated * SplitScore.STEPS);
+  }
+
   Fit fit() {
-    CellShape model = choose();
+    return fit(choose());
+  }
+
+  private Fit fit(CellShape model) {
     FittedValues values = new FittedValues(request);
     boolean isForGpu = recipe.device() == CostModel.GPU;
     if (isForGpu) {
-      values.put("nas.finals.average-gradients", false);
+      values.put(GRADIENTS, false);
     }
     if (times > 1) {
       fitMinibatch(values);
@@ -155,16 +202,20 @@ final class OneStageFit {
     }
     int most = text.facts().validTokens() / TOKENS_PER_EVALUATED;
     IntUnaryOperator more = streams -> Math.max(streams, Math.min(most, streams * times));
-    values.put("nas.evaluation.batch-size", more.applyAsInt(request.scoring().batch()));
-    values.put("nas.evaluation.split-streams", more.applyAsInt(request.scoring().splitStreams()));
+    values.put(EVALUATED, more.applyAsInt(request.scoring().batch()));
+    values.put(SPLIT_STREAMS, more.applyAsInt(request.scoring().splitStreams()));
   }
 
   /** Chooses the length of a lease, and what changes if the text is read many times. */
   private void fitTraining(CellShape model, FittedValues values) {
     double perSecond = tokensPerSecond(model) / minibatch.tokens();
+    double seconds =
+        Math.max(
+            SECONDS_OF_LEASE,
+            LEASE_SECONDS_PER_MILLION_PARAMETERS * (double) model.parameters() / 1e6);
     values.put(
         "nas.finals.minibatches-per-lease",
-        (int) TextRules.rounded(Math.max(FinalsPlan.SHORTEST_ROUND, SECONDS_OF_LEASE * perSecond)));
+        (int) TextRules.rounded(Math.max(FinalsPlan.SHORTEST_ROUND, seconds * perSecond)));
     double passes = trained(model) / tokens(model);
     if (passes > 2) {
       values.put(TRAINING + "epochs", mostPasses);
@@ -182,6 +233,10 @@ final class OneStageFit {
 
   /** Returns the default model with the widths that suit the search. */
   CellShape choose() {
+    return choose(this::fitsCards);
+  }
+
+  private CellShape choose(Predicate<CellShape> fits) {
     Sizing sizing = training.sizing();
     if (sizing.bound().isPresent()) {
       return model(sizing, sizing.roughHidden());
@@ -197,6 +252,7 @@ final class OneStageFit {
                     <= Math.min(
                         affordable(one) / TOKENS_PER_PARAMETER,
                         (double) MOST_PARAMETERS_PER_TOKEN * tokens(one)))
+        .takeWhile(fits)
         .reduce(withUnits(FEWEST_UNITS), (smaller, larger) -> larger);
   }
 
@@ -243,8 +299,19 @@ final class OneStageFit {
           * minibatch.tokens();
     }
     double own = recipe.lstm() == LstmSize.NONE ? workers : workers / 2.0;
-    double speed = own < 1 ? own : 1 / DataParallel.cost((int) own);
+    double speed = own < 1 ? own : speedOfTeam((int) own);
     return request.time().toSeconds() * OF_TRAINING * speed * tokensPerSecond(model);
+  }
+
+  /** A pair counts as averaging its weights in any case, because the rules are tuned on that. */
+  private double speedOfTeam(int available) {
+    ExpectedWorkers.Teamwork teamwork = request.workers().teamwork();
+    int team = Math.min(available, teamwork.most().orElse(WinnerRules.MOST_WORKERS));
+    boolean isTurnedOff = recipe.device() == CostModel.GPU && request.open().has(GRADIENTS);
+    boolean ofGradients = team > 2 && teamwork.averagesGradients() && !isTurnedOff;
+    return 1
+        / DataParallel.cost(
+            team, ofGradients ? DataParallel.EVERY_STEP : DataParallel.SHORTEST_PERIOD);
   }
 
   private double trained(CellShape model) {

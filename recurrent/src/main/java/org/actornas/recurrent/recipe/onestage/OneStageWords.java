@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.actornas.protocol.trial.NumberText;
 import org.actornas.recurrent.fit.ExpectedWorkers;
 import org.actornas.recurrent.fit.Fit;
 import org.actornas.recurrent.fit.FitRemarks;
@@ -53,6 +54,13 @@ final class OneStageWords {
               sizes.minibatch().batch(),
               sizes.minibatch().steps()));
     }
+    if (workers.areUnknown()) {
+      lines.add(
+          "note: the cluster has no workers yet. --expect-workers N sizes the model for those that will come");
+    }
+    if (isForGpu || workers.haveGpus()) {
+      lines.add(memory(recipe, sizes, model, workers));
+    }
     if (recipe.mayLookUp()) {
       lines.add(
           "with a lookup, the model will contain %s. --set search-space.lookup=false turns it off"
@@ -66,5 +74,29 @@ final class OneStageWords {
                 "The text is short, so from-scratch.epochs may end the training before --time does")
             .filter(any -> request.isTimed() && sizes.endsEarly(model)),
         lines);
+  }
+
+  private static String memory(
+      Recipe recipe, OneStageFit sizes, CellShape model, ExpectedWorkers workers) {
+    OneStageMemory needed = sizes.memory(model);
+    String cards =
+        workers.gpuBytes().isPresent()
+            ? ". The smallest card has %s per worker%s"
+                .formatted(
+                    gib((double) workers.gpuBytes().getAsLong()),
+                    sizes.isNarrowed() ? ", which limits the model" : "")
+            : workers.areRemote() ? ". --expect-gpu-memory GIB sizes it for your cards" : "";
+    return "%sthe model needs about %s of GPU memory, and so a card of %s%s. To need less, lower from-scratch.batch-size or from-scratch.%s"
+        .formatted(
+            sizes.fitsCards(model) ? "" : "warning: ",
+            gib(needed.bytes()),
+            gib(needed.cardBytes()),
+            cards,
+            recipe.training().sizing().bound().isPresent() ? "parameters" : "hidden-size");
+  }
+
+  private static String gib(double bytes) {
+    double gib = bytes / OneStageMemory.GIB;
+    return NumberText.decimal(gib, gib < 1 ? 2 : 1) + " GiB";
   }
 }
