@@ -57,6 +57,30 @@ pause() {
   wait $!
 }
 
+# Prints the number of worker nodes that have joined.
+joined() {
+  "$nas" status --json 2>/dev/null | grep -o '"devices":\["' | wc -l
+}
+
+# Waits for the worker nodes, because a model is sized for their kind of device and their smallest GPU.
+# If some are late, sets "expected" to the option that counts them too.
+await_workers() {
+  local nodes count=0 end=$((SECONDS + 120)) each
+  expected=
+  while ((count < SLURM_JOB_NUM_NODES && SECONDS < end)) && kill -0 "$workers" 2>/dev/null; do
+    pause 1
+    nodes=$(joined) || continue
+    ((count > 0)) || end=$((SECONDS + 15))
+    count=$nodes
+  done
+  if ((count < SLURM_JOB_NUM_NODES)); then
+    each=${SLURM_GPUS_ON_NODE:-0}
+    ((each > 0)) || each=${NAS_WORKERS:-1}
+    [[ $each =~ ^[1-9][0-9]*$ ]] || each=1
+    expected=--expect-workers=$((SLURM_JOB_NUM_NODES * each))
+  fi
+}
+
 # Slurm ends the worker nodes when this script has ended.
 end_core_node() {
   trap '' TERM USR1
@@ -108,7 +132,9 @@ srun --export=ALL --cpus-per-task="$SLURM_CPUS_PER_TASK" --no-kill --kill-on-bad
 workers=$!
 
 if [[ ! -f $submitted ]]; then
-  "$nas" submit --token-file "$folder/cluster/http-token" "$@"
+  await_workers
+  [[ $* != *--expect-workers* ]] || expected=
+  "$nas" submit --token-file "$folder/cluster/http-token" ${expected:+"$expected"} "$@"
   printf '%s\n' "$*" >"$submitted"
 fi
 

@@ -7,6 +7,7 @@ spec:
   scaleTargetRef: { name: actor-nas-worker }
   minReplicaCount: 0
   # a search may ask for a thousand workers, so this number limits the cost
+  # give the workers of all these pods to nas submit --expect-workers
   maxReplicaCount: 8
   # all pods end when the queue has needed no worker for so many seconds
   cooldownPeriod: 300
