@@ -2,6 +2,7 @@
 // host, and copies to and from it are real. Kernels compute nothing, so no result means anything.
 //
 //   STAND_IN_GPUS  the number of GPUs (1)
+//   STAND_IN_MIB   the memory of each GPU, in MiB (16384). TensorFlow's own allocator keeps to it
 //   STAND_IN_FULL  the index of a GPU that has no memory left (none)
 //   STAND_IN_LOG   a file that gets the index of each GPU that is opened
 //
@@ -13,10 +14,10 @@
 #include <string.h>
 
 enum { OK = 0, OUT_OF_MEMORY = 2 };
-static const size_t MEMORY = (size_t)16 << 30;
+#define MEMORY ((size_t)setting("STAND_IN_MIB", 16384) << 20)
 
 // The benchmark reads these.
-atomic_long launches, uploads, uploaded_bytes, downloaded_bytes;
+atomic_long launches, uploads, uploaded_bytes, downloaded_bytes, used_bytes, peak_bytes;
 
 static atomic_long last_handle;
 static _Thread_local long context; // the index of the current GPU plus 1; 0 for none
@@ -123,13 +124,37 @@ int cuMemGetInfo_v2(size_t *available, size_t *all) {
   return OK;
 }
 
-// Zeros keep the results finite. The memory is never freed.
-int cuMemAlloc_v2(uintptr_t *memory, size_t size) {
-  *memory = ((uintptr_t)calloc(size + 255, 1) + 255) / 256 * 256;
-  return *memory ? OK : OUT_OF_MEMORY;
+// Stands just before the memory that a caller gets.
+struct Header {
+  void *block;
+  size_t size;
+};
+
+// Zeros keep the results finite.
+int cuMemHostAlloc(uintptr_t *memory, size_t size) {
+  void *block = calloc(sizeof(struct Header) + size + 255, 1);
+  if (!block) return OUT_OF_MEMORY;
+  *memory = ((uintptr_t)block + sizeof(struct Header) + 255) / 256 * 256;
+  ((struct Header *)*memory)[-1] = (struct Header){block, size};
+  return OK;
 }
 
-int cuMemHostAlloc(uintptr_t *memory, size_t size) { return cuMemAlloc_v2(memory, size); }
+// With TF_GPU_ALLOCATOR=cuda_malloc, each tensor comes from here. Otherwise TensorFlow takes large regions.
+int cuMemAlloc_v2(uintptr_t *memory, size_t size) {
+  if (cuMemHostAlloc(memory, size) != OK) return OUT_OF_MEMORY;
+  long used = used_bytes += size, peak = peak_bytes;
+  while (used > peak && !atomic_compare_exchange_weak(&peak_bytes, &peak, used)) continue;
+  return OK;
+}
+
+int cuMemFree_v2(struct Header *memory) {
+  if (memory) {
+    used_bytes -= memory[-1].size;
+    free(memory[-1].block);
+  }
+  return OK;
+}
+
 int cudaMalloc(uintptr_t *memory, size_t size) { return cuMemAlloc_v2(memory, size); }
 
 int cuPointerGetAttribute(void *value, int attribute) {

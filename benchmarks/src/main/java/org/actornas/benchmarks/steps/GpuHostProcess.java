@@ -1,6 +1,7 @@
 package org.actornas.benchmarks.steps;
 
 import com.sun.jna.NativeLibrary;
+import com.sun.jna.Pointer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -110,7 +111,10 @@ final class GpuHostProcess {
   }
 
   static double counter(String name) {
-    return (double)
-        NativeLibrary.getInstance("libcuda.so.1").getGlobalVariableAddress(name).getLong(0);
+    return (double) variable(name).getLong(0);
+  }
+
+  static Pointer variable(String name) {
+    return NativeLibrary.getInstance("libcuda.so.1").getGlobalVariableAddress(name);
   }
 }
