@@ -185,8 +185,8 @@ class TextFitTest {
     RecurrentProblem problem = oneStage(CostModel.GPU, 3600);
 
     TextFit ample = onCards(problem, ALL, 16_000, 16_000);
-    TextFit tight = onCards(problem, ALL, 16_000, 1700);
-    TextFit tiny = onCards(problem, ALL, 16_000, 1600);
+    TextFit tight = onCards(problem, ALL, 16_000, 2744);
+    TextFit tiny = onCards(problem, ALL, 16_000, 2632);
 
     assertThat(ample.values()).containsEntry(TRAINING + "batch-size", 64);
     assertThat(tight.values()).doesNotContainKey(TRAINING + "batch-size");
@@ -194,7 +194,7 @@ class TextFitTest {
         .isEqualTo(value(ample, "hidden-size"))
         .isGreaterThan(value(tiny, "hidden-size"));
     assertThat(String.join("\n", FitLines.of(tiny, problem, problem)))
-        .contains("has 1.6 GiB per worker, which limits the model")
+        .contains("has 2.6 GiB per worker, which limits the model")
         .doesNotContain("warning");
   }
 

@@ -27,10 +27,10 @@ record OneStageMemory(CellShape largest, int models, long trained, long compared
   private static final int LOOKED_UP = 32;
 
   /** The allowance for CUDA's own memory, and for the reserve that TensorFlow leaves free. */
-  private static final double OF_CUDA = 1.5 * GIB;
+  private static final double OF_CUDA = 2.5 * GIB;
 
   /** The factor for the gaps between tensors, and for the error of the estimate. */
-  private static final double WITH_GAPS = 1.25;
+  private static final double WITH_GAPS = 1.4;
 
   /** The peak of all phases. */
   double bytes() {
