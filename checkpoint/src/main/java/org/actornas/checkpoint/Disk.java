@@ -38,6 +38,18 @@ public class Disk {
     return new Disk();
   }
 
+  /** This machine's disk for files that need not survive a crash, so that nothing waits for it. */
+  public static Disk temporary() {
+    return new Disk() {
+      @Override
+      void force(FileChannel file) {}
+    };
+  }
+
+  void force(FileChannel file) throws IOException {
+    file.force(true);
+  }
+
   /** Creates an empty file. If a file with this name exists, it is replaced. */
   public OpenFile create(Path file) throws IOException {
     FileChannel channel =
@@ -56,7 +68,7 @@ public class Disk {
 
       @Override
       public void force() throws IOException {
-        channel.force(true);
+        Disk.this.force(channel);
       }
 
       @Override
@@ -79,7 +91,7 @@ public class Disk {
   /** Forces the folder's directory entries to disk. */
   public void forceNames(Path folder) throws IOException {
     try (FileChannel names = FileChannel.open(folder)) {
-      names.force(true);
+      force(names);
     }
   }
 

@@ -198,7 +198,7 @@ final class GpuLargeModelProcess {
             pass + lease * MINIBATCHES,
             100 * pass,
             List.of(Choice.LEARNING_RATE.at(config.training().descent().learningRate())));
-    Report report = engine.trainModel(work, () -> {}).reports().get(0);
+    Report report = engine.trainModel(work.continuing(), () -> {}).reports().get(0);
     if (!Double.isFinite(Objective.PERPLEXITY.of(report))) {
       throw new IllegalStateException("the lease has diverged, so it saved nothing: " + report);
     }

@@ -15,6 +15,7 @@ import java.util.Set;
 import org.actornas.checkpoint.CheckpointFolder;
 import org.actornas.checkpoint.CheckpointFolder.Restored;
 import org.actornas.checkpoint.DamagedFileException;
+import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.FileChanges.Content;
 import org.actornas.checkpoint.Identity;
@@ -74,6 +75,11 @@ public final class TrainingCheckpoints {
    * deletes older ones.
    */
   public Path save(Checkpoint checkpoint) throws IOException {
+    return save(checkpoint, Disk.local());
+  }
+
+  /** Saves a checkpoint through any disk. */
+  public Path save(Checkpoint checkpoint, Disk disk) throws IOException {
     Map<String, Content> parts = new HashMap<>();
     Map<String, Map<String, int[]>> shapes = new LinkedHashMap<>();
     add(WEIGHTS, checkpoint.weights(), parts, shapes);
@@ -86,7 +92,7 @@ public final class TrainingCheckpoints {
     State state = new State(identity, checkpoint.progress(), checkpoint.bestScore(), shapes);
     parts.put(STATE, Content.of(JSON.writeValueAsBytes(state)));
     Files.createDirectories(path);
-    return folder.save(parts, FileChanges.unfenced()).manifest();
+    return folder.save(parts, FileChanges.unfenced(disk)).manifest();
   }
 
   private static void add(

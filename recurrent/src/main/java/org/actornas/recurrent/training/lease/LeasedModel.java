@@ -3,6 +3,7 @@ package org.actornas.recurrent.training.lease;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.work.Report;
@@ -57,8 +58,9 @@ record LeasedModel(
         .value();
   }
 
+  /** The folder is only packed into a file, which is then forced to disk. */
   void save(Checkpoint checkpoint, Path state) throws IOException {
-    checkpoints(state).save(checkpoint);
+    checkpoints(state).save(checkpoint, Disk.temporary());
   }
 
   private TrainingCheckpoints checkpoints(Path state) {
