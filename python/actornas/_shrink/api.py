@@ -18,7 +18,7 @@ from .._client.launcher import ConfigurationError, find
 from .results import SmallerModels
 
 _LEAST_PYTORCH = "2.7"
-_SECONDS = {"s": 1, "m": 60, "h": 3600, "d": 86400}
+_SECONDS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600, "d": 86400}
 
 
 def shrink(
@@ -179,8 +179,9 @@ def _bounds(given: Mapping[str, Any]) -> tuple[str, list[float]]:
 def _seconds(time: str | float | timedelta) -> float:
     seconds = time.total_seconds() if isinstance(time, timedelta) else time
     if isinstance(seconds, str):
-        found = re.fullmatch(r"(\d+(?:\.\d+)?) ?(s|m|h|d)(?:ec(?:ond)?s?|in(?:ute)?s?|ours?|ays?)?", seconds.strip())
-        seconds = float(found[1]) * _SECONDS[found[2]] if found else 0
+        part = r"(\d+(?:\.\d+)?) ?(ms|s|m|h|d)(?:ec(?:ond)?s?|in(?:ute)?s?|ours?|ays?)? *"
+        parts = re.findall(part, seconds) if re.fullmatch(f"(?:{part})+", seconds.strip()) else []
+        seconds = sum(float(number) * _SECONDS[unit] for number, unit in parts)
     if not seconds > 0:
         raise ConfigurationError(
             f'time is {time!r}. It must be seconds above 0, or a text such as "90s", "10m" or "2h".'

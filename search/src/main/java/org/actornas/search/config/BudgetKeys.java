@@ -80,7 +80,7 @@ final class BudgetKeys {
   }
 
   private static Duration time(Config config, String key) {
-    Duration time = config.getDuration(key);
+    Duration time = Durations.read(config, key);
     if (!time.isZero() && !config.getString(key).strip().matches(".*[a-z]")) {
       throw new IllegalArgumentException("HOCON would take a bare number for milliseconds");
     }

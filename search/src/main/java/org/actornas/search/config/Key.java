@@ -215,7 +215,7 @@ record Key<T>(
     return new Key<>(
         path,
         "a duration of at least %d ms, such as 30 s".formatted(min.toMillis()),
-        Config::getDuration,
+        Durations::read,
         value -> value.compareTo(min) >= 0);
   }
 
@@ -227,7 +227,7 @@ record Key<T>(
         (config, key) ->
             config.getString(key).strip().matches("[\\d.]*[1-9][\\d.]*")
                 ? Duration.ofSeconds(-1)
-                : config.getDuration(key),
+                : Durations.read(config, key),
         value -> !value.isNegative());
   }
 
