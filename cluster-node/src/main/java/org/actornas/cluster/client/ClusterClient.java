@@ -55,6 +55,7 @@ public final class ClusterClient {
   private static final String PROGRAM = "nas (%s)".formatted(USER);
 
   private static final Duration UPLOAD = Duration.ofMinutes(15);
+  private static final Duration POLL = Duration.ofMillis(250);
   private static final String ZIP = "application/zip";
   private static final int OK = 200;
   private static final int UNFINISHED = 202;
@@ -84,6 +85,29 @@ public final class ClusterClient {
     this.waits = waits;
     this.node = node;
     this.token = token;
+  }
+
+  /** Waits for a node that may be starting. If it does not get ready, the next request says why. */
+  public void awaitStart(Duration patience) throws InterruptedException {
+    if (mayBeStarting()) {
+      waits.accept(
+          "no core node is ready at %s. It has %d seconds to start"
+              .formatted(node, patience.toSeconds()));
+      long start = System.nanoTime();
+      do {
+        Thread.sleep(POLL.toMillis());
+      } while (System.nanoTime() - start < patience.toNanos() && mayBeStarting());
+    }
+  }
+
+  private boolean mayBeStarting() throws InterruptedException {
+    HttpRequest request = HttpRequest.newBuilder(node.resolve("/ready")).timeout(CONNECT).build();
+    try {
+      return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == UNAVAILABLE;
+    } catch (IOException e) {
+      return e instanceof HttpTimeoutException
+          || (e instanceof ConnectException && !isUnknownHost(e));
+    }
   }
 
   /**
@@ -395,12 +419,16 @@ public final class ClusterClient {
     if (!(failure instanceof ConnectException)) {
       return failure.getMessage() == null ? failure.toString() : failure.getMessage();
     }
+    return isUnknownHost(failure) ? "unknown host" : "connection refused";
+  }
+
+  private static boolean isUnknownHost(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof UnresolvedAddressException) {
-        return "unknown host";
+        return true;
       }
     }
-    return "connection refused";
+    return false;
   }
 
   private <T extends Record> T read(String body, Class<T> type) throws ClusterException {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Spec;
 /** The options of commands that send requests to a cluster. */
 final class ClusterOptions {
   private static final String TOKEN = "NAS_TOKEN";
+  private static final Duration START = Duration.ofSeconds(30);
   private static final Path DEFAULT_TOKEN = Path.of("cluster", HttpToken.FILE);
 
   @Spec(Spec.Target.MIXEE)
@@ -47,6 +49,10 @@ final class ClusterOptions {
    * something.
    */
   ClusterClient client() throws CommandException {
+    return client(token());
+  }
+
+  private ClusterClient client(Token token) throws CommandException {
     if (core.getHost() == null
         || core.getScheme() == null
         || !core.getScheme().startsWith("http")) {
@@ -54,7 +60,13 @@ final class ClusterOptions {
           ExitCode.USAGE, "--core %s: expected http://HOST:PORT".formatted(core));
     }
     return new ClusterClient(
-        core, token(), reason -> spec.commandLine().getErr().println("still waiting: " + reason));
+        core, token, reason -> spec.commandLine().getErr().println("still waiting: " + reason));
+  }
+
+  /** Waits for a core node that is starting, and only then reads the token that it creates. */
+  ClusterClient clientOnceStarted() throws CommandException, InterruptedException {
+    client(new Token(Optional.empty(), TOKEN)).awaitStart(START);
+    return client();
   }
 
   /** Whether the command line has the address or the token of a cluster. */

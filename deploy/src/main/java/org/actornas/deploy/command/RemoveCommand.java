@@ -6,6 +6,7 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.actornas.checkpoint.Disk;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.runs.LockFile;
 import org.actornas.runs.RunState;
+import org.actornas.runs.SearchBook;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.Runs;
 import org.actornas.search.lifecycle.RunDirectory;
@@ -33,6 +35,9 @@ import picocli.CommandLine.Spec;
     description =
         "Delete the folders of runs, here or on a cluster. A run that a process is using is not deleted.")
 final class RemoveCommand implements Callable<Integer> {
+  private static final Duration STOPPING = Duration.ofMinutes(2);
+  private static final Duration POLL = Duration.ofMillis(250);
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(paramLabel = "RUN", arity = "1..*", description = "Name or folder of a run.")
@@ -55,8 +60,13 @@ final class RemoveCommand implements Callable<Integer> {
         requireEnded(run);
         searches.add(run.text());
       } else {
-        requireIdle(run.folder());
-        runs.add(run.folder());
+        Path folder = run.folder();
+        if (isStopping(folder)) {
+          awaitStop(
+              run, ExitCode.CONFIGURATION, () -> isStopping(folder) || LockFile.isLocked(folder));
+        }
+        requireIdle(folder);
+        runs.add(folder);
       }
     }
     PrintWriter console = spec.commandLine().getOut();
@@ -81,7 +91,7 @@ final class RemoveCommand implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
-  private void requireEnded(GivenRun run) throws CommandException, InterruptedException {
+  private void requireEnded(GivenRun run) throws Exception {
     if (!run.isSearchName()) {
       throw new CommandException(
           ExitCode.USAGE,
@@ -100,13 +110,45 @@ final class RemoveCommand implements Callable<Integer> {
                       : Printable.of(search.submitter()),
                   cluster.address()));
     }
-    String state = search.state();
-    if (Stream.of(RunState.QUEUED, RunState.RUNNING, RunState.PAUSED)
-        .anyMatch(open -> open.label().equals(state))) {
-      throw new CommandException(
-          ExitCode.CLUSTER_REJECTED,
-          "search %s is %s, so it was not deleted. Stop it first: %s"
-              .formatted(run.text(), state, cluster.suggest("stop", run.text())));
+    if (!isOpen(search)) {
+      return;
+    }
+    try (ClusterRuns remote = new ClusterRuns(cluster)) {
+      if (SearchBook.search(remote.download(run.text()))
+          .filter(saved -> !saved.stop().isEmpty())
+          .isEmpty()) {
+        throw new CommandException(
+            ExitCode.CLUSTER_REJECTED,
+            "search %s is %s, so it was not deleted. Stop it first: %s"
+                .formatted(run.text(), search.state(), cluster.suggest("stop", run.text())));
+      }
+    }
+    awaitStop(run, ExitCode.CLUSTER_REJECTED, () -> isOpen(ClusterRuns.find(cluster, run)));
+  }
+
+  private static boolean isOpen(RunSummary search) {
+    return Stream.of(RunState.QUEUED, RunState.RUNNING, RunState.PAUSED)
+        .anyMatch(open -> open.label().equals(search.state()));
+  }
+
+  private static boolean isStopping(Path run) throws IOException {
+    return SearchBook.search(run)
+        .filter(saved -> saved.stage().isOpen() && !saved.stop().isEmpty())
+        .isPresent();
+  }
+
+  /** Waits for the end of a search, because {@code nas stop} returns before it. */
+  private void awaitStop(GivenRun run, ExitCode late, Callable<Boolean> isSaving) throws Exception {
+    spec.commandLine().getErr().printf("still waiting: %s is stopping%n", run.text());
+    long start = System.nanoTime();
+    while (isSaving.call()) {
+      if (System.nanoTime() - start > STOPPING.toNanos()) {
+        throw new CommandException(
+            late,
+            "%s is still stopping, so it was not deleted. Try again when nas ls shows it as stopped"
+                .formatted(run.text()));
+      }
+      Thread.sleep(POLL.toMillis());
     }
   }
 

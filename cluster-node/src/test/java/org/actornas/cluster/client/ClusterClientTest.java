@@ -1,0 +1,73 @@
+package org.actornas.cluster.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class ClusterClientTest {
+  private final List<String> waits = new ArrayList<>();
+  private HttpServer node;
+  private ClusterClient client;
+
+  @BeforeEach
+  void listen() throws IOException {
+    node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    node.start();
+    client =
+        new ClusterClient(
+            URI.create("http://127.0.0.1:" + node.getAddress().getPort()),
+            new Token(Optional.empty(), "none"),
+            waits::add);
+  }
+
+  @AfterEach
+  void stop() {
+    node.stop(0);
+  }
+
+  @Test
+  void a_node_is_awaited_until_it_is_ready() throws Exception {
+    AtomicInteger asked = new AtomicInteger();
+    node.createContext(
+        "/ready",
+        exchange -> {
+          exchange.sendResponseHeaders(asked.incrementAndGet() < 3 ? 503 : 200, -1);
+          exchange.close();
+        });
+
+    client.awaitStart(Duration.ofMinutes(1));
+
+    assertThat(asked).hasValue(3);
+    assertThat(waits).hasSize(1);
+  }
+
+  @Test
+  void a_closed_port_is_awaited_only_for_the_given_time() throws Exception {
+    node.stop(0);
+
+    client.awaitStart(Duration.ofMillis(100));
+
+    assertThat(waits).hasSize(1);
+  }
+
+  @Test
+  void another_server_is_not_awaited() throws Exception {
+    client.awaitStart(Duration.ofMinutes(1));
+
+    assertThat(waits).isEmpty();
+  }
+}
