@@ -29,6 +29,7 @@ import org.actornas.protocol.transfer.DaemonThreads;
 import org.actornas.protocol.transfer.FolderCopier;
 import org.actornas.protocol.transfer.LeaderFolder.Receipt;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.LeftFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,6 +57,12 @@ public final class PortableProgram implements EvaluationMethod {
   /** The evaluations whose files the leader's node could not take. */
   private final Queue<String> waiting = new ConcurrentLinkedQueue<>();
 
+  /**
+   * The evaluations whose files an earlier worker has left. They are not deleted here, because
+   * after a crash of the leader another worker may repeat them in the same folder.
+   */
+  private final List<String> inherited;
+
   private final FolderCopier copier;
   private final Duration interval;
   private final Runnable progress;
@@ -81,6 +88,8 @@ public final class PortableProgram implements EvaluationMethod {
     this.interval = interval;
     this.progress = progress;
     this.nanoTime = nanoTime;
+    this.inherited = TrialFiles.left(program.folder(""));
+    waiting.addAll(inherited);
     var unused =
         thread.scheduleWithFixedDelay(
             this::offerWaiting, OFFER_SECONDS, OFFER_SECONDS, TimeUnit.SECONDS);
@@ -177,7 +186,7 @@ public final class PortableProgram implements EvaluationMethod {
       }
       if (receipt == Receipt.TAKEN) {
         LogEvent.FILES_DELIVERED.log(LOG, name);
-        if (Files.notExists(folder.resolve(TrialFiles.LEFT))) {
+        if (!inherited.contains(name) && Files.notExists(folder.resolve(TrialFiles.LEFT))) {
           delivered.add(name);
         }
       }
@@ -192,7 +201,7 @@ public final class PortableProgram implements EvaluationMethod {
         Files.deleteIfExists(folder.resolve(TrialFiles.LEFT));
       } else {
         LogEvent.FILES_LEFT.log(LOG, folder, cause.toString());
-        files.leave(folder, List.of(), "the transfer failed");
+        files.leave(folder, List.of(), LeftFiles.Cause.UNDELIVERED, "the transfer failed");
         waiting.add(name);
       }
     } catch (IOException e) {

@@ -29,6 +29,7 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.FailedAttempt;
+import org.actornas.runs.KeptFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -157,6 +158,8 @@ public final class Program implements EvaluationMethod {
     try {
       if (isOnCluster) {
         FailedAttempt.clear(folder, name);
+        Files.deleteIfExists(
+            own.resolve(KeptFiles.LEFT)); // late files must not replace the new ones
       }
       if (Files.exists(file) && !Files.readString(file).equals(architectureJson)) {
         Disk.deleteAll(own); // stale files from another architecture, left over from a crash

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.actornas.checkpoint.Disk;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.files.TrialFiles;
@@ -48,6 +49,7 @@ class PortableProgramTest {
       """;
 
   private final ActorTestKit kit = ActorTestKit.create();
+  private final List<String> taken = new CopyOnWriteArrayList<>();
 
   @TempDir private Path dir;
   private WeightsServer leader;
@@ -69,6 +71,7 @@ class PortableProgramTest {
       }
       Disk.deleteAny(dir.resolve("home"));
       files.unpack(dir.resolve("home"));
+      taken.add(delivery.evaluation());
       return Receipt.TAKEN;
     }
   }
@@ -122,8 +125,12 @@ class PortableProgramTest {
   }
 
   private Report end(String node) {
+    return end(node, "7");
+  }
+
+  private Report end(String node, String name) {
     try (PortableProgram program = on(node, Duration.ofMinutes(1))) {
-      return program.run("7", "{}", (step, report) -> {});
+      return program.run(name, "{}", (step, report) -> {});
     }
   }
 
@@ -161,12 +168,12 @@ class PortableProgramTest {
     assertThat(dir.resolve("home/small")).hasSize(3000);
     assertThat(dir.resolve("home/left-on-node.txt"))
         .content()
-        .endsWith("evaluation.max-files is 5,000.\nlarge\n");
+        .endsWith("evaluation.max-files is 5,000.\ncause=limit node=node\nlarge\n");
     room = 2000;
     assertThat(end("node").isComplete()).isTrue();
     assertThat(dir.resolve("home/left-on-node.txt"))
         .content()
-        .endsWith("free disk space.\nsmall\nlarge\n");
+        .endsWith("free disk space.\ncause=undelivered node=node\nsmall\nlarge\n");
     assertThat(dir.resolve("node/7/large")).hasSize(4000);
   }
 
@@ -212,5 +219,22 @@ class PortableProgramTest {
 
     assertThat(dir.resolve("home/model")).hasContent("weights");
     assertThat(dir.resolve("home/left-on-node.txt")).doesNotExist();
+  }
+
+  @Test
+  void the_next_worker_of_a_node_sends_the_files_that_still_wait() {
+    script = "echo weights > model; head -c 6000 /dev/zero > large; echo '{\"loss\": 1}'";
+    room = 0;
+    try (PortableProgram program = on("node", Duration.ofMinutes(1))) {
+      for (String name :
+          List.of("7/0", "7/1")) { // the second result offers the first files in vain
+        assertThat(program.run(name, "{}", (step, report) -> {}).isComplete()).isTrue();
+      }
+    }
+
+    room = Long.MAX_VALUE;
+    assertThat(end("node", "8").isComplete()).isTrue();
+
+    assertThat(taken).contains("7/0", "7/1");
   }
 }

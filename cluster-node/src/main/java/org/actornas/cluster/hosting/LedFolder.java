@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -21,7 +20,7 @@ import org.actornas.protocol.transfer.LeaderFolder;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.FailedAttempt;
-import org.actornas.runs.KeptFiles;
+import org.actornas.runs.LeftFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,12 +35,11 @@ final class LedFolder implements LeaderFolder {
   private final Supplier<Future<ControllerProtocol.Status>> controller;
 
   /**
-   * The node whose files this one could not take, by evaluation. It may send them after its lease.
+   * The node whose files this one could not take, by evaluation, until the disk has room for a
+   * note. That node may send them after its lease, and the note lets it send them to a later
+   * leader.
    */
   private final Map<String, String> refused = new ConcurrentHashMap<>();
-
-  /** The evaluations whose latest delivery has failed. */
-  private final Set<String> missing = ConcurrentHashMap.newKeySet();
 
   LedFolder(
       Path run,
@@ -84,7 +82,6 @@ final class LedFolder implements LeaderFolder {
       return Receipt.NOT_LEASED;
     }
     String evaluation = delivery.evaluation();
-    refused.computeIfPresent(evaluation, (any, node) -> node.equals(delivery.node()) ? node : null);
     Receipt receipt = Receipt.NO_ROOM;
     try {
       receipt = store(delivery, files);
@@ -92,32 +89,48 @@ final class LedFolder implements LeaderFolder {
     } finally {
       if (receipt == Receipt.NO_ROOM && delivery.isOfTrial()) {
         refused.put(evaluation, delivery.node());
-        missing.add(evaluation);
-      } else if (receipt == Receipt.TAKEN) {
-        missing.remove(evaluation);
       }
+      noteRefusals();
     }
+  }
+
+  @Override
+  public void close() {
+    noteRefusals();
+    refused.forEach(
+        (evaluation, node) ->
+            LogEvent.FOLDER_NOT_TIDIED.log(LOG, folder(evaluation), sentence(node)));
   }
 
   /**
    * Leaves a note for the files that have not arrived, so that no reader takes a folder for whole.
    */
-  @Override
-  public void close() {
-    for (String evaluation : missing) {
-      Path note = RunFile.EVALUATIONS.in(run).resolve(evaluation).resolve(KeptFiles.LEFT);
-      try {
-        if (Files.notExists(note) && Files.isDirectory(run)) {
-          Files.createDirectories(note.resolveSibling(""));
-          Files.writeString(
-              note,
-              "The files of this trial stay on the node %s, below runs/.work, because the core node could not store them.%n"
-                  .formatted(refused.get(evaluation)));
-        }
-      } catch (IOException e) {
-        LogEvent.FOLDER_NOT_TIDIED.log(LOG, note, e.toString());
+  private synchronized void noteRefusals() {
+    refused
+        .entrySet()
+        .removeIf(one -> Files.isDirectory(run) && note(folder(one.getKey()), one.getValue()));
+  }
+
+  /** Returns false if the note cannot be written yet. */
+  private static boolean note(Path folder, String node) {
+    try {
+      if (!LeftFiles.areDue(folder, node)) {
+        new LeftFiles(LeftFiles.Cause.UNDELIVERED, node, sentence(node), List.of())
+            .write(Files.createDirectories(folder));
       }
+      return true;
+    } catch (IOException e) {
+      return false;
     }
+  }
+
+  private static String sentence(String node) {
+    return "The files of this trial stay on the node %s, below runs/.work, because the core node could not store them."
+        .formatted(node);
+  }
+
+  private Path folder(String evaluation) {
+    return RunFile.EVALUATIONS.in(run).resolve(evaluation);
   }
 
   private Receipt store(Delivery delivery, Arrival files) throws IOException {
@@ -138,19 +151,26 @@ final class LedFolder implements LeaderFolder {
       if (FailedAttempt.isIn(arrived)) {
         Files.deleteIfExists(copies().resolve(name.replace('/', '-') + ".zip"));
       }
-      Path folder = RunFile.EVALUATIONS.in(run).resolve(name);
-      Files.createDirectories(folder.resolveSibling(""));
-      Disk.deleteAny(folder);
-      Files.move(arrived, folder);
+      replace(name, arrived);
       return Receipt.TAKEN;
     } finally {
       Disk.deleteAny(arrived);
     }
   }
 
+  private synchronized void replace(String evaluation, Path arrived) throws IOException {
+    Path folder = folder(evaluation);
+    Files.createDirectories(folder.resolveSibling(""));
+    Disk.deleteAny(folder);
+    Files.move(arrived, folder);
+    refused.remove(evaluation);
+  }
+
   /** A program's search has only controller steps, so a task has the number of its step. */
   private boolean isLeased(Delivery delivery) throws IOException {
-    if (!delivery.isOfTrial() || delivery.node().equals(refused.get(delivery.evaluation()))) {
+    if (!delivery.isOfTrial()
+        || delivery.node().equals(refused.get(delivery.evaluation()))
+        || LeftFiles.areDue(folder(delivery.evaluation()), delivery.node())) {
       return true;
     }
     long task = Long.parseLong(delivery.evaluation().replaceFirst("/.*", ""));

@@ -117,4 +117,26 @@ class LedFolderTest {
         .content()
         .contains("the node gpu-1");
   }
+
+  @Test
+  void after_a_crash_the_next_leader_takes_the_refused_files_once() throws IOException {
+    assertThat(deliver("gpu-1", Long.MAX_VALUE, holder)).isEqualTo(LeaderFolder.Receipt.NO_ROOM);
+    holder = "nobody-1";
+    lead();
+
+    assertThat(deliver("b", 1, holder)).isEqualTo(LeaderFolder.Receipt.NOT_LEASED);
+    assertThat(deliver("gpu-1", 1, holder)).isEqualTo(LeaderFolder.Receipt.TAKEN);
+    assertThat(deliver("gpu-1", 1, holder)).isEqualTo(LeaderFolder.Receipt.NOT_LEASED);
+  }
+
+  @Test
+  void a_note_that_cannot_be_written_is_written_later() throws IOException {
+    Path obstacle = Files.createFile(run.resolve("evaluations"));
+    assertThat(deliver("gpu-1", Long.MAX_VALUE, holder)).isEqualTo(LeaderFolder.Receipt.NO_ROOM);
+    Files.delete(obstacle);
+
+    folder.close();
+
+    assertThat(run.resolve("evaluations/7/0/left-on-node.txt")).exists();
+  }
 }

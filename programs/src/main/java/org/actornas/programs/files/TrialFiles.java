@@ -5,9 +5,12 @@ import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.transfer.FolderArchive;
@@ -15,6 +18,8 @@ import org.actornas.protocol.transfer.FolderCopier;
 import org.actornas.protocol.transfer.LeaderFolder;
 import org.actornas.protocol.transfer.LeaderFolder.Receipt;
 import org.actornas.runs.KeptFiles;
+import org.actornas.runs.LeftFiles;
+import org.actornas.runs.LeftFiles.Cause;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +30,9 @@ public final class TrialFiles {
 
   private static final String LIMIT = "evaluation.max-files";
   private static final Logger LOG = LoggerFactory.getLogger(TrialFiles.class);
+
+  /** The folders that are being offered again. All workers of a node find the same ones. */
+  private static final Set<Path> OFFERED = ConcurrentHashMap.newKeySet();
 
   private final FolderCopier copier;
 
@@ -90,14 +98,57 @@ public final class TrialFiles {
     } catch (IOException e) {
       reason = "the transfer failed with " + e;
     }
-    leave(folder, files, reason);
+    leave(folder, files, Cause.UNDELIVERED, reason);
     Receipt ofOutput = send(name, folder, output(folder), sent);
     return ofOutput == Receipt.TAKEN ? Receipt.NO_ROOM : ofOutput;
   }
 
-  /** Offers the files again that the core node could not take. */
+  /** Names the evaluations in a folder that have left files, also under an earlier leader. */
+  public static List<String> left(Path evaluations) {
+    return numbered(evaluations)
+        .flatMap(step -> Stream.concat(Stream.of(step), numbered(step)))
+        .filter(folder -> Files.exists(folder.resolve(LEFT)))
+        .map(folder -> evaluations.relativize(folder).toString())
+        .toList();
+  }
+
+  /** Tolerates a missing folder, because other workers delete what they have sent. */
+  private static Stream<Path> numbered(Path folder) {
+    return Stream.ofNullable(folder.toFile().list())
+        .flatMap(Arrays::stream)
+        .filter(name -> name.matches("\\d+"))
+        .map(folder::resolve);
+  }
+
+  /**
+   * Offers the files again that the core node could not take. Returns {@code NOT_LEASED} if they
+   * are not due from this node, and {@code NO_ROOM} if they must be offered once more.
+   */
   public Receipt sendAgain(String name, Path folder, Runnable sent) throws IOException {
-    return sendWithinLimit(name, folder, written(folder), sent);
+    if (!OFFERED.add(folder)) {
+      return Receipt.NO_ROOM;
+    }
+    try {
+      return LeftFiles.areDue(folder, copier.node())
+          ? sendDue(name, folder, sent)
+          : Receipt.NOT_LEASED;
+    } finally {
+      OFFERED.remove(folder);
+    }
+  }
+
+  private Receipt sendDue(String name, Path folder, Runnable sent) throws IOException {
+    byte[] note = Files.readAllBytes(folder.resolve(LEFT));
+    Receipt receipt = Receipt.NO_ROOM;
+    try {
+      receipt = sendWithinLimit(name, folder, written(folder), sent);
+      return receipt;
+    } finally {
+      if (receipt != Receipt.TAKEN
+          && LeftFiles.in(folder).filter(left -> left.cause() == Cause.LIMIT).isPresent()) {
+        Files.write(folder.resolve(LEFT), note); // the files within the limit are still due
+      }
+    }
   }
 
   /** Lists the files that the program has written, the smallest first. */
@@ -123,6 +174,7 @@ public final class TrialFiles {
       leave(
           folder,
           files.subList(count, files.size()),
+          Cause.LIMIT,
           String.format(
               Locale.ROOT,
               "the trial's files have %,d bytes, and %s is %,d",
@@ -144,16 +196,12 @@ public final class TrialFiles {
     return line.contains(LIMIT);
   }
 
-  public void leave(Path folder, List<Path> files, String reason) throws IOException {
-
+  public void leave(Path folder, List<Path> files, Cause cause, String reason) throws IOException {
     String sentence =
         "These files stay on the node %s, in %s, because %s."
             .formatted(copier.node(), folder, reason);
-    Files.write(
-        folder.resolve(LEFT),
-        Stream.concat(
-                Stream.of(sentence), files.stream().map(file -> folder.relativize(file).toString()))
-            .toList());
+    List<String> names = files.stream().map(file -> folder.relativize(file).toString()).toList();
+    new LeftFiles(cause, copier.node(), sentence, names).write(folder);
   }
 
   private Receipt send(String name, Path folder, List<Path> files, Runnable sent)
