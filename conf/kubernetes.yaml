@@ -29,9 +29,8 @@
 #
 # Kubernetes checks the health of the pods from outside. So the web server listens on all addresses of
 # a pod, and uses HTTP without encryption. Everybody who reaches the pods can read the state of the
-# search, and everybody who sees the traffic can read the token. So restrict access with a
-# NetworkPolicy. The command port-forward still works then, because it uses a connection of Kubernetes
-# itself. The nodes use no TLS here; see docs/security.md.
+# search, and everybody who sees the traffic can read the token. So kustomization.yaml adds
+# kubernetes-network-policy.yaml. The nodes use no TLS here; see docs/security.md.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -108,7 +107,7 @@ spec:
               valueFrom: { fieldRef: { fieldPath: status.podIP } }
             # the heap is half of the limit, because TensorFlow uses memory outside it
             - { name: NAS_JAVA_OPTS, value: "-XX:MaxRAMPercentage=50" }
-            # the nodes use no TLS: admit only your own pods by a NetworkPolicy
+            # the nodes use no TLS, and rely on kubernetes-network-policy.yaml
             - { name: NAS_TRUSTED_NETWORK, value: "true" }
             - { name: NAS_CLUSTER_DIRECTORY, value: /data/cluster }
             - { name: NAS_RUNS, value: /data/runs }
@@ -180,7 +179,7 @@ spec:
               valueFrom: { fieldRef: { fieldPath: status.podIP } }
             # the heap is half of the limit, because TensorFlow uses memory outside it
             - { name: NAS_JAVA_OPTS, value: "-XX:MaxRAMPercentage=50" }
-            # the nodes use no TLS: admit only your own pods by a NetworkPolicy
+            # the nodes use no TLS, and rely on kubernetes-network-policy.yaml
             - { name: NAS_TRUSTED_NETWORK, value: "true" }
             - { name: NAS_PORT, value: "25520" }
             - { name: NAS_HTTP_PORT, value: "8558" }

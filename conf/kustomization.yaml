@@ -5,6 +5,11 @@
 resources:
   # or kubernetes-three-cores.yaml, which also needs a token
   - kubernetes.yaml
+  - kubernetes-network-policy.yaml
+  # for a Prometheus that scrapes the nodes:
+  # - kubernetes-prometheus.yaml
+configMapGenerator:
+  - { name: actor-nas-alerts, files: [prometheus-alerts.yaml] }
 # for workers with GPUs:
 # patches: [{ path: kubernetes-gpu.yaml }]
 # for as many workers as the queue can use:

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that the example manifests are self-consistent and match the node configuration. */
 class KubernetesManifestTest {
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{\\?(NAS_[A-Z_]+)}");
+  private static final String POLICY = "kubernetes-network-policy.yaml";
   private static final Path RESOURCES = Path.of("..", "cluster-node", "src", "main", "resources");
 
   @ParameterizedTest
@@ -62,11 +63,12 @@ class KubernetesManifestTest {
 
   @ParameterizedTest
   @ValueSource(strings = {KubernetesManifest.ONE_CORE, KubernetesManifest.THREE_CORES})
-  void kustomize_adds_only_the_namespace_and_the_image(String example, @TempDir Path folder)
+  void kustomize_changes_only_the_namespace_and_the_image(String example, @TempDir Path folder)
       throws Exception {
     KubernetesManifest rendered = render(example, folder, "");
 
     List<JsonNode> expected = KubernetesManifest.read(example).objects();
+    expected.addAll(KubernetesManifest.read(POLICY).objects());
     for (JsonNode object : expected) {
       ((ObjectNode) object.path("metadata")).put("namespace", "YOUR-NAMESPACE");
       for (JsonNode subject : object.path("subjects")) {
@@ -77,7 +79,9 @@ class KubernetesManifestTest {
             .put("image", "YOUR-REGISTRY/actor-nas:VERSION");
       }
     }
-    assertThat(rendered.objects()).containsExactlyInAnyOrderElementsOf(expected);
+    assertThat(rendered.objects())
+        .filteredOn(object -> !object.path("data").has("prometheus-alerts.yaml"))
+        .containsExactlyInAnyOrderElementsOf(expected);
   }
 
   @ParameterizedTest
@@ -347,5 +351,24 @@ class KubernetesManifestTest {
     }
     assertThat(container).contains("ENTRYPOINT [\"bin/nas\"]");
     assertThat(Path.of("src", "main", "sh", "nas")).isExecutable();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {KubernetesManifest.ONE_CORE, KubernetesManifest.THREE_CORES})
+  void the_network_policy_covers_all_nodes_and_admits_them_and_prometheus(String example)
+      throws IOException {
+    KubernetesManifest manifest = KubernetesManifest.read(example);
+    JsonNode policy =
+        KubernetesManifest.read(POLICY).get("NetworkPolicy", "actor-nas").path("spec");
+    JsonNode prometheus = KubernetesManifest.read("kubernetes-prometheus.yaml").workloads().get(0);
+
+    for (KubernetesManifest.Template pods : List.of(manifest.core(), manifest.worker())) {
+      assertThat(texts(policy.at("/podSelector/matchExpressions/0/values")))
+          .contains(pods.labels().path("app").asText());
+      assertThat(pods.port("http")).hasValue(policy.at("/ingress/1/ports/0/port").asInt());
+    }
+    assertThat(policy.at("/ingress/0/from/0/podSelector")).isEqualTo(policy.path("podSelector"));
+    assertThat(policy.at("/ingress/1/from/0/podSelector/matchLabels"))
+        .isEqualTo(new KubernetesManifest.Template(prometheus).labels());
   }
 }
