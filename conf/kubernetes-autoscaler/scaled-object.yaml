@@ -20,6 +20,7 @@ spec:
   triggers:
     - type: prometheus
       metadata:
+        # with kubernetes-prometheus.yaml: http://actor-nas-prometheus.YOUR-NAMESPACE:9090
         serverAddress: http://YOUR-PROMETHEUS:9090
         # not the sum, because each core pod reports the whole queue
         query: max(actornas_useful_workers{namespace="YOUR-NAMESPACE"})

@@ -11,6 +11,7 @@ import org.actornas.recurrent.fit.FitRequest;
 import org.actornas.recurrent.fit.OpenKeys;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.runs.CorpusFacts;
+import org.actornas.runs.plan.FinalsPlan;
 
 /** Tells the user what a {@link TextFit} has chosen, or why there is none. */
 public final class FitLines {
@@ -52,6 +53,15 @@ public final class FitLines {
                     scored),
             remarks.hint().map(". "::concat).orElse("")));
     lines.addAll(remarks.lines());
+    if (!fit.request().time().isZero()
+        && model.passes() * model.rules().tokens()
+            < (double) FinalsPlan.SHORTEST_ROUND
+                * training.sizes().batch()
+                * training.sizes().steps()) {
+      lines.add(
+          "warning: the search may take several times as long as --time, which is too short for %d minibatches of this model and its tests. Raise --time, or lower --parameters"
+              .formatted(FinalsPlan.SHORTEST_ROUND));
+    }
     cutVocabulary(fit.request(), fitted.corpus().maxVocabulary()).ifPresent(lines::add);
     return lines;
   }

@@ -17,6 +17,7 @@ import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.programs.files.TrialFiles;
 import org.actornas.recurrent.form.PartKind;
+import org.actornas.runs.LeftFiles;
 import org.actornas.runs.UnfinishedModel;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Printable;
@@ -162,7 +163,8 @@ final class FetchCommand implements Callable<Integer> {
               .toList()) {
         List<String> lines =
             new String(Files.readAllBytes(note), StandardCharsets.UTF_8).lines().toList();
-        isIncomplete |= lines.stream().limit(1).noneMatch(TrialFiles::namesLimit);
+        isIncomplete |=
+            LeftFiles.in(note.resolveSibling("")).orElseThrow().cause() != LeftFiles.Cause.LIMIT;
         err.println("warning: " + Printable.of(note.toString()) + " says:");
         lines.stream()
             .limit(MOST_LEFT_LINES)

@@ -106,11 +106,11 @@ final class SubmitCommand implements Callable<Integer> {
     }
     requireExpectable("--expect-workers", expectedWorkers);
     requireExpectable("--expect-gpu-memory", expectedGib);
-    ClusterClient client = cluster.client();
     ResolvedConfig resolved = StartFolder.record(config.sources().forCluster()).resolve();
     PrintWriter err = spec.commandLine().getErr();
     resolved.notes().forEach(err::println);
     SettingNotes.ofEvaluation(resolved).forEach(note -> err.println(note.text()));
+    ClusterClient client = cluster.clientOnceStarted();
     if (!searches.areGiven(resolved.settings().study())) {
       Snapshots sent = send(client, resolved);
       SettingNotes.ofStrategy(resolved).forEach(note -> err.println(note.text()));

@@ -191,11 +191,6 @@ public final class TrialFiles {
     return receipt;
   }
 
-  /** Whether the first line of {@link #LEFT} says that the user's own limit has kept the files. */
-  public static boolean namesLimit(String line) {
-    return line.contains(LIMIT);
-  }
-
   public void leave(Path folder, List<Path> files, Cause cause, String reason) throws IOException {
     String sentence =
         "These files stay on the node %s, in %s, because %s."

@@ -2,6 +2,7 @@ package org.actornas.search.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicLong;
@@ -35,5 +36,22 @@ class FittedDefaultsTest {
             line -> {});
 
     assertThat(fitted.settings().search().budget().time()).hasSeconds(left);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3000000, true", "50000, false"})
+  void a_model_that_is_too_large_for_its_time_gets_a_warning(int parameters, boolean warns)
+      throws Exception {
+    List<String> lines = new ArrayList<>();
+    ConfigSources sources =
+        new ConfigSources()
+            .demo()
+            .assignment("run.recipe=parts")
+            .assignment("budget.time=15s")
+            .assignment("from-scratch.parameters=" + parameters);
+
+    var unused = FittedDefaults.of(sources.resolve(), 2, lines::add);
+
+    assertThat(lines.toString().contains("several times as long as --time")).isEqualTo(warns);
   }
 }
