@@ -60,7 +60,7 @@ final class OneStageFit {
   private static final int SECONDS_OF_LEASE = 15;
 
   /** Each lease saves the model, which should take less than 5 % of the lease. */
-  private static final double LEASE_SECONDS_PER_MILLION_PARAMETERS = 2;
+  private static final double LEASE_SECONDS_PER_MILLION_PARAMETERS = 3;
 
   private static final int TOKENS_PER_PARAMETER = 12;
   private static final int MOST_PARAMETERS_PER_TOKEN = 2;
