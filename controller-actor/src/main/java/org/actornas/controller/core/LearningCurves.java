@@ -43,7 +43,12 @@ final class LearningCurves {
   Optional<TrainingPoint> add(Task.ModelTraining task, int workers, StepTally tally) {
     String name = task.finalist().name();
     Sum sum = sums.getOrDefault(name, new Sum(FIRST_INTERVAL)).plus(tally, workers);
-    if (sum.seconds() < sum.interval()) {
+    // the position must reach the total, or the last tests look like a stalled training
+    boolean ends =
+        tally.minibatches() == task.total()
+            && !task.finalist().yardstick()
+            && latest.stream().allMatch(last -> last.minibatches() < last.total());
+    if (sum.seconds() < sum.interval() && !ends) {
       sums.put(name, sum);
       return Optional.empty();
     }
