@@ -59,7 +59,7 @@ public enum LogEvent implements Labelled {
           "useful_workers",
           "advice"),
       "The controller logs this after each epoch, when a later phase or a round of the finals begins, after the number of `workers` has changed, and"
-          + " at least once a minute. `percent` is that of the budget, or else of the phase. Another worker helps if `useful_workers` is above `workers`."),
+          + " at least once a minute. `percent` is that of the budget, or else of the phase. Another worker helps if `useful_workers` is above `workers`, unless the `advice` says that this is not measured yet."),
   SEARCH_FINISHED(
       Level.INFO,
       List.of("perplexity", "architecture", "seconds", "reward", "choices", "model"),
@@ -85,6 +85,10 @@ public enum LogEvent implements Labelled {
       List.of("budget", "limit", "running"),
       "The search has reached the `limit` of its `budget`, which is `evaluations`, `time`,"
           + " `target` or `patience`. It ends when the `running` trials and any confirmations have finished."),
+  EPOCHS_SHORTENED(
+      Level.INFO,
+      List.of("epochs", "planned", "reason"),
+      "A budget of time allows only `epochs` of the `planned` ones. The later phases get the rest of the time."),
   CONFIRMATIONS_STARTED(
       Level.INFO,
       List.of("trials"),
