@@ -122,7 +122,7 @@ public final class SearchLog {
         workers == 0
             ? "it waits for a worker"
             : advice.usefulWorkers() > workers
-                ? "more workers would help"
+                ? advice.limit().map(any -> "more workers would help").orElse("not measured yet")
                 : "more workers would not help");
   }
 

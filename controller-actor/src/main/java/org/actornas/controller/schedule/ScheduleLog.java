@@ -34,6 +34,14 @@ public record ScheduleLog(Supplier<Logger> logger, Function<Architecture, Option
 
   // ---- shared weights
 
+  void epochsShortened(int epochs, int planned, int percent) {
+    log(
+        LogEvent.EPOCHS_SHORTENED,
+        epochs,
+        planned,
+        "the epochs have used their %d %% of the time".formatted(percent));
+  }
+
   /** Logs a final candidate that was scored or retrained. */
   void candidate(long task, Trial trial, Objective objective) {
     log(

@@ -57,6 +57,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   private final FinalStage finalStage;
   private final ClosingPhases closing;
   private final Spending spending;
+  private final ColdStart coldStart;
 
   /**
    * Creates the schedule of a new search.
@@ -87,6 +88,14 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     this.finalStage = FinalStage.of(subject, stageBudget);
     this.closing = new ClosingPhases(settings, subject, finalStage);
     this.spending = new Spending(settings, subject.objectives(), finalStage.percentForEpochs());
+    // the later phases give up at most an eighth of their time
+    this.coldStart =
+        new ColdStart(
+            settings
+                .budget()
+                .time()
+                .multipliedBy(100L - finalStage.percentForEpochs())
+                .dividedBy(800));
   }
 
   @Override
@@ -234,6 +243,9 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   private Effects endEpoch(SearchEvent.EpochEnded event) {
     progress.require(phase() == Phase.EPOCH_END, event);
     if (isLastEpoch()) { // keep the last epoch's metrics for the status
+      if (epoch() < settings.epochs() && spending.reached().equals(Optional.of(Budget.Part.TIME))) {
+        log.epochsShortened(epoch(), settings.epochs(), finalStage.percentForEpochs());
+      }
       progress.enter(closing.phase());
     } else {
       beginNextEpoch();
@@ -367,7 +379,8 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   @Override
   public Optional<Budget.Part> reviewBudget(Effort spent, int workers) {
     stageBudget.review(spent, workers, progress.nextArchitecture());
-    spending.review(spent.time(), progress.best());
+    boolean isWarmingUp = epoch() == 1 && phase() == Phase.SHARED;
+    spending.review(spent.time(), coldStart.without(spent, isWarmingUp), progress.best());
     endStepsIfDone();
     return spending.reached().filter(part -> part != Budget.Part.TIME); // the finals have the rest
   }
@@ -489,7 +502,8 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   }
 
   private Standing standing(int done, int total) {
-    int lastEpoch = progress.hasEpochsLeft() ? Math.max(epoch(), settings.epochs()) : epoch();
+    boolean goesOn = progress.hasEpochsLeft() && !isLastEpoch();
+    int lastEpoch = goesOn ? Math.max(epoch(), settings.epochs()) : epoch();
     return progress.standing(summary(), spending, lastEpoch, done, total);
   }
 

@@ -53,6 +53,11 @@ final class Spending {
 
   /** Checks the budget. The first part that is reached stays reached. */
   void review(Duration spent, Optional<Trial> best) {
+    review(spent, spent, best);
+  }
+
+  /** Checks the budget, against which only a part of the spent time is charged. */
+  void review(Duration spent, Duration charged, Optional<Trial> best) {
     time = spent;
     reached =
         reached
@@ -61,7 +66,10 @@ final class Spending {
                     settings
                         .budget()
                         .reached(
-                            started, time.multipliedBy(100).dividedBy(percent), best, objectives))
+                            started,
+                            charged.multipliedBy(100).dividedBy(percent),
+                            best,
+                            objectives))
             .or(patience::reached);
   }
 

@@ -3,6 +3,7 @@ package org.actornas.controller.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -89,5 +90,29 @@ class SharedBudgetTest {
 
     assertThat(team.epochs).hasSize(epochs);
     assertThat(team.history).anyMatch(Objectives.PERPLEXITY::isWinner);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 2", "60, 2", "300, 1"})
+  void a_cold_start_costs_no_epoch_unless_it_is_very_long(double slowness, int epochs) {
+    TimedTeam team = team(seconds(1500), Schedule.ALTERNATING, 1);
+    team.slowDown("w0", slowness);
+    team.after(TimedTeam.SECOND, () -> team.slowDown("w0", 1));
+
+    assertThat(team.run(99).epochs).hasSize(epochs);
+  }
+
+  @Test
+  void an_epoch_is_shown_as_the_last_once_the_time_of_the_epochs_is_used() {
+    TimedTeam team = team(seconds(1500), Schedule.ALTERNATING, 1);
+    List<Integer> shown = new ArrayList<>();
+    for (int second : List.of(350, 500)) {
+      team.after(
+          second * TimedTeam.SECOND,
+          () -> shown.add(team.core.status(team.now).standing().epochs()));
+    }
+    team.run(2);
+
+    assertThat(shown).containsExactly(15, 2);
   }
 }

@@ -40,7 +40,7 @@ public final class FinalsLines extends AppenderBase<ILoggingEvent> {
       return;
     }
     long goal = number(event, "round_minibatches").longValue();
-    boolean followsTime = hasTime && number(event, "rounds").intValue() == 1;
+    boolean followsTime = hasTime && number(event, "round").equals(number(event, "rounds"));
     String round =
         String.format(
             Locale.ROOT,
@@ -63,7 +63,7 @@ public final class FinalsLines extends AppenderBase<ILoggingEvent> {
             candidate >= 0
                 ? "candidate " + text(event, "finalist").orElseThrow()
                 : presentation.program().isPresent() ? "the yardstick" : "the LSTM",
-            result(number(event, "perplexity").doubleValue(), done, goal),
+            result(number(event, "perplexity").doubleValue(), done, goal, followsTime),
             text(event, "settings")
                 .map(settings -> "  (" + inNotation(event, settings) + ")")
                 .orElse("")));
@@ -88,11 +88,14 @@ public final class FinalsLines extends AppenderBase<ILoggingEvent> {
   }
 
   /** Only the value at the end of a round counts. Before that, it may be an old validation. */
-  private String result(double value, long done, long goal) {
+  private String result(double value, long done, long goal, boolean followsTime) {
     if (!Double.isFinite(value)) {
       return "diverged or failed; it may start again at a lower learning rate";
     }
-    return String.format(Locale.ROOT, "%3d %%", 100 * done / goal)
+    // the share of a goal that grows could go backwards
+    return (followsTime
+            ? String.format(Locale.ROOT, "minibatch %,d", done)
+            : String.format(Locale.ROOT, "%3d %%", 100 * done / goal))
         + (done == goal ? "  " + Printable.of(objective.name()) + " " + objective.text(value) : "");
   }
 
