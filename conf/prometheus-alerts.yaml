@@ -30,6 +30,17 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The shared weights are about to diverge. Lower search.learning-rate.initial.
+      - alert: TrainingStalled
+        # A yardstick's turn moves only the phase. The last tests follow the last planned minibatch.
+        expr: >-
+          max by (run) (changes(actornas_search_training_minibatches[5m]) + changes(actornas_search_phase_ratio[5m])) == 0
+          and on (run) actornas_search_training_minibatches < actornas_search_training_planned_minibatches
+          and on (run) actornas_search_stage{stage="running"} == 1
+          and on (run) actornas_workers > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: A model has not advanced for 15 minutes. nas status shows what its workers do.
       - alert: DiskStalled
         expr: actornas_disk_wait_seconds > 30
         labels: {severity: critical}

@@ -478,7 +478,7 @@ paths:
         "404": {$ref: "#/components/responses/Message"}
   /api/timeline:
     get:
-      summary: The curves of the finalists and of the nodes, from the run's log
+      summary: The curves of the finalists and of the nodes, from the run's log and training.jsonl
       parameters: [{$ref: "#/components/parameters/run"}]
       responses:
         "200":
@@ -487,8 +487,23 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [finalists, nodes, unit, changes]
+                required: [finalists, nodes, unit, changes, losses, training]
                 properties:
+                  losses:
+                    type: array
+                    description: the training loss of each model, by minibatches. A long curve is averaged to at most 400 points
+                    items: {$ref: "#/components/schemas/TimelineCurve"}
+                  training:
+                    type: [object, "null"]
+                    description: the newest steps of a candidate, as in training.jsonl
+                    properties:
+                      finalist: {type: string}
+                      minibatches: {type: integer}
+                      total: {type: integer}
+                      loss: {$ref: "#/components/schemas/Number"}
+                      learning_rate: {$ref: "#/components/schemas/Number"}
+                      tokens_per_second: {$ref: "#/components/schemas/Number"}
+                      validation: {$ref: "#/components/schemas/Number"}
                   finalists:
                     type: array
                     description: the value of each model, by minibatches
@@ -884,7 +899,7 @@ components:
           description: mean_value if the objective is the perplexity; each cell had one minibatch
         best_perplexity:
           $ref: "#/components/schemas/Number"
-          description: best_value if the objective is the perplexity, on the whole validation split
+          description: best_value if the objective is the perplexity
         seconds: {$ref: "#/components/schemas/Number", description: time of the finished epochs}
         remaining_seconds: {$ref: "#/components/schemas/Number", description: estimate}
         changed: {type: string, format: date-time}
@@ -913,7 +928,7 @@ components:
         mean_value: {$ref: "#/components/schemas/Number", description: of the objective in the last finished epoch}
         best_value:
           $ref: "#/components/schemas/Number"
-          description: of the best final candidate; in a search without any, the best architecture's mean
+          description: of the winner, the leading finalist or the best final candidate; in a search without any, the best architecture's mean
     Run:
       allOf: [{$ref: "#/components/schemas/RunSummary"}, {$ref: "#/components/schemas/Terms"}]
       type: object
@@ -974,7 +989,7 @@ components:
             decisions: {$ref: "#/components/schemas/Decisions"}
             text: {type: string}
             perplexity: {$ref: "#/components/schemas/Number"}
-            measured_on: {enum: [whole-split, minibatch, program], description: whole-split for a final candidate}
+            measured_on: {enum: [whole-split, minibatch, program, interim], description: whole-split for a final candidate; interim for a model whose training is unfinished}
             report: {$ref: "#/components/schemas/Report"}
             repeats: {type: integer, description: number of evaluations whose means the report has}
             stage: {enum: [controller, derivation, retraining, finals]}
@@ -1164,6 +1179,11 @@ components:
             reconstruction_loss: {$ref: "#/components/schemas/Number", description: mean of the epoch}
             buffer_size: {type: integer, description: cells in the memory buffer}
             buffer_capacity: {type: integer}
+            training_minibatches: {$ref: "#/components/schemas/Number", description: of the model that has reported last. The training keys are missing until a model trains after the epochs}
+            training_planned_minibatches: {$ref: "#/components/schemas/Number", description: changes with a budget of time}
+            training_loss: {$ref: "#/components/schemas/Number", description: mean of about ten seconds}
+            training_learning_rate: {$ref: "#/components/schemas/Number", description: at the latest step}
+            training_tokens_per_second: {$ref: "#/components/schemas/Number", description: of all workers of that model}
             last_failure: {type: string, description: of a worker or a checkpoint; may be empty}
             failure_seconds: {type: number, description: since the last failure; 0 if it lasts}
             checkpoint_seconds:

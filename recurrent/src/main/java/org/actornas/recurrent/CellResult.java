@@ -19,6 +19,7 @@ import org.actornas.recurrent.training.model.LstmSize;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
+import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.Summary;
 import org.actornas.runs.ValueTable;
 import org.actornas.text.corpus.Quality;
@@ -59,6 +60,9 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, Wording
   }
 
   static String measuredOn(Trial trial, Wording wording) {
+    if (RunSnapshot.isInterim(trial)) {
+      return "an interim test";
+    }
     if (trial.stage() == Phase.DERIVATION) {
       return wording.samples().scoredOn();
     }
@@ -116,6 +120,7 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, Wording
 
   ValueTable table(Summary summary) {
     boolean isEarly = best.filter(CellResult::isOnMinibatch).isPresent();
+    boolean isUnfinished = summary.result().leader().isPresent();
     List<ValueTable.Row> rows = new ArrayList<>();
     Optional<LstmComparison> finals =
         summary.result().finals().map(recipe::models).map(LstmComparison::new);
@@ -135,12 +140,10 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, Wording
                 finals.get().lstm(PERPLEXITY.name()),
                 withBits(FROM_SCRATCH, finals.get().lstm(ModelNumbers.VALID_BITS))));
       }
-      rows.add(
-          recipe.searches()
-              ? new ValueTable.Row(
-                  "best sample", summary.samples().values().min(), "shared weights")
-              : new ValueTable.Row(
-                  "base model", summary.samples().values().min(), "before this training"));
+      rows.add(beforeTraining(summary));
+    } else if (isUnfinished) {
+      rows.add(new ValueTable.Row("leading model", perplexity(), "unfinished"));
+      rows.add(beforeTraining(summary));
     } else {
       rows.add(new ValueTable.Row("best cell", perplexity(), isEarly ? "on one minibatch" : ""));
     }
@@ -152,6 +155,14 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, Wording
             text.rawText().isEmpty() ? "word frequencies only" : "subword frequencies",
             text.unigramPerplexity(),
             isEarly ? "on the whole split" : ""));
+    if (isUnfinished) {
+      return new ValueTable(
+          "Perplexity",
+          rows,
+          List.of(
+              "The leading model's value is from an interim test. The samples were scored on %s."
+                  .formatted(wording.samples().scoredOn())));
+    }
     Optional<String> note = wording.samples().summaryNote();
     if (note.isPresent()) {
       return new ValueTable("Validation perplexity", rows, List.of(note.get()));
@@ -174,7 +185,12 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, Wording
     return new Perplexities(
         best.map(this::notation).orElse(null),
         perplexity(),
-        best.map(cell -> isOnMinibatch(cell) ? "minibatch" : "whole-split").orElse("none"),
+        best.map(
+                cell ->
+                    isOnMinibatch(cell)
+                        ? "minibatch"
+                        : RunSnapshot.isInterim(cell) ? "interim" : "whole-split")
+            .orElse("none"),
         samples.scored(),
         samples.planned(),
         samples.values().mean(),
@@ -188,5 +204,12 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, Wording
         text.unknownWords(),
         samples.values().median(),
         summary.result().finals().orElse(null));
+  }
+
+  private ValueTable.Row beforeTraining(Summary summary) {
+    double best = summary.samples().values().min();
+    return recipe.searches()
+        ? new ValueTable.Row("best sample", best, "shared weights")
+        : new ValueTable.Row("base model", best, "before this training");
   }
 }

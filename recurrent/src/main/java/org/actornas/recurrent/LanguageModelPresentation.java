@@ -44,6 +44,10 @@ import org.slf4j.Logger;
 /** Shows cells that share the weights of a language model, and so have a perplexity and a text. */
 final class LanguageModelPresentation extends CellPresentation {
 
+  private static final String UNFINISHED =
+      "The training is unfinished. nas generate writes with the leading model as it is";
+  private static final String RESUMABLE = UNFINISHED + ", and nas resume continues its training.";
+
   private final Recipe recipe;
   private final boolean hasFinals;
   private final Wording wording;
@@ -123,16 +127,21 @@ final class LanguageModelPresentation extends CellPresentation {
   @Override
   public Map<String, String> words() {
     Map<String, String> words = new HashMap<>(super.words());
-    words.put("best", "best ppl on the whole split");
+    words.put("best", "best ppl");
+    words.put("best_in_finals", " on the whole split");
+    words.put(
+        "interim_note",
+        "Interim tests may read only a part of the text, so they can differ from the last test on the whole split.");
     words.put("in_controller", " on one minibatch");
     words.put("in_finals", " in the finals");
     String scored = " on " + wording.samples().scoredOn();
     words.put("in_derivation", scored);
+    words.put("best_in_derivation", scored);
     words.put("trained", wording.training().pageLabel());
     words.put(
         "list_note",
         "mean ppl: mean perplexity of the last epoch's cells, each on one minibatch. best ppl: the"
-            + " winner of the finals, or else the best candidate, on the whole validation split.");
+            + " winner of the finals on the whole validation split, or else the leading model or the best candidate.");
     words.put(
         "curves_note",
         "Perplexity of the cells of each epoch, each on one minibatch. Lower is better.");
@@ -243,7 +252,16 @@ final class LanguageModelPresentation extends CellPresentation {
                         + " So a comparison with another model means little. Raise --time or finals.minibatches, and for a short text from-scratch.epochs."));
   }
 
+  @Override
+  public boolean offersUnfinishedModel() {
+    return true;
+  }
+
   private Optional<Note> missingWinner(RunSnapshot run) {
+    if (run.leader().isPresent()) {
+      boolean goesOn = run.state() == RunState.RUNNING || run.state() == RunState.QUEUED;
+      return Optional.of(new Note("info", goesOn ? UNFINISHED + "." : RESUMABLE));
+    }
     if (run.best().filter(run.objectives()::isWinner).isPresent()) {
       return Optional.of(
               new Note(
@@ -298,6 +316,7 @@ final class LanguageModelPresentation extends CellPresentation {
                       .toList());
               paragraphs.put("The model writes", samples(summary.run().folder()));
             });
+    summary.result().leader().ifPresent(any -> paragraphs.put("Result", List.of(RESUMABLE)));
     paragraphs.values().removeIf(List::isEmpty);
     return paragraphs;
   }
@@ -333,7 +352,9 @@ final class LanguageModelPresentation extends CellPresentation {
         + summary
             .result()
             .finals()
-            .map(finals -> (result.endsWith(".") ? " " : ". ") + comparison(finals).sentence())
+            .map(finals -> comparison(finals).sentence())
+            .or(() -> summary.result().leader().map(any -> RESUMABLE))
+            .map(more -> (result.endsWith(".") ? " " : ". ") + more)
             .orElse(summary.run().complete() ? "" : "; there is no trained model yet");
   }
 

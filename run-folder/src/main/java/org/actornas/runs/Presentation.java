@@ -142,6 +142,11 @@ public interface Presentation {
         "compare all results", List.of("web", String.valueOf(run.toAbsolutePath().getParent())));
   }
 
+  /** Whether a model can be used before its training has ended, and so is the result of a stop. */
+  default boolean offersUnfinishedModel() {
+    return false;
+  }
+
   /** Reads what the problem adds to the report on a finished run. */
   default ReportAdditions report(Run run) throws IOException {
     return new ReportAdditions() {};

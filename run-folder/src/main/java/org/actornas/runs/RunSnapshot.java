@@ -1,6 +1,10 @@
 package org.actornas.runs;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.TradeOffs;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
@@ -19,6 +24,7 @@ import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.Metric;
 import org.actornas.runs.results.ShownObjectives;
+import org.actornas.runs.results.TrainingFile;
 
 /**
  * What {@link Run} has read at one moment.
@@ -72,6 +78,44 @@ public record RunSnapshot(
         epochs,
         history,
         new Decided(ranking(), result.filter(any -> isCurrent)));
+  }
+
+  /**
+   * Makes the leading model of an unfinished final stage the best, if a user can have that model.
+   * Reads the folder only in that case.
+   */
+  public RunSnapshot withLeader(Path run) throws IOException {
+    if (state == RunState.FINISHED
+        || !presentation().offersUnfinishedModel()
+        || best().filter(one -> one.stage() == Phase.DERIVATION).isEmpty()
+        || Files.exists(RunFile.TRAINING_RESULT.in(run))) {
+      return this;
+    }
+    List<Trial> trials =
+        history.stream()
+            .filter(one -> one.stage() == Phase.FINALS && one.epoch() == epochs.size())
+            .toList();
+    return ledBy(
+        TrainingFile.read(run).latestOfEach(trials, objectives()).stream()
+            .min(Comparator.comparingDouble(objectives()::cost).thenComparingLong(Trial::step)));
+  }
+
+  /** Makes a {@link #leader} the best, if there is one. */
+  public RunSnapshot ledBy(Optional<Trial> leader) {
+    return leader
+        .map(one -> new Decided(objectives().rank(List.of(one)), Optional.empty()))
+        .map(led -> new RunSnapshot(state, plan, corpus, epochs, history, led))
+        .orElse(this);
+  }
+
+  /** The best model, if its training is unfinished. */
+  public Optional<Trial> leader() {
+    return best().filter(RunSnapshot::isInterim);
+  }
+
+  /** Whether a trial has tested a model before the end of its training. */
+  public static boolean isInterim(Trial trial) {
+    return trial.stage() == Phase.FINALS && trial.result().isPartial();
   }
 
   /** The share of the finals' leases that is done; empty unless finals have begun. */
@@ -284,12 +328,15 @@ public record RunSnapshot(
     return history.stream().filter(trial -> trial.result().isPartial()).count();
   }
 
-  /** The number of epochs in all. A search whose space is exhausted has ended sooner. */
+  /** The number of epochs in all. A search whose space or budget is exhausted has ended sooner. */
   public int epochsPlanned() {
     SearchSettings schedule = problem().schedule();
     // a budget of time or a target does not say how many epochs will follow
     int least = schedule.budget().replacesEpochs() ? epochs.size() + 1 : 0;
-    return state == RunState.FINISHED ? epochs.size() : Math.max(least, schedule.epochs());
+    boolean haveEnded =
+        state == RunState.FINISHED
+            || (!schedule.budget().parts().isEmpty() && candidates().findAny().isPresent());
+    return haveEnded ? epochs.size() : Math.max(least, schedule.epochs());
   }
 
   /** The fraction of the candidates that are not scored yet. */

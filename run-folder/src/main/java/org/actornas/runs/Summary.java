@@ -110,7 +110,8 @@ public record Summary(
     RunSnapshot result =
         RunSnapshot.of(
                 stored.state(), stored.plan(), stored.corpus(), stored.epochs(), deciding(stored))
-            .with(stored.finals());
+            .with(stored.finals())
+            .ledBy(stored.leader());
     Map<ShownPhase, Duration> phases = new LinkedHashMap<>();
     for (ShownPhase phase : ShownPhase.values()) {
       phases.put(

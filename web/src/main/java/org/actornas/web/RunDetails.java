@@ -178,7 +178,7 @@ record RunDetails(
    * The best architecture. For repeats, its numbers are their means. {@link CellRow} describes the
    * other components.
    *
-   * @param measuredOn {@code whole-split}, {@code minibatch} or {@code program}
+   * @param measuredOn {@code whole-split}, {@code minibatch}, {@code interim} or {@code program}
    * @param repeats the number of evaluations that count in the result
    */
   record Best(
@@ -200,7 +200,10 @@ record RunDetails(
     static Best of(Ranking.Entry best, RunSnapshot record) {
       Remarks remarks = record.remarksOf(best.trial());
       CellRow row = CellRow.of(lineOf(best, record), best.trial(), record);
-      String data = best.trial().stage() == Phase.CONTROLLER ? "minibatch" : "whole-split";
+      String data =
+          best.trial().stage() == Phase.CONTROLLER
+              ? "minibatch"
+              : RunSnapshot.isInterim(best.trial()) ? "interim" : "whole-split";
       return new Best(
           row.decisions(),
           row.notation(),

@@ -14,19 +14,31 @@ import java.util.stream.Stream;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.Run;
+import org.actornas.runs.results.TrainingFile;
+import org.actornas.runs.results.TrainingPoint;
 import org.actornas.search.logging.RecordedLog;
 import org.actornas.search.logging.RecordedLog.Line;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
- * The course of a search as its log tells it.
+ * The course of a search as its log and training.jsonl tell it.
  *
  * @param finalists the curve of each model of the latest finals, as minibatches and value
  * @param nodes the throughput of each node, as seconds since the first line and value
  * @param unit what the throughput counts
  * @param changes the workers that joined or left
+ * @param losses the training loss of each model, as minibatches and value
+ * @param training the newest steps of a candidate; null until one trains
  */
-record TimelineView(List<Curve> finalists, List<Curve> nodes, String unit, List<Change> changes) {
+record TimelineView(
+    List<Curve> finalists,
+    List<Curve> nodes,
+    String unit,
+    List<Change> changes,
+    List<Curve> losses,
+    @Nullable TrainingPoint training) {
+  private static final int MOST_POINTS = 400;
   private static final int MOST_LINES = 20_000;
   private static final String SPEED = "tokens_per_second";
 
@@ -66,11 +78,33 @@ record TimelineView(List<Curve> finalists, List<Curve> nodes, String unit, List<
                           gone == LogEvent.NODE_LOST ? "lost" : "left")));
     }
     changes.sort(Comparator.comparingDouble(Change::seconds));
+    TrainingFile training = TrainingFile.read(run.folder());
     return new TimelineView(
         finalists(log, run.plan().problem().objectives().main().name()),
         nodes(speeds, hasTokens, start),
         hasTokens ? "tokens per second" : "busy workers",
-        changes);
+        changes,
+        training.losses().entrySet().stream()
+            .map(one -> new Curve(one.getKey(), thinned(one.getValue())))
+            .toList(),
+        training.latest().orElse(null));
+  }
+
+  /** Joins neighbours in a long curve. As for a single point, their mean stands at their end. */
+  private static List<List<Double>> thinned(List<TrainingPoint> all) {
+    int size = (all.size() + MOST_POINTS - 1) / MOST_POINTS;
+    List<List<Double>> points = new ArrayList<>();
+    for (int from = 0; from < all.size(); from += size) {
+      int to = Math.min(all.size(), from + size);
+      points.add(
+          List.of(
+              (double) all.get(to - 1).minibatches(),
+              all.subList(from, to).stream()
+                  .mapToDouble(TrainingPoint::loss)
+                  .average()
+                  .orElseThrow()));
+    }
+    return points;
   }
 
   private static List<Line> lines(RecordedLog log, LogEvent event) throws IOException {

@@ -8,7 +8,7 @@ import { url } from './server.js';
 import { changed } from './route.js';
 import { LearningCurves, Trials } from './trials.js';
 import { Finals, OwnTable } from './finals.js';
-import { Timeline } from './timeline.js';
+import { isTraining, Timeline } from './timeline.js';
 import { Empty } from './parts.js';
 
 /* detail: the answer of api/run */
@@ -16,6 +16,7 @@ export function Overview({ detail, query }) {
   return html`
     ${detail.tables.map(table => html`<${OwnTable} key=${table.name} ...${table} />`)}
     <${Progress} run=${detail} />
+    ${isTraining(detail) && html`<${Timeline} detail=${detail} />`}
     ${detail.notes.length > 0 && html`
       <ul class="notes" aria-label="Verdict so far">
         ${detail.notes.map(note => html`<li class=${note.kind}>${note.text}</li>`)}
@@ -23,7 +24,7 @@ export function Overview({ detail, query }) {
     <div class="split">
       <div>
         ${detail.finals && detail.tables.length === 0 && html`<${Finals} ...${detail.finals} />`}
-        ${!detail.by_program && html`<${Timeline} detail=${detail} />`}
+        ${!detail.by_program && !isTraining(detail) && html`<${Timeline} detail=${detail} />`}
         ${(detail.by_program || detail.objectives.length > 1) && html`
           <div class="trials">
             <${Trials} ...${{ detail, query }} />
@@ -80,7 +81,8 @@ function Progress({ run }) {
     ['epochs', `${run.epochs}/${run.epochs_planned}`], ['time of the epochs', duration(run.seconds)],
     [`mean ${run.objective.label} of the last epoch`, valueText(run.objective, run.mean_value)]
   ];
-  const ofBest = run.state === 'running' && run.phase === 'finals' && run.done > 0 ? ' of a finalist'
+  const ofBest = run.best?.measured_on === 'interim' ? ' on an interim test'
+    : run.state === 'running' && inFinals && run.best_value !== run.best?.value ? ' of a finalist'
     : words(run)['best_in_' + run.best?.stage] ?? '';
   const values = [
     ...(run.by_program ? [[run.has_repeats ? 'evaluations' : 'trials', count(run.trials)]] : []),
@@ -143,14 +145,17 @@ function Best({ run }) {
   }
   const shown = { detail: run, architecture: best };
   const said = words(run);
+  const isInterim = best.measured_on === 'interim';
+  const title = isInterim ? 'Leading model' : best.state === 'infeasible' ? 'Closest architecture'
+    : isTraining(run) && best.stage === 'derivation' ? 'Best sample' : 'Best architecture';
   const others = best.result.numbers.filter(({ name }) => name !== run.objective.name);
   return html`
-    <section><h2>${best.state === 'infeasible' ? 'Closest' : 'Best'} architecture</h2>
+    <section><h2>${title}</h2>
       ${best.state === 'infeasible' && html`<p class="problem">It breaks a constraint, but comes closest.</p>`}
       <p><a href=${changed({ line: best.line })}>Trial ${best.step}</a>: ${said.title}${' '}
         <strong>${valueText(run.objective, numberOf(best.result, run.objective.name))}</strong>
-        ${others.map(({ name, value }) => `, ${name} ${short(value)}`)}${said['in_' + best.stage]}${
-        best.repeats > 1 && `, the mean of ${best.repeats} evaluations`}${best.result.stopped && ', stopped early'}</p>
+        ${others.map(({ name, value }) => `, ${name} ${short(value)}`)}${isInterim ? ' on an interim test' : said['in_' + best.stage]}${
+        best.repeats > 1 && `, the mean of ${best.repeats} evaluations`}${best.result.stopped && (isInterim ? '. Its training is unfinished.' : ', stopped early')}</p>
       <p class="controls">
         ${run.has_download && html`<a class="button" download href=${url('api/best', { run: run.run })}>
           ${run.trained ? 'Download the model' : 'Download the result'} (ZIP)</a>`}

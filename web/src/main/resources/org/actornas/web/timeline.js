@@ -3,41 +3,75 @@ import { html } from './preact.js';
 import { url, useAnswer } from './server.js';
 import { axis, Chart, colour, tip, tooltip } from './chart.js';
 import { count, duration, short } from './format.js';
+import { words } from './objective.js';
 import { Legend } from './plot.js';
 
 const COLOURS = ['blue', 'green', 'purple', 'red', 'gold'];
 const SYMBOLS = ['circle', 'rect', 'diamond', 'triangle'];
+const MINIBATCHES = { name: 'minibatches', text: count };
 const GRID = { left: 6, right: 24, top: 16, bottom: 24, containLabel: true };
 
 /* detail: the answer of api/run */
 export function Timeline({ detail }) {
   const { answer } = useAnswer(url('api/timeline', { run: detail.run }), { run: detail.run });
   const finalists = answer?.finalists.filter(one => one.points.length > 0) ?? [];
+  const losses = answer?.losses ?? [];
   const nodes = answer?.nodes.filter(one => one.name !== 'local') ?? [];
-  return finalists.length + nodes.length > 0 && html`
-    <section class="charts" aria-label="Course of the search">
-      ${finalists.length > 0 && html`<${Finalists} curves=${finalists} objective=${detail.objective} />`}
+  const tested = leaders(finalists, detail.objective.goal);
+  const leading = leaders(losses, 'min').map((name, i) => tested[i] ?? name);
+  return losses.length + finalists.length + nodes.length > 0 && html`
+    ${isTraining(detail) && answer.training && html`<${LatestSteps} ...${answer.training} />`}
+    <section class="charts course" aria-label="Course of the search">
+      ${losses.length > 0 && html`<${Course} title="Training loss" ...${styled(losses, leading)} x=${MINIBATCHES} y="loss"
+        note="The mean loss on the training data since the previous point. It should fall." />`}
+      ${finalists.length > 0 && html`<${Finalists} ...${styled(finalists, leading)} run=${detail} />`}
       ${nodes.length > 0 && html`<${Nodes} curves=${nodes} unit=${answer.unit} changes=${answer.changes} />`}
     </section>`;
 }
 
-function Finalists({ curves, objective }) {
-  const sign = objective.goal === 'min' ? 1 : -1;
-  const [yardsticks, candidates] = [true, false].map(is => curves.filter(one => one.name.startsWith('yardstick') === is));
-  // the model that has trained longest leads, and among those the best one
-  const leader = group => [...group].sort((one, other) => {
+/* Whether the final stage of a run has begun and not ended. */
+export function isTraining(run) {
+  return run.best?.measured_on === 'interim' || (run.phase === 'finals' && run.state !== 'finished');
+}
+
+function LatestSteps({ minibatches, total, loss, learning_rate: rate, tokens_per_second: speed }) {
+  const values = [['training loss', loss], ['learning rate', rate], ['tokens per second', speed]];
+  return html`
+    <dl class="figures steps">
+      <div><dt>minibatches</dt><dd>${count(minibatches)} of ${count(total)}</dd></div>
+      ${values.map(([name, value]) => value !== null && html`<div><dt>${name}</dt><dd>${short(value)}</dd></div>`)}
+    </dl>`;
+}
+
+/* The names of the leading candidate and yardstick. The model that has trained longest leads, and among those the best one. */
+function leaders(curves, goal) {
+  const sign = goal === 'min' ? 1 : -1;
+  return [false, true].map(is => curves.filter(one => one.name.startsWith('yardstick') === is).sort((one, other) => {
     const [a, b] = [one.points.at(-1), other.points.at(-1)];
     return b[0] - a[0] || sign * (a[1] - b[1]);
-  })[0];
-  const lines = curves.map(one => ({
-    ...one, symbol: yardsticks.includes(one) ? 'triangle' : 'circle',
-    colour: one === leader(candidates) ? 'blue' : one === leader(yardsticks) ? 'gold' : 'soft'
+  })[0]?.name);
+}
+
+/* The lines and the legend for the curves of models. */
+function styled(curves, [candidate, yardstick]) {
+  const lines = curves.map(({ name, points }) => ({
+    name: label(name), points, symbol: name.startsWith('yardstick') ? 'triangle' : 'circle',
+    colour: name === candidate ? 'blue' : name === yardstick ? 'gold' : 'soft'
   }));
-  const looks = [...lines.filter(one => one.colour !== 'soft').map(one => ({ ...one, name: label(one.name) })),
+  const looks = [...lines.filter(one => one.colour !== 'soft'),
     ...lines.filter(one => one.colour === 'soft').slice(0, 1).map(one => ({ ...one, name: 'other finalists' }))];
-  return html`<${Course} title="Finalists" note=${`The ${objective.name} of each model after each lease. A curve ends when its model is dropped.`}
-    lines=${lines.map(one => ({ ...one, name: label(one.name) }))} looks=${looks} y=${objective.name}
-    x=${{ name: 'minibatches', text: count }} />`;
+  return { lines, looks };
+}
+
+/* If the last test reads other data than the interim ones, no line leads to it. */
+function Finalists({ lines, looks, run }) {
+  const { interim_note: interim } = words(run);
+  const ended = interim && run.best?.stage === 'finals' && !run.best.result.stopped ? lines.filter(one => one.colour !== 'soft') : [];
+  const tests = ended.map(one => ({ ...one, name: `${one.name}, last test`, symbol: 'rect', points: one.points.slice(-1) }));
+  const curves = lines.map(one => ended.includes(one) ? { ...one, points: one.points.slice(0, -1) } : one);
+  const note = [`The ${run.objective.name} after each lease.`, lines.length > 1 && 'A curve ends when its model is dropped.', interim];
+  return html`<${Course} title="Finalists" note=${note.filter(Boolean).join(' ')} x=${MINIBATCHES} y=${run.objective.name}
+    lines=${[...curves.filter(one => one.points.length > 0), ...tests]} looks=${[...looks, ...tests]} />`;
 }
 
 function label(finalist) {

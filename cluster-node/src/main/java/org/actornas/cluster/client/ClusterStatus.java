@@ -30,6 +30,7 @@ import org.actornas.runs.json.ObjectiveRow;
 import org.actornas.runs.plan.BudgetUse;
 import org.actornas.runs.results.Metric;
 import org.actornas.runs.results.ShownObjectives;
+import org.actornas.runs.results.TrainingPoint;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +78,8 @@ public record ClusterStatus(
       Map<String, Object> metrics = new LinkedHashMap<>(Metric.byKey(now));
       BudgetUse.in(now)
           .ifPresent(use -> use.metrics().forEach(one -> metrics.put(one.name(), one.value())));
+      TrainingPoint.in(now)
+          .ifPresent(point -> point.metrics().forEach(one -> metrics.put(one.name(), one.value())));
       return new Details(
           now.epoch(),
           now.epochs(),
@@ -115,7 +118,8 @@ public record ClusterStatus(
       }
       metrics.forEach(
           (key, value) -> {
-            if (key.startsWith("budget_") && value instanceof Number known) {
+            if ((key.startsWith("budget_") || key.startsWith("training_"))
+                && value instanceof Number known) {
               values.add(new NamedNumber(key, known.doubleValue()));
             }
           });

@@ -24,6 +24,7 @@ import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.runs.results.Metric;
+import org.actornas.runs.results.TrainingPoint;
 
 /**
  * Converts the state of the cluster and its open searches to metrics. If no search is open, reports
@@ -134,6 +135,8 @@ final class SearchMetrics {
             (key, value) ->
                 values.putIfAbsent(
                     PrometheusNaming.sanitizeMetricName(key.replaceAll("\\W", "_")), value));
+    TrainingPoint.in(now)
+        .ifPresent(point -> point.metrics().forEach(one -> values.put(one.name(), one.value())));
     return values;
   }
 

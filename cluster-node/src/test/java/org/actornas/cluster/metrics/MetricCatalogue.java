@@ -33,6 +33,7 @@ import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.results.Metric;
+import org.actornas.runs.results.TrainingPoint;
 import org.awaitility.Awaitility;
 
 /**
@@ -123,7 +124,8 @@ public final class MetricCatalogue {
         Metric.ofStatus(objectives).stream()
             .collect(toMap(metric -> metric.column(objectives), metric -> 1.0));
     Standing standing =
-        new Standing(1, 1, "controller", 1, 1, 1, 1, objectives, Report.NamedNumber.all(values));
+        new Standing(1, 1, "controller", 1, 1, 1, 1, objectives, Report.NamedNumber.all(values))
+            .plus(new TrainingPoint("1", 1, 1, 1, 1, 1, 1).metrics());
     ControllerProtocol.Status status =
         new ControllerProtocol.Status(standing, List.of(), "", 0, 0, false);
     return new SearchStatus(

@@ -38,6 +38,7 @@ import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
+import org.actornas.runs.results.TrainingPoint;
 import org.actornas.search.TestMachine;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -91,30 +92,33 @@ class NodeMetricsTest {
                 Optional.of(
                     new ControllerProtocol.Status(
                         new Standing(
-                            3,
-                            15,
-                            "shared",
-                            40,
-                            160,
-                            4.5,
-                            10_000,
-                            Objectives.PERPLEXITY,
-                            Report.NamedNumber.all(
-                                Map.of(
-                                    "mean_perplexity",
-                                    120.0,
-                                    "best_perplexity",
-                                    80.0,
-                                    "mean_reward",
-                                    0.9,
-                                    "baseline",
-                                    0.8,
-                                    "mean_entropy",
-                                    33.0,
-                                    "reconstruction_loss",
-                                    1.4,
-                                    "buffer_size",
-                                    2000))),
+                                3,
+                                15,
+                                "shared",
+                                40,
+                                160,
+                                4.5,
+                                10_000,
+                                Objectives.PERPLEXITY,
+                                Report.NamedNumber.all(
+                                    Map.of(
+                                        "mean_perplexity",
+                                        120.0,
+                                        "best_perplexity",
+                                        80.0,
+                                        "mean_reward",
+                                        0.9,
+                                        "baseline",
+                                        0.8,
+                                        "mean_entropy",
+                                        33.0,
+                                        "reconstruction_loss",
+                                        1.4,
+                                        "buffer_size",
+                                        2000)))
+                            .plus(
+                                new TrainingPoint("1", 50, 200, 4.25, 0.003, 8000, Double.NaN)
+                                    .metrics()),
                         List.of(new WorkerStatus("gpu-1", "gpu:0", Optional.empty(), 12, "paused")),
                         "",
                         0,
@@ -206,6 +210,9 @@ class NodeMetricsTest {
             "actornas_search_stage{run=\"first\",stage=\"running\"} 1.0",
             "actornas_search_stage{run=\"first\",stage=\"paused\"} 0.0",
             "actornas_search_phase_ratio{run=\"first\"} 0.25",
+            "actornas_search_training_loss{run=\"first\"} 4.25",
+            "actornas_search_training_minibatches{run=\"first\"} 50.0",
+            "actornas_search_training_planned_minibatches{run=\"first\"} 200.0",
             "actornas_search_mean_perplexity{run=\"first\"} 120.0",
             "actornas_workers{run=\"first\",state=\"idle\"} 1.0",
             "actornas_node_tokens_per_second{node=\"gpu-1\"} 9000.0")
@@ -327,6 +334,17 @@ class NodeMetricsTest {
   }
 
   @Test
+  void only_a_training_that_should_advance_counts_as_stalled() throws Exception {
+    Process check =
+        new ProcessBuilder(
+                program("promtool"), "test", "rules", "src/test/resources/stalled-training.yaml")
+            .redirectErrorStream(true)
+            .start();
+    String said = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(check.waitFor()).as(said).isZero();
+  }
+
+  @Test
   void dashboard_alerts_and_autoscaler_work_with_prometheus(@TempDir Path folder) throws Exception {
     String prometheus = program("prometheus");
     RunsDisk disk = new RunsDisk(folder, System::nanoTime);
@@ -407,7 +425,7 @@ class NodeMetricsTest {
                             "count(actornas_disk_free_bytes > 0 and actornas_disk_wait_seconds == 0)"))
                     .containsExactly("3");
                 JsonNode rules = get(api.resolve("rules"));
-                assertThat(rules.findValuesAsText("health")).hasSize(7).containsOnly("ok");
+                assertThat(rules.findValuesAsText("health")).hasSize(8).containsOnly("ok");
               });
     } finally {
       server.destroyForcibly().waitFor();

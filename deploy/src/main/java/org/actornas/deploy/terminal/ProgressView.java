@@ -1,16 +1,20 @@
 package org.actornas.deploy.terminal;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.NumberText;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.plan.BudgetUse;
 import org.actornas.runs.results.Metric;
+import org.actornas.runs.results.TrainingPoint;
 import org.actornas.search.lifecycle.Progress;
 import org.actornas.search.text.Printable;
 import org.actornas.search.text.Style;
@@ -75,7 +79,40 @@ public final class ProgressView {
     }
     add(machine, "elapsed", Numbers.duration(now.elapsed()));
     return List.of(
-        headline(now, style), quality.toString(), controller.toString(), machine.toString());
+        headline(now, style),
+        quality.toString(),
+        TrainingPoint.in(standing)
+            .map(point -> training(point, style))
+            .orElse(controller)
+            .toString(),
+        machine.toString());
+  }
+
+  /** Replaces the line about the controller, which rests while a model trains. */
+  private static FittedLine training(TrainingPoint point, Style style) {
+    FittedLine line = named("training", style);
+    trainingFields(point)
+        .forEach(
+            (name, value) ->
+                line.field(
+                    name, value, name.length() + value.length() + 3, UnaryOperator.identity()));
+    return line;
+  }
+
+  /** The known numbers of a training, by their labels. */
+  private static Map<String, String> trainingFields(TrainingPoint point) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    fields.put("step", part(point.minibatches(), point.total()));
+    if (Double.isFinite(point.loss())) {
+      fields.put("loss", NumberText.fourDigits(point.loss()));
+    }
+    if (Double.isFinite(point.learningRate())) {
+      fields.put("rate", String.format(Locale.ROOT, "%.3g", point.learningRate()));
+    }
+    if (Double.isFinite(point.tokensPerSecond())) {
+      fields.put("tokens/s", Numbers.rough(point.tokensPerSecond()));
+    }
+    return fields;
   }
 
   private static String headline(Progress now, Style style) {
@@ -142,7 +179,7 @@ public final class ProgressView {
     line.field(name, value, FIELD, UnaryOperator.identity());
   }
 
-  private static String part(int done, int total) {
+  private static String part(long done, long total) {
     return String.format(Locale.ROOT, "%,d/%,d", done, total);
   }
 

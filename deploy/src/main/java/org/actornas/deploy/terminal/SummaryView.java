@@ -216,14 +216,22 @@ final class SummaryView {
   static List<String> nextSteps(Summary summary, Style style) {
     Summary.Run run = summary.run();
     Map<String, List<String>> commands =
-        run.complete()
-            ? summary.presentation().nextCommands(run.folder())
-            : Map.of("continue the search", List.of("resume", run.folder().toString()));
+        run.complete() ? summary.presentation().nextCommands(run.folder()) : afterStop(summary);
     List<String> lines = new ArrayList<>(List.of("", "  " + style.bold("Next")));
     commands.forEach(
         (purpose, words) ->
             lines.add(named(purpose, style) + SuggestedCommand.of(words.toArray(String[]::new))));
     return lines;
+  }
+
+  private static Map<String, List<String>> afterStop(Summary summary) {
+    String run = summary.run().folder().toString();
+    Map<String, List<String>> commands = new LinkedHashMap<>();
+    if (summary.result().leader().isPresent()) {
+      commands.put("let the model write", List.of("generate", run));
+    }
+    commands.put("continue the search", List.of("resume", run));
+    return commands;
   }
 
   private void title(String title) {

@@ -165,4 +165,18 @@ class StatusViewTest {
     assertThat(StatusView.lines(status))
         .contains("workers: the queue could use 8, and the cluster has 2");
   }
+
+  @Test
+  void a_model_in_training_has_a_line() throws Exception {
+    ClusterStatus status =
+        json(
+            """
+            {'stage':'running','run':'r1','search':{'epoch':2,'epochs':2,'phase':'finals',
+             'training_minibatches':1200,'training_planned_minibatches':5000,'training_loss':4.25,
+             'training_learning_rate':0.003,'training_tokens_per_second':8100}}
+            """);
+
+    assertThat(StatusView.lines(status))
+        .contains("training    step 1,200/5,000  loss 4.250  rate 0.00300  tokens/s 8.1k");
+  }
 }

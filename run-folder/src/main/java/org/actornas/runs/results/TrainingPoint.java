@@ -1,6 +1,8 @@
 package org.actornas.runs.results;
 
 import java.util.List;
+import java.util.Optional;
+import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.work.Report;
 
 /**
@@ -22,6 +24,28 @@ public record TrainingPoint(
     double learningRate,
     double tokensPerSecond,
     double validation) {
+  private static final String MINIBATCHES = "training_minibatches";
+  private static final String TOTAL = "training_planned_minibatches";
+  private static final String LOSS = "training_loss";
+  private static final String RATE = "training_learning_rate";
+  private static final String SPEED = "training_tokens_per_second";
+
+  /** Reads the {@link #metrics} in a status, which names no model. Empty until one trains. */
+  public static Optional<TrainingPoint> in(Standing now) {
+    List<Report.NamedNumber> all = now.metrics();
+    double minibatches = Report.NamedNumber.find(all, MINIBATCHES);
+    return Double.isNaN(minibatches)
+        ? Optional.empty()
+        : Optional.of(
+            new TrainingPoint(
+                "",
+                (long) minibatches,
+                (long) Report.NamedNumber.find(all, TOTAL),
+                Report.NamedNumber.find(all, LOSS),
+                Report.NamedNumber.find(all, RATE),
+                Report.NamedNumber.find(all, SPEED),
+                Double.NaN));
+  }
 
   public static TrainingPoint ofValidation(
       String finalist, long minibatches, long total, double value) {
@@ -32,10 +56,19 @@ public record TrainingPoint(
   /** The numbers for a status. */
   public List<Report.NamedNumber> metrics() {
     return List.of(
-        new Report.NamedNumber("training_minibatches", (double) minibatches),
-        new Report.NamedNumber("training_planned_minibatches", (double) total),
-        new Report.NamedNumber("training_loss", loss),
-        new Report.NamedNumber("training_learning_rate", learningRate),
-        new Report.NamedNumber("training_tokens_per_second", tokensPerSecond));
+        new Report.NamedNumber(MINIBATCHES, (double) minibatches),
+        new Report.NamedNumber(TOTAL, (double) total),
+        new Report.NamedNumber(LOSS, loss),
+        new Report.NamedNumber(RATE, learningRate),
+        new Report.NamedNumber(SPEED, tokensPerSecond));
+  }
+
+  /** Whether the point ends a lease. Its validation is NaN if the model has diverged. */
+  public boolean endsLease() {
+    return Double.isNaN(loss) && Double.isNaN(learningRate);
+  }
+
+  public boolean belongsToYardstick() {
+    return finalist.startsWith("yardstick");
   }
 }

@@ -37,6 +37,7 @@ import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.runs.ShownPhase;
 import org.actornas.runs.Summary;
 import org.actornas.runs.TrialsCsv;
+import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.results.EpochsFile;
@@ -191,7 +192,8 @@ public final class FinishedRun {
                 parts.corpusFacts(),
                 epochs(doubts),
                 trials(ended.how()))
-            .with(installWinner(ended.how(), doubts));
+            .with(installWinner(ended.how(), doubts))
+            .ledBy(complete ? Optional.empty() : leader(doubts));
     // a program may raise a doubt in any trial, also in one that the result does not rest on
     boolean needsAll = problem.presentation().program().isPresent() && !result.ranksAllTrials();
     doubts.addAll(Note.doubts(result, needsAll ? history() : result.history()));
@@ -206,6 +208,17 @@ public final class FinishedRun {
         Summary.Samples.of(result),
         new Summary.Cost(presentation.amounts(ended.effort()), phases(ended, preparing)),
         doubts);
+  }
+
+  private Optional<Trial> leader(List<String> doubts) {
+    try {
+      return presentation.offersUnfinishedModel()
+          ? Runs.at(fence.run()).read().leader()
+          : Optional.empty();
+    } catch (UnreadableRunException e) {
+      doubts.add("The leading model is unknown: " + e.getMessage());
+      return Optional.empty();
+    }
   }
 
   /** A search must not lose its result because a file that only the doubts need is gone. */
