@@ -235,11 +235,12 @@ public final class Run {
         && known.plan().equals(asked)
         && known.epochs().size() == epochs.size()
         && known.history().equals(trials)) {
-      return new RunSnapshot(shown, asked, corpus(), epochs, trials, known.decided());
+      return new RunSnapshot(shown, asked, corpus(), epochs, trials, known.decided())
+          .withLeader(folder);
     }
     RunSnapshot ranked = RunSnapshot.of(shown, asked, corpus(), epochs, trials);
     latest = new SoftReference<>(ranked);
-    return ranked;
+    return ranked.withLeader(folder);
   }
 
   @FunctionalInterface

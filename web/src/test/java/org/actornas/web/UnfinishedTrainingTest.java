@@ -1,0 +1,66 @@
+package org.actornas.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.actornas.runs.json.JsonText;
+import org.actornas.runs.results.TrainingPoint;
+import org.actornas.search.config.Runs;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A search has ended while its winner trained. */
+class UnfinishedTrainingTest {
+  @TempDir private Path folder;
+  private Path run;
+
+  @BeforeEach
+  void write() throws IOException {
+    run =
+        WrittenRuns.ofCells(
+            folder.resolve("a"),
+            List.of(
+                "derivation 1 40", "finals 1 30,\"stopped\":true", "finals 1 31,\"stopped\":true"));
+    Files.write(
+        run.resolve("training.jsonl"),
+        IntStream.rangeClosed(1, 1000)
+            .mapToObj(i -> JsonText.write(new TrainingPoint("0", i, 2000, i, 0.1, 9, Double.NaN)))
+            .toList());
+  }
+
+  @Test
+  void the_latest_test_of_the_leading_model_is_the_result() throws Exception {
+    RunDetails details = RunDetails.of(Runs.at(run));
+
+    assertThat(RunSummary.of(Runs.at(run)).bestValue()).isEqualTo(31);
+    assertThat(details.best()).extracting("line", "measuredOn").containsExactly(3, "interim");
+    assertThat(details.notes().toString())
+        .contains("unfinished", "nas generate", "nas resume")
+        .doesNotContain("nas train");
+  }
+
+  @Test
+  void a_long_curve_is_thinned_to_means() throws IOException {
+    assertThat(TimelineView.of(Runs.at(run)).losses().get(0).points())
+        .hasSize(334)
+        .startsWith(List.of(3.0, 2.0))
+        .endsWith(List.of(1000.0, 1000.0));
+  }
+
+  @Test
+  @EnabledIf(value = "org.actornas.web.Browser#isInstalled", disabledReason = Browser.MISSING)
+  void the_curve_stands_above_the_notes() throws Exception {
+    try (WebServer server = WebServer.start(folder, "127.0.0.1", 0, List.of(), "test");
+        Browser browser = Browser.open()) {
+      browser.show(server.address() + "/#/run/a/overview");
+      browser.awaitTexts(".course:has(+ .notes) h2", "Training loss");
+      assertThat(browser.console()).isEmpty();
+    }
+  }
+}
