@@ -9,6 +9,7 @@ public final class Countdown {
   private final LongSupplier nanoTime;
   private final double doneBefore;
   private final long began;
+  private double earlierNanos;
 
   /**
    * Starts to measure.
@@ -23,15 +24,17 @@ public final class Countdown {
     this.began = nanoTime.getAsLong();
   }
 
+  /** Notes the time of the whole work so far, which includes that before a resume. */
+  void hasUsed(double seconds) {
+    earlierNanos = 1e9 * seconds - (double) (nanoTime.getAsLong() - began);
+  }
+
   /** The remaining time, such as {@code 4m 05s}; a hyphen while there is no estimate. */
   public String left(double done) {
     return left(done, Double.POSITIVE_INFINITY);
   }
 
-  /**
-   * The remaining time of work that ends at the latest some seconds after the start of the
-   * measurement.
-   */
+  /** The remaining time of work that may take at most some seconds in all. */
   String left(double done, double mostSeconds) {
     double elapsed = nanoTime.getAsLong() - began;
     return done <= doneBefore
@@ -41,6 +44,6 @@ public final class Countdown {
                 (long)
                     Math.min(
                         elapsed * (total - done) / (done - doneBefore),
-                        Math.max(0, 1e9 * mostSeconds - elapsed))));
+                        Math.max(0, 1e9 * mostSeconds - earlierNanos - elapsed))));
   }
 }

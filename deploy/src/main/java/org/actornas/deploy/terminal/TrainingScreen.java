@@ -82,6 +82,9 @@ public final class TrainingScreen implements TrainingListener {
 
   @Override
   public void epoch(Epoch epoch) {
+    if (countdown != null) {
+      countdown.hasUsed(epoch.secondsSpent());
+    }
     String row = row(epoch, countdown == null ? "-" : countdown.left(epoch.epoch(), mostSeconds));
     terminal.print(hasHeading ? List.of(row) : List.of(heading(), row));
     hasHeading = true;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.actornas.recurrent.training.TrainingListener;
 import org.actornas.search.text.Style;
@@ -59,6 +60,17 @@ class TrainingScreenTest {
         .containsExactly(
             "epoch  train ppl  valid ppl   best ppl     rate  tokens/s     time      eta",
             "    1      62.26      48.95      48.95   20.000     6,732      30s   4m 30s");
+  }
+
+  @Test
+  void the_time_before_a_resume_counts_against_the_budget() {
+    TrainingScreen screen = screen(false);
+    screen.endWithin(Duration.ofSeconds(45));
+    screen.step(3, 0);
+    pass(10);
+    screen.epoch(epoch(3));
+
+    assertThat(written()).endsWith("30s      15s\n");
   }
 
   private static TrainingListener.Epoch epoch(int number) {
