@@ -86,8 +86,13 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, Wording
     return best.map(cell -> Quality.of(perplexity(), text.unigramPerplexity(), text.vocabulary()));
   }
 
+  /** A poor value in the middle of a training is no reason to change any setting. */
+  private Optional<Quality> verdict() {
+    return quality().filter(any -> best.filter(RunSnapshot::isInterim).isEmpty());
+  }
+
   private Optional<String> doubt() {
-    return quality().flatMap(quality -> quality.doubt(PERPLEXITY.text(perplexity()), text.unit()));
+    return verdict().flatMap(quality -> quality.doubt(PERPLEXITY.text(perplexity()), text.unit()));
   }
 
   Optional<Note> note() {
@@ -97,7 +102,11 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, Wording
                 PERPLEXITY.text(perplexity()),
                 SearchTerms.capitalized(text.unit()),
                 PERPLEXITY.text(text.unigramPerplexity()));
-    return best.map(cell -> doubt().map(Note::bad).orElse(new Note("good", good)));
+    return best.map(
+        cell ->
+            doubt()
+                .map(Note::bad)
+                .orElse(new Note(RunSnapshot.isInterim(cell) ? "info" : "good", good)));
   }
 
   String sentence(Trial cell) {
@@ -110,7 +119,7 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, Wording
   }
 
   void warn(Logger log) {
-    quality()
+    verdict()
         .flatMap(Quality::remedy)
         .ifPresent(
             remedy ->

@@ -20,7 +20,7 @@ export function Timeline({ detail }) {
   const tested = leaders(finalists, detail.objective.goal);
   const leading = leaders(losses, 'min').map((name, i) => tested[i] ?? name);
   return losses.length + finalists.length + nodes.length > 0 && html`
-    ${isTraining(detail) && answer.training && html`<${LatestSteps} ...${answer.training} />`}
+    ${detail.state === 'running' && isTraining(detail) && answer.training && html`<${LatestSteps} ...${answer.training} />`}
     <section class="charts course" aria-label="Course of the search">
       ${losses.length > 0 && html`<${Course} title="Training loss" ...${styled(losses, leading)} x=${MINIBATCHES} y="loss"
         note="The mean loss on the training data since the previous point. It should fall." />`}
