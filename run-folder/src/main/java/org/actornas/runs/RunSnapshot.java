@@ -24,7 +24,6 @@ import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.Metric;
 import org.actornas.runs.results.ShownObjectives;
-import org.actornas.runs.results.TrainingFile;
 
 /**
  * What {@link Run} has read at one moment.

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.runs.Run;
-import org.actornas.runs.results.TrainingFile;
+import org.actornas.runs.TrainingFile;
 import org.actornas.runs.results.TrainingPoint;
 import org.actornas.search.logging.RecordedLog;
 import org.actornas.search.logging.RecordedLog.Line;

@@ -1,7 +1,8 @@
-package org.actornas.runs.results;
+package org.actornas.runs;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.json.JsonText;
+import org.actornas.runs.results.TrainingPoint;
 
 /** The points of {@code training.jsonl}, in the order of their arrival. */
 public record TrainingFile(List<TrainingPoint> points) {
@@ -27,8 +29,11 @@ public record TrainingFile(List<TrainingPoint> points) {
     Path file = RunFile.TRAINING_CURVE.in(run);
     return new TrainingFile(
         Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-            ? new GrowingLines<>(file, TrainingFile::parse)
-                .read().stream().flatMap(Optional::stream).toList()
+            ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                .lines()
+                .map(TrainingFile::parse)
+                .flatMap(Optional::stream)
+                .toList()
             : List.of());
   }
 
