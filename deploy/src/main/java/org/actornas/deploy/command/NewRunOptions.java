@@ -87,7 +87,7 @@ final class NewRunOptions {
 
   /** Sends the model and the text to the cluster, and returns the exit code. */
   int submit(ResolvedConfig config, PrintStream out, PrintStream err) throws Exception {
-    ClusterClient client = cluster.client();
+    ClusterClient client = cluster.clientOnceStarted();
     String sent = TextUpload.send(config.settings(), client, err::println);
     String run =
         client.submit(

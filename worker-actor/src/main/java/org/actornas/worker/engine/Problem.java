@@ -35,6 +35,8 @@ public interface Problem extends ProblemDefinition {
   interface StateExporter {
 
     /**
+     * Writes the model into a folder.
+     *
      * @param work any lease of the model
      * @param state a folder that {@link Trainable#save} has written
      */
