@@ -9,6 +9,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.recurrent.engine.EngineSettings;
 import org.actornas.recurrent.engine.WorkerEngine;
+import org.actornas.recurrent.export.BaseModel;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.WorkerWeights;
@@ -111,7 +112,8 @@ public record RecurrentProblem(
   public CorpusWorkload load() throws SearchFailedException {
     Corpus text = corpus.load();
     requireFit(text);
-    return on(text);
+    Optional<Path> base = corpus.base();
+    return on(text, base.isEmpty() ? "" : "+base-model-" + BaseModel.fingerprint(base.get()));
   }
 
   /**
@@ -137,6 +139,13 @@ public record RecurrentProblem(
 
   /** Returns the work on a corpus that fits. */
   public CorpusWorkload on(Corpus text) {
+    return on(text, "");
+  }
+
+  /**
+   * @param ofBase extends the hash, so that all nodes must begin at the same model
+   */
+  private CorpusWorkload on(Corpus text, String ofBase) {
     int vocabulary = text.vocabulary().size();
     EngineSettings settings =
         new EngineSettings(
@@ -170,6 +179,11 @@ public record RecurrentProblem(
       @Override
       public Optional<Supernet> supernet() {
         return Optional.of(supernet);
+      }
+
+      @Override
+      public String hash() {
+        return super.hash() + ofBase;
       }
 
       @Override

@@ -210,9 +210,11 @@ class WinnerLeasesTest {
     }
   }
 
-  @Test
-  void an_unfinished_model_has_the_averaged_weights() throws IOException {
-    lease(work("finals-1", 0, 60), 0, TOTAL);
+  @ParameterizedTest
+  @ValueSource(ints = {60, TOTAL})
+  void an_unfinished_model_has_the_averaged_weights_also_if_its_lease_ended_early(int until)
+      throws IOException {
+    lease(work("finals-1", 0, until), 0, 60);
     Path state = unpacked("finals-1-60");
     Path model = Files.createDirectory(run.resolve("model"));
     Identity identity =

@@ -104,28 +104,26 @@ final class RunDownloads {
         : state == RunState.FINISHED || Files.exists(RunFile.TRAINING_RESULT.in(run.folder()))) {
       return best(run);
     }
+    Optional<Path> model;
     try {
-      Path model =
-          exports
-              .await(run)
-              .orElseThrow(
-                  () ->
-                      new MissingException(
-                          "search %s has no language model yet. It has one from the end of the first lease that trains its result"
-                              .formatted(run.name())));
-      List<Portion> portions = new ArrayList<>(List.of(Portion.whole("best", model.toRealPath())));
-      if (isReady(run.folder(), state)) {
-        portions.addAll(result(run));
-      }
-      return zip(run.name() + "-latest", portions, false);
+      model = exports.await(run);
     } catch (TimeoutException e) {
       return HttpResponse.create().withStatus(StatusCodes.ACCEPTED);
-    } catch (MissingException e) {
-      if (isRequired) {
-        throw e;
-      }
+    }
+    if (model.isEmpty() && isRequired) {
+      throw new MissingException(
+          "search %s has no language model yet. It has one from the end of the first lease that trains its result"
+              .formatted(run.name()));
+    }
+    if (model.isEmpty()) {
       return best(run);
     }
+    List<Portion> portions =
+        new ArrayList<>(List.of(Portion.whole("best", model.get().toRealPath())));
+    if (isReady(run.folder(), state)) {
+      portions.addAll(result(run));
+    }
+    return zip(run.name() + "-latest", portions, false);
   }
 
   private static Optional<Ranking.Entry> bestTrial(Run run) {

@@ -94,7 +94,7 @@ final class ModelTeams {
     Task.ModelTraining task = lease.task();
     int period = Objects.requireNonNull(running.get(task.id())).period();
     speeds
-        .add(lease, period, worker, tally, now)
+        .add(lease, period, wanted, worker, tally, now)
         .ifPresent(slowness -> log.workerSlow(worker, slowness, team.isElastic()));
     int size = lease.workers().size();
     if (hasSlowMember(lease)) {

@@ -28,6 +28,11 @@ import org.actornas.runs.plan.TaskSizes;
  */
 final class ParallelTraining implements Scaling {
 
+  /**
+   * A lease that ranks finalists must have this many minibatches, so no shorter rest is cut off.
+   */
+  private static final int SHORTEST_RANKED = 150;
+
   private final Team team;
   private final SearchSettings settings;
   private final SharedWeightsSchedule schedule;
@@ -350,7 +355,11 @@ final class ParallelTraining implements Scaling {
     time.waited(
         tally.waiting(),
         teams.hasSlowMember(lease) ? Limit.Cause.SLOWEST_WORKER : Limit.Cause.TRANSFER);
+    boolean wouldSpoilRanking =
+        schedule.round().filter(at -> at.round() < at.rounds()).isPresent()
+            && lease.task().until() - tally.minibatches() < SHORTEST_RANKED;
     return team.isElastic()
+        && !wouldSpoilRanking
         && (changesTeam || schedule.isOverdue(lease.task(), tally.minibatches()));
   }
 

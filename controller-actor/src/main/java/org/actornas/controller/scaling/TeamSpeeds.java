@@ -38,7 +38,7 @@ final class TeamSpeeds {
 
   private static final int LONGEST_REST = 32;
 
-  /** Shorter leases count together, because another try costs a team some seconds. */
+  /** Shorter leases count together, and a longer one counts up to {@link #REST} times. */
   private static final long LEASE_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final Map<String, Recent> recent = new HashMap<>();
@@ -97,8 +97,10 @@ final class TeamSpeeds {
    * others it takes.
    *
    * @param period the steps between two averages of its team
+   * @param wanted the workers that a new lease would get
    */
-  OptionalDouble add(ModelLease lease, int period, String worker, StepTally tally, long now) {
+  OptionalDouble add(
+      ModelLease lease, int period, int wanted, String worker, StepTally tally, long now) {
     if (isSlow(worker)) {
       return OptionalDouble.empty();
     }
@@ -118,7 +120,7 @@ final class TeamSpeeds {
     fastest.merge(training, own.rivalPace(), Math::min);
     OptionalDouble slowness =
         lease.workers().size() == 1
-            ? alone(own, lease.free())
+            ? alone(own, wanted > 1 ? List.of() : lease.free())
             : inTeam(own, lease.workers(), period);
     if (slowness.isPresent()) {
       counted = now;
@@ -170,9 +172,10 @@ final class TeamSpeeds {
   }
 
   void leaseEnded(long now) {
-    if (now - counted >= LEASE_NANOS) {
+    int passed = (int) Math.min(REST, (now - counted) / LEASE_NANOS);
+    if (passed > 0) {
       counted = now;
-      resting.replaceAll((worker, leases) -> leases - 1);
+      resting.replaceAll((worker, leases) -> leases - passed);
       resting.values().removeIf(leases -> leases <= 0);
     }
   }
@@ -181,6 +184,7 @@ final class TeamSpeeds {
   void left(String worker) {
     recent.remove(worker);
     resting.remove(worker);
+    fastest.clear();
   }
 
   boolean isSlow(String worker) {

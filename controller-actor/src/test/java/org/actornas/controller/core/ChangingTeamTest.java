@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A winner trains from about second 1,300 to 10,000, in leases of up to 1,000 seconds. */
+/** A winner trains from the end of one epoch to second 10,000, in leases of up to 1,000 seconds. */
 class ChangingTeamTest {
 
   private static final long SECOND = TimedTeam.SECOND;
@@ -34,7 +34,7 @@ class ChangingTeamTest {
   private static TimedTeam search(int fixedSize, boolean hasYardstick, double... workers) {
     TimedTeam team =
         new TimedTeam(
-            99,
+            1,
             new Team(fixedSize, 0, true, 2, true, 0, new Team.PerModel(8, true)),
             OptionalInt.empty(),
             new Budget(0, Duration.ofSeconds(10_000), OptionalDouble.empty(), false),
@@ -159,7 +159,7 @@ class ChangingTeamTest {
         .contains(new Report.NamedNumber("training_tokens_per_second", 1280));
     assertThat(team.points)
         .filteredOn(point -> Double.isNaN(point.validation()))
-        .hasSizeBetween(800, 900)
+        .hasSizeBetween(950, 1000)
         .allMatch(point -> point.loss() == 3 && point.learningRate() == 0.5);
     assertThat(team.points)
         .filteredOn(point -> point.validation() > 0)

@@ -66,7 +66,7 @@ final class FetchCommand implements Callable<Integer> {
   @Option(
       names = "--latest",
       description =
-          "Download the language model as it is now into NAME/latest, also while it trains.")
+          "Download the language model as it is now, also while it trains (NAME/latest, then NAME/latest-2).")
   private boolean latest;
 
   @Mixin private ClusterOptions cluster = new ClusterOptions();
@@ -109,12 +109,7 @@ final class FetchCommand implements Callable<Integer> {
       printed.printf(
           "the Pareto front of %s is in %s, with a folder for each trial%n", run, target);
     } else {
-      target =
-          download(
-              "best",
-              List.of(named, Map.entry("unfinished", latest ? "always" : "stopped")),
-              "best",
-              Path.of(run, latest ? "latest" : "best"));
+      target = latest ? downloadLatest(named) : downloadBest(named);
       describeBest(run, target, printed);
       if (Files.exists(target.resolve(RunFile.TRAINING_RESULT.fileName()))) {
         printed.println(
@@ -148,6 +143,32 @@ final class FetchCommand implements Callable<Integer> {
           "%s can't be written: %s. Choose another folder by --out."
               .formatted(target, FailureText.of(e)),
           e);
+    }
+  }
+
+  private Path downloadLatest(Map.Entry<String, String> run)
+      throws CommandException, ClusterException, InterruptedException {
+    Path free = Path.of(run.getValue(), "latest");
+    for (int number = 2; Files.exists(free); number++) {
+      free = free.resolveSibling("latest-" + number);
+    }
+    return download("best", List.of(run, Map.entry("unfinished", "always")), "best", free);
+  }
+
+  /** If the node cannot export an unfinished model, the user still gets the rest. */
+  private Path downloadBest(Map.Entry<String, String> run)
+      throws CommandException, ClusterException, InterruptedException {
+    try {
+      return download("best", List.of(run, Map.entry("unfinished", "stopped")), "best");
+    } catch (ClusterException e) {
+      if (e.reason() != ClusterException.Reason.REJECTED) {
+        throw e;
+      }
+      Path rest = download("best", List.of(run), "best");
+      spec.commandLine()
+          .getErr()
+          .println("warning: " + Printable.of(String.valueOf(e.getMessage())));
+      return rest;
     }
   }
 

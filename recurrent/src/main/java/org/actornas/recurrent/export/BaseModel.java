@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -57,6 +58,16 @@ public record BaseModel(Lexicon lexicon, WeightSet weights) {
       return shape.collect(one -> all.get(one.name()).values());
     } catch (IllegalArgumentException e) {
       throw new IOException("it has other sizes than the settings give: " + e.getMessage(), e);
+    }
+  }
+
+  /** Tells models apart by the biases of their tokens, which any training changes. */
+  public static String fingerprint(Path folder) throws SearchFailedException {
+    try {
+      WeightSet all = Npz.read(folder.resolve(BestCellFolder.WEIGHTS));
+      return Integer.toHexString(Arrays.hashCode(all.get(CellShape.SOFTMAX_BIAS).values()));
+    } catch (IOException e) {
+      throw unreadable(folder, e);
     }
   }
 

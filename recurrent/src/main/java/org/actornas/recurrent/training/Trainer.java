@@ -55,6 +55,14 @@ public final class Trainer implements AutoCloseable {
   /** A model that copies must learn to begin with an empty window, as it does on any new text. */
   private static final int FORGETTING = 1 << 14;
 
+  /**
+   * The moving average takes in every so many steps, and gives the latest at least one part in so
+   * many.
+   */
+  private static final int TRAILING_PERIOD = 10;
+
+  private static final int TRAILING_PARTS = 6;
+
   private final TrainingSettings settings;
   private final LongToDoubleFunction cooling;
   private final Corpus corpus;
@@ -68,6 +76,7 @@ public final class Trainer implements AutoCloseable {
   private TrainingProgress progress;
   private float[] carry;
   private long previewed; // the steps in the average for a preview
+  private long trailed = -1; // the steps since a moving average began
   private boolean savesPreview;
   private @Nullable SplitScore testScore;
   private @Nullable JointSteps joint;
@@ -342,6 +351,8 @@ public final class Trainer implements AutoCloseable {
       model.average(progress.steps().averaged());
     } else if (previewed > 0) {
       model.average(++previewed);
+    } else if (trailed >= 0 && trailed++ % TRAILING_PERIOD == 0) {
+      model.average(Math.min(TRAILING_PARTS, 1 + trailed / TRAILING_PERIOD));
     }
     return minibatch.targets().length;
   }
@@ -396,6 +407,14 @@ public final class Trainer implements AutoCloseable {
 
   private boolean sparesInTeam() {
     return sparesValidations && joint != null && validation.targets() > SHORT_SPLIT;
+  }
+
+  /**
+   * Keeps a cheap moving average, for a {@link #preview} that comes without a {@link
+   * #beginPreview}.
+   */
+  public void beginMovingAverage() {
+    trailed = 0;
   }
 
   /** Begins to average the weights for a {@link #preview}. The training does not change. */

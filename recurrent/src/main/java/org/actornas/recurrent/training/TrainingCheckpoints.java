@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.actornas.checkpoint.CheckpointFolder;
 import org.actornas.checkpoint.CheckpointFolder.Restored;
 import org.actornas.checkpoint.DamagedFileException;
@@ -119,6 +120,23 @@ public final class TrainingCheckpoints {
    */
   public Optional<Restored<Checkpoint>> load() throws IOException {
     return folder.restore(this::read);
+  }
+
+  /** Reads only the averaged weights, or else the best ones, or else the current ones. */
+  public Optional<WeightSet> usableWeights() throws IOException {
+    return folder
+        .restore(
+            parts -> {
+              State state = parts.json(STATE, JSON, State.class);
+              state.identity().requireSame(identity);
+              String set =
+                  Stream.of(AVERAGES, BEST)
+                      .filter(state.shapes()::containsKey)
+                      .findFirst()
+                      .orElse(WEIGHTS);
+              return Optional.ofNullable(weights(parts, state, set));
+            })
+        .flatMap(Restored::value);
   }
 
   /**

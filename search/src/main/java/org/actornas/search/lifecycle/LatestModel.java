@@ -102,12 +102,11 @@ public final class LatestModel {
 
   private Path write(Finalist leader, long total, Path workspace)
       throws IOException, SearchFailedException {
+    Path archive = RunFile.copies(run).resolve(leader.state() + ".zip");
+    requireHeap(Files.size(archive));
     Path state = workspace.resolve("state");
     FolderShelf.in(RunFile.copies(run)).load(leader.state(), state, () -> {});
-    if (Files.notExists(state)) {
-      throw new NoSuchFileException(
-          RunFile.copies(run).resolve(leader.state() + ".zip").toString());
-    }
+
     Path model = Files.createDirectory(workspace.resolve("model"));
     problem.stateExporter().orElseThrow().export(leader.work(total, total), state, model);
     var facts =
@@ -115,6 +114,18 @@ public final class LatestModel {
             leader.state(), leader.done(), total, problem.objectives().of(leader.trial()));
     Files.writeString(model.resolve(UnfinishedModel.FILE), JsonText.write(facts) + "\n");
     return model;
+  }
+
+  /**
+   * An export needs about as much heap as its state has bytes, and must leave a core node its own.
+   */
+  private static void requireHeap(long bytes) throws IOException {
+    long heap = Runtime.getRuntime().maxMemory();
+    if (2 * bytes > heap) {
+      throw new IOException(
+          "the heap has %d MiB, and needs %d. Raise -Xmx in NAS_JAVA_OPTS"
+              .formatted(heap >> 20, (2 * bytes) >> 20));
+    }
   }
 
   /** Another command may export the same model at the same time. */

@@ -22,6 +22,7 @@ import org.actornas.search.SmallRuns;
 import org.actornas.search.config.BaseKeys;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.Runs;
+import org.actornas.search.config.SearchConfig;
 import org.actornas.search.evidence.RunModel;
 import org.actornas.search.evidence.RunReport;
 import org.actornas.search.lifecycle.LifeCycle;
@@ -68,6 +69,10 @@ class BaseModelRunTest {
     Path second = SmallRuns.search(SentText.orOfRun(config, node));
 
     assertThat(RunModel.read(second).value()).isLessThan(before);
+    SearchConfig onNode = SentText.readFrom(texts, config.settings());
+    assertThat(onNode.withBase(RunFile.BEST.in(second)).problem().load().hash())
+        .as("a node with another model is rejected")
+        .isNotEqualTo(onNode.problem().load().hash());
     RunReport report =
         RunReport.write(
             second, List.of(second), Runs.PLANS, MeasureSettings.DEFAULT, warning -> {});

@@ -51,8 +51,11 @@ enum FinalistRanking {
     Report train(TrainingLease lease) {
       Work.TrainModel work = lease.work();
       Trainer trainer = lease.trainer();
+      trainer.beginMovingAverage();
       lease.trainUntil(Math.max(work.from(), work.until() - Math.min(PREVIEWED, work.until() / 4)));
-      trainer.beginPreview();
+      if (!lease.endsEarly().getAsBoolean()) {
+        trainer.beginPreview();
+      }
       lease.trainUntil(work.until());
       if (lease.isLast()) {
         trainer.conclude(lease.listener());

@@ -3,6 +3,8 @@ package org.actornas.recurrent.training.lease;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.actornas.protocol.work.DataParallel;
+import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.training.Trainer;
 import org.actornas.recurrent.training.model.OpenModels;
 
@@ -14,9 +16,19 @@ public final class KeptModels implements AutoCloseable {
 
   /**
    * @param state the name under which the lease's holder has saved the training
-   * @param assisted whether another worker was the holder. That one has read other streams
+   * @param work this worker's part in that lease
    */
-  record Kept(String state, boolean assisted, Trainer trainer) {}
+  record Kept(String state, Work.TrainModel work, Trainer trainer) {
+
+    /** An assistant has read other streams than the holder, and may have moments of its own. */
+    boolean suits(Work.TrainModel next) {
+      return !work.assists()
+          || (next.assists()
+              && next.team()
+                  .map(DataParallel::period)
+                  .equals(work.team().map(DataParallel::period)));
+    }
+  }
 
   KeptModels(int most) {
     this.open = new OpenModels(most);

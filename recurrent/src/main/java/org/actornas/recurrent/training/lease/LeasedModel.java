@@ -16,6 +16,7 @@ import org.actornas.recurrent.training.Checkpoint;
 import org.actornas.recurrent.training.TrainingCheckpoints;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.recurrent.training.model.CellShape;
+import org.actornas.recurrent.training.model.WeightSet;
 import org.actornas.text.corpus.Corpus;
 
 /**
@@ -56,6 +57,12 @@ record LeasedModel(
         .load()
         .orElseThrow(() -> new NoSuchFileException(state.toString()))
         .value();
+  }
+
+  WeightSet usableWeights(Path state) throws IOException {
+    return checkpoints(state)
+        .usableWeights()
+        .orElseThrow(() -> new NoSuchFileException(state.toString()));
   }
 
   /** The folder is only packed into a file, which is then forced to disk. */

@@ -2,12 +2,9 @@ package org.actornas.recurrent.training.lease;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.export.BestCellFolder;
 import org.actornas.recurrent.recipe.Recipe;
-import org.actornas.recurrent.training.Checkpoint;
 import org.actornas.recurrent.training.model.WeightSet;
 import org.actornas.text.corpus.Corpus;
 
@@ -15,16 +12,13 @@ import org.actornas.text.corpus.Corpus;
 public record StateExport(Recipe recipe, Trainings trainings, Corpus corpus) {
 
   /**
+   * Writes the model into a folder.
+   *
    * @param work any lease of the model
    */
   public void write(Work.TrainModel work, Path state, Path folder) throws IOException {
     LeasedModel model = LeasedModel.of(recipe, trainings, corpus, work);
-    Checkpoint saved = model.load(state);
-    WeightSet weights =
-        Stream.of(saved.averages(), saved.best())
-            .filter(Objects::nonNull)
-            .findFirst()
-            .orElse(saved.weights());
+    WeightSet weights = model.usableWeights(state);
     BestCellFolder.writeModel(
         folder, model.shape(), weights, model.settings().regularization().maxHiddenNorm(), corpus);
   }

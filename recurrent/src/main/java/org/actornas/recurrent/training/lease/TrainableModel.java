@@ -58,7 +58,7 @@ final class TrainableModel implements Trainable, AutoCloseable {
   public boolean recall() {
     hasWeights =
         kept.filter(one -> one.state().equals(Work.TrainModel.state(work.name(), leased.from())))
-            .filter(one -> work.assists() || !one.assisted())
+            .filter(one -> one.suits(work))
             .map(one -> trainer.takeOver(one.trainer()))
             .orElse(false);
     return hasWeights;
@@ -162,9 +162,7 @@ final class TrainableModel implements Trainable, AutoCloseable {
     if (hasTrained && mayKeep()) {
       runner
           .kept()
-          .put(
-              new KeptModels.Kept(
-                  Work.TrainModel.state(work.name(), position()), work.assists(), trainer));
+          .put(new KeptModels.Kept(Work.TrainModel.state(work.name(), position()), work, trainer));
     }
   }
 

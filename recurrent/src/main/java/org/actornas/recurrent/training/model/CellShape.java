@@ -32,7 +32,7 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes, boolean hasAllEd
   static final String EMBEDDING = "embedding";
 
   /** The softmax bias, [V]. */
-  static final String SOFTMAX_BIAS = "softmax_bias";
+  public static final String SOFTMAX_BIAS = "softmax_bias";
 
   /** The decoder matrix, [V, H]; exists only if the weights are not tied. */
   static final String DECODER = "decoder";
