@@ -112,8 +112,7 @@ public record RecurrentProblem(
   public CorpusWorkload load() throws SearchFailedException {
     Corpus text = corpus.load();
     requireFit(text);
-    Optional<Path> base = corpus.base();
-    return on(text, base.isEmpty() ? "" : "+base-model-" + BaseModel.fingerprint(base.get()));
+    return on(text);
   }
 
   /**
@@ -139,13 +138,9 @@ public record RecurrentProblem(
 
   /** Returns the work on a corpus that fits. */
   public CorpusWorkload on(Corpus text) {
-    return on(text, "");
-  }
-
-  /**
-   * @param ofBase extends the hash, so that all nodes must begin at the same model
-   */
-  private CorpusWorkload on(Corpus text, String ofBase) {
+    // all nodes must begin at the same model
+    String ofBase =
+        corpus.base().map(base -> "+base-model-" + BaseModel.fingerprint(base)).orElse("");
     int vocabulary = text.vocabulary().size();
     EngineSettings settings =
         new EngineSettings(

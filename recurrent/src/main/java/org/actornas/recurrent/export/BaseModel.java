@@ -2,6 +2,7 @@ package org.actornas.recurrent.export;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -61,13 +62,16 @@ public record BaseModel(Lexicon lexicon, WeightSet weights) {
     }
   }
 
-  /** Tells models apart by the biases of their tokens, which any training changes. */
-  public static String fingerprint(Path folder) throws SearchFailedException {
+  /**
+   * Tells models apart by the biases of their tokens, which any training changes. The folder must
+   * be known to be readable.
+   */
+  public static String fingerprint(Path folder) {
     try {
       WeightSet all = Npz.read(folder.resolve(BestCellFolder.WEIGHTS));
       return Integer.toHexString(Arrays.hashCode(all.get(CellShape.SOFTMAX_BIAS).values()));
     } catch (IOException e) {
-      throw unreadable(folder, e);
+      throw new UncheckedIOException(e);
     }
   }
 
