@@ -51,7 +51,8 @@ enum Part {
     return switch (this) {
       case STEP, MIXTURE, PYTORCH -> List.of("64", "200", "650", "1000");
       case PROFILE, CHECKPOINT, DEMO -> List.of("");
-      case SCALING, SLOW_WORKER, STOPPED -> List.of("4");
+      case SCALING, STOPPED -> List.of("4");
+      case SLOW_WORKER -> List.of("4", "5");
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
       case WORTH, ONE_STAGE -> List.of(ConfiguredCorpus.GLOSSES);
       case WRITING -> List.of(WritingProcess.LOG);
