@@ -58,7 +58,7 @@ public final class Run {
   /** Whether {@code nas train --architecture} made the folder, so that it has no search. */
   public static boolean isTraining(Path folder) {
     return Files.exists(RunFile.BEST_ARCHITECTURE.in(folder))
-        && Stream.of(RunFile.HISTORY, RunFile.EPOCHS, RunFile.FACTS)
+        && Stream.of(RunFile.HISTORY, RunFile.EPOCHS, RunFile.FACTS, RunFile.CLUSTER_SEARCH)
             .map(file -> file.in(folder))
             .noneMatch(Files::exists);
   }

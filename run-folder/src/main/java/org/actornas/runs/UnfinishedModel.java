@@ -27,7 +27,7 @@ public record UnfinishedModel(String state, long minibatches, long total, double
   public String sentence() {
     return String.format(
         Locale.ROOT,
-        "The training is unfinished: this model has had %,d of %,d minibatches.",
+        "The training is unfinished: this model has had %,d of %,d planned minibatches.",
         minibatches,
         total);
   }

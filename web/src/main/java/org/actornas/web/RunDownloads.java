@@ -112,7 +112,7 @@ final class RunDownloads {
     }
     if (model.isEmpty() && isRequired) {
       throw new MissingException(
-          "search %s has no language model yet. It has one from the end of the first lease that trains its result"
+          "search %s has no language model yet. Try again when the chosen model has trained for a while"
               .formatted(run.name()));
     }
     if (model.isEmpty()) {

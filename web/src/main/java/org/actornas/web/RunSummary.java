@@ -97,11 +97,12 @@ public record RunSummary(
 
   static RunSummary of(Run folder, RunOutline run) {
     boolean byProgram = run.objectives().span() == Objectives.Span.SEARCH;
+    boolean isFurther = RunModel.hasBase(folder.folder());
     return new RunSummary(
         folder.name(),
         run.state().label(),
         "",
-        RunModel.hasBase(folder.folder()) ? FURTHER : run.plan().strategy(),
+        isFurther ? FURTHER : run.plan().strategy(),
         run.plan().seed(),
         byProgram ? "" : run.plan().corpus(),
         run.epochs().size(),
@@ -111,7 +112,7 @@ public record RunSummary(
         folder.changed().toString(),
         run.curve(),
         ObjectiveRow.of(run.objectives()),
-        run.mean(),
+        isFurther ? Double.NaN : run.mean(),
         best(folder.folder(), run),
         byProgram,
         ObjectiveRow.each(run.shown()),

@@ -77,17 +77,17 @@ function Progress({ run }) {
     : inFinals ? `Finals, ${run.done} % done`
     : `${phase} ${count(run.done)} of ${count(run.total)}`;
   const left = run.remaining_seconds === null ? '' : `, about ${duration(run.remaining_seconds)} left`;
-  const ofEpochs = hidesEpochs(run) ? [['time', duration(run.seconds)]] : [
+  const ofEpochs = run.strategy === 'further-training' ? [] : hidesEpochs(run) ? [['time', duration(run.seconds)]] : [
     ['epochs', `${run.epochs}/${run.epochs_planned}`], ['time of the epochs', duration(run.seconds)],
     [`mean ${run.objective.label} of the last epoch`, valueText(run.objective, run.mean_value)]
   ];
-  const ofBest = run.best?.measured_on === 'interim' ? ' on an interim test'
-    : run.state === 'running' && inFinals && run.best_value !== run.best?.value ? ' of a finalist'
+  const ofBest = run.state === 'running' && inFinals && run.best_value !== run.best?.value ? ' of a finalist'
     : words(run)['best_in_' + run.best?.stage] ?? '';
   const values = [
     ...(run.by_program ? [[run.has_repeats ? 'evaluations' : 'trials', count(run.trials)]] : []),
     ...(run.by_program && run.epochs === 0 ? [] : ofEpochs),
-    [words(run).best + ofBest, valueText(run.objective, run.best_value)],
+    [run.best?.measured_on === 'interim' ? `latest ${run.objective.label} on an interim test` : words(run).best + ofBest,
+      valueText(run.objective, run.best_value)],
     ...[...testResults(run)].map(([name, value]) => [`${name}, ${words(run).trained}`, value])
   ];
   return html`

@@ -15,6 +15,9 @@ final class LearningCurves {
 
   private static final double LONGEST_INTERVAL = 10;
 
+  /** The mean of fewer steps is noisy, so they get the longest interval. */
+  private static final int FEWEST_STEPS = 20;
+
   private final Map<String, Sum> sums = new HashMap<>();
   private Optional<TrainingPoint> latest = Optional.empty();
 
@@ -48,7 +51,9 @@ final class LearningCurves {
         tally.minibatches() == task.total()
             && !task.finalist().yardstick()
             && latest.stream().allMatch(last -> last.minibatches() < last.total());
-    if (sum.seconds() < sum.interval() && !ends) {
+    boolean isDue =
+        sum.seconds() >= (sum.steps() < FEWEST_STEPS ? LONGEST_INTERVAL : sum.interval());
+    if (!isDue && !ends) {
       sums.put(name, sum);
       return Optional.empty();
     }

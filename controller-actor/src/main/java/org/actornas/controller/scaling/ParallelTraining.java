@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.actornas.controller.finals.StagesLeft;
 import org.actornas.controller.lease.ModelLease;
 import org.actornas.controller.lease.Team;
 import org.actornas.controller.schedule.SharedWeightsSchedule;
@@ -334,9 +335,12 @@ final class ParallelTraining implements Scaling {
     if (schedule.phase() == Phase.RETRAINING) {
       return Math.max(1, schedule.openTasks().size());
     }
-    return schedule.phase() == Phase.DERIVATION
-        ? schedule.stagesLeft(fastWorkers()).races()
-        : usefulInEpoch();
+    if (schedule.phase() != Phase.DERIVATION) {
+      return usefulInEpoch();
+    }
+    // an autoscaler must not remove the workers that the final stage needs in a moment
+    StagesLeft left = schedule.stagesLeft(fastWorkers());
+    return Math.max(left.races(), left.steps() > 0 ? partsAmong(PhasePlan.MOST, 1) : 0);
   }
 
   @Override

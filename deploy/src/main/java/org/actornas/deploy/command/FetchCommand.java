@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
@@ -109,7 +110,7 @@ final class FetchCommand implements Callable<Integer> {
       printed.printf(
           "the Pareto front of %s is in %s, with a folder for each trial%n", run, target);
     } else {
-      target = latest ? downloadLatest(named) : downloadBest(named);
+      target = latest ? downloadLatest(named) : replaceUnfinished(named);
       describeBest(run, target, printed);
       if (Files.exists(target.resolve(RunFile.TRAINING_RESULT.fileName()))) {
         printed.println(
@@ -148,23 +149,47 @@ final class FetchCommand implements Callable<Integer> {
 
   private Path downloadLatest(Map.Entry<String, String> run)
       throws CommandException, ClusterException, InterruptedException {
-    Path free = Path.of(run.getValue(), "latest");
+    return download(
+        "best",
+        List.of(run, Map.entry("unfinished", "always")),
+        "best",
+        freeLatest(run.getValue()));
+  }
+
+  private static Path freeLatest(String run) {
+    Path free = Path.of(run, "latest");
     for (int number = 2; Files.exists(free); number++) {
       free = free.resolveSibling("latest-" + number);
     }
-    return download("best", List.of(run, Map.entry("unfinished", "always")), "best", free);
+    return free;
+  }
+
+  /** Moves the unfinished model of an earlier download aside, once the new result has arrived. */
+  private Path replaceUnfinished(Map.Entry<String, String> run)
+      throws CommandException, ClusterException, InterruptedException, IOException {
+    Path best = Path.of(run.getValue(), "best");
+    if (out != null || !Files.exists(best.resolve(UnfinishedModel.FILE))) {
+      return downloadBest(run, best);
+    }
+    Path arrived = downloadBest(run, best.resolveSibling("best-" + UUID.randomUUID()));
+    spec.commandLine()
+        .getOut()
+        .println(
+            "the earlier, unfinished model is now in "
+                + Files.move(best, freeLatest(run.getValue())));
+    return Files.move(arrived, best);
   }
 
   /** If the node cannot export an unfinished model, the user still gets the rest. */
-  private Path downloadBest(Map.Entry<String, String> run)
+  private Path downloadBest(Map.Entry<String, String> run, Path usual)
       throws CommandException, ClusterException, InterruptedException {
     try {
-      return download("best", List.of(run, Map.entry("unfinished", "stopped")), "best");
+      return download("best", List.of(run, Map.entry("unfinished", "stopped")), "best", usual);
     } catch (ClusterException e) {
       if (e.reason() != ClusterException.Reason.REJECTED) {
         throw e;
       }
-      Path rest = download("best", List.of(run), "best");
+      Path rest = download("best", List.of(run), "best", usual);
       spec.commandLine()
           .getErr()
           .println("warning: " + Printable.of(String.valueOf(e.getMessage())));

@@ -100,6 +100,11 @@ final class GivenModel {
     if (isModel(folder)) {
       return folder;
     }
+    if (isModel(RunFile.LATEST.in(folder))) {
+      throw unreadable(
+          "%s has only unfinished models. Name one, such as %s"
+              .formatted(given.text(), RunFile.LATEST.in(folder)));
+    }
     throw unreadable(
         "%s is not a run. Give a name in %s/, the folder of a run, or a copy of its folder best/."
             .formatted(given.text(), GivenRun.RUNS));
@@ -144,8 +149,7 @@ final class GivenModel {
             : switch (Runs.at(run).state()) {
               case QUEUED, RUNNING ->
                   "Wait until its search has chosen one and has trained it for a while.";
-              default ->
-                  "Continue its search with: " + SuggestedCommand.of("resume", run.toString());
+              default -> "Let its search finish: " + SuggestedCommand.of("resume", run.toString());
             };
     return unreadable(run + " has no trained model yet. " + advice);
   }

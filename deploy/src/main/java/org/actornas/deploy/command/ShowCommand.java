@@ -37,6 +37,7 @@ import org.actornas.runs.plan.Budget;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.Metric;
 import org.actornas.search.config.Runs;
+import org.actornas.search.evidence.RunModel;
 import org.actornas.search.lifecycle.RunDirectory;
 import org.actornas.search.text.Printable;
 import org.actornas.search.text.Style;
@@ -127,6 +128,10 @@ final class ShowCommand implements Callable<Integer> {
             List.of("code", Printable.of(record.problem().code().text())))
         .filter(fact -> Run.isSubmitted(run) && !fact.get(1).isEmpty())
         .forEach(facts::add);
+    boolean searches = !RunModel.hasBase(run);
+    if (!searches) { // its one epoch only scores the base model
+      facts.removeIf(fact -> List.of("search", "epochs").contains(fact.get(0)));
+    }
     TextTable.lines(facts).forEach(console::println);
     List<ResultTable> own = Runs.at(run).leadingTables();
     for (ResultTable table : own) {
@@ -134,7 +139,7 @@ final class ShowCommand implements Callable<Integer> {
       ResultTables.lines(table).forEach(console::println);
     }
     ResultTables tables = new ResultTables(record, run);
-    if (!record.epochs().isEmpty()) {
+    if (!record.epochs().isEmpty() && searches) {
       console.println();
       if (record.presentation().notation().isEmpty()) {
         record.history().stream().findFirst().flatMap(tables::caption).ifPresent(console::println);

@@ -14,6 +14,7 @@ import org.actornas.runs.Note;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.Summary;
 import org.actornas.runs.ValueTable;
+import org.actornas.search.evidence.RunModel;
 import org.actornas.search.text.Printable;
 import org.actornas.search.text.Style;
 
@@ -59,6 +60,10 @@ final class SummaryView {
     long length = countsTrials ? summary.result().trials() : run.epochs();
     String end = run.complete() ? "finished in " : "stopped after ";
     lines.add("");
+    if (RunModel.hasBase(run.folder())) {
+      lines.add(style.bold("Training " + end + Numbers.duration(summary.elapsed())));
+      return;
+    }
     lines.addAll(
         WordWrap.lines(
             style.bold("Search " + end + Numbers.duration(summary.elapsed()))

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -19,6 +20,7 @@ import org.actornas.deploy.command.SmallSearch.Ended;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.runs.HostedSearch;
 import org.actornas.runs.SearchBook;
+import org.actornas.runs.UnfinishedModel;
 import org.actornas.search.SmallRuns;
 import org.actornas.web.WebServer;
 import org.junit.jupiter.api.AfterAll;
@@ -114,6 +116,22 @@ class FetchCommandTest {
     assertFailed(fetch("other", out), ExitCode.CLUSTER_REJECTED, "has no run 'other'");
     assertFailed(fetch("resumed", out), ExitCode.CLUSTER_REJECTED, "no result yet: it is queued");
     assertFailed(fetch("linked", out), ExitCode.CLUSTER_REJECTED, "linked has no result");
+  }
+
+  @Test
+  void the_result_takes_the_place_of_an_unfinished_model_which_is_kept() throws Exception {
+    Files.createFile(
+        Files.createDirectories(home.resolve("done/best")).resolve(UnfinishedModel.FILE));
+    List<String> command = List.of("fetch", "done", "--core", server.address());
+
+    assertThat(
+            SmallSearch.process(home.resolve("output"), List.of(), command, home, Map.of())
+                .waitFor())
+        .isZero();
+
+    assertThat(home.resolve("done").toFile().list()).containsOnly("best", "latest");
+    assertThat(home.resolve("done/best/result.json")).exists();
+    assertThat(home.resolve("done/latest").resolve(UnfinishedModel.FILE)).exists();
   }
 
   @Test

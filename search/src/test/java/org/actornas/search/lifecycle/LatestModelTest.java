@@ -31,7 +31,7 @@ class LatestModelTest {
 
     UnfinishedModel model = UnfinishedModel.in(latest).orElseThrow();
     assertThat(model.minibatches()).isBetween(59L, 999_999L);
-    assertThat(model.sentence()).endsWith("of 1,000,000 minibatches.");
+    assertThat(model.sentence()).endsWith("of 1,000,000 planned minibatches.");
     assertThat(latest.resolve(ExportedModel.GRAPH_FILE)).isNotEmptyFile();
     assertThat(RunFile.copies(run).resolve(model.state() + ".zip"))
         .as("what a resume reads")
