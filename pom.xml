@@ -66,6 +66,7 @@
     <echarts.version>5.3.1</echarts.version>
     <htm.version>3.1.1</htm.version>
     <jsvg.version>2.2.0</jsvg.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <xchart.version>4.0.3</xchart.version>
     <hipparchus.version>4.0.3</hipparchus.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -392,6 +393,11 @@
         <groupId>com.github.weisj</groupId>
         <artifactId>jsvg</artifactId>
         <version>${jsvg.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
       </dependency>
       <dependency>
         <groupId>org.knowm.xchart</groupId>

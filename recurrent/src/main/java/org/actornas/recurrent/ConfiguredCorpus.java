@@ -48,11 +48,7 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored, Opti
   }
 
   ConfiguredCorpus withAllWords() {
-    return new ConfiguredCorpus(
-        path,
-        new Reading(
-            0, reading.tokens(), reading.textField(), reading.documents(), reading.listing()),
-        maxScored);
+    return new ConfiguredCorpus(path, reading.withAllWords(), maxScored);
   }
 
   /**

@@ -17,7 +17,7 @@ import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Printable;
-import org.actornas.text.corpus.TextFile;
+import org.actornas.text.file.TextFile;
 
 /**
  * An architecture that the user names on the command line.

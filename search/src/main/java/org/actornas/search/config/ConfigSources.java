@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.search.text.FailureText;
-import org.actornas.text.corpus.Utf8;
+import org.actornas.text.file.Utf8;
 
 /**
  * Reads the sources of a configuration. Each source overrides those before it: reference.conf, a

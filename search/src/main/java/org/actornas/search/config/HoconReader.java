@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.actornas.search.config.HoconScan.Typed;
 import org.actornas.search.text.FailureText;
-import org.actornas.text.corpus.TextFile;
+import org.actornas.text.file.TextFile;
 import org.jspecify.annotations.Nullable;
 
 /**

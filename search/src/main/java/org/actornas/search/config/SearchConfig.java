@@ -577,6 +577,7 @@ public record SearchConfig(
                 "nas.corpus.tokens",
                 "nas.corpus.text-field",
                 "nas.corpus.documents",
+                "nas.corpus.formats",
                 "nas.corpus.max-scored-tokens"));
     settings.put("nas.corpus.files", corpus.reading().listing().label()); // a node may read a copy
     return settings;

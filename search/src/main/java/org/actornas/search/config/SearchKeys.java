@@ -108,9 +108,10 @@ final class SearchKeys {
                   "0 for all words, or at least 3: <eos>, <unk> and a word",
                   words -> words == 0 || words >= Vocabulary.LEAST),
               TOKENS,
-              Key.text("corpus.text-field", "the name of a JSON field", any -> true),
+              Key.text("corpus.text-field", "the name of a JSON field or a column", any -> true),
               flag("corpus.documents"),
-              choice("corpus.files", Reading.Listing.class)),
+              choice("corpus.files", Reading.Listing.class),
+              choice("corpus.formats", Reading.Formats.class)),
           whole(
               "corpus.max-scored-tokens",
               "0 for no limit, or at least 1000",

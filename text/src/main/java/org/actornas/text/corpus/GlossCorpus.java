@@ -74,7 +74,7 @@ public final class GlossCorpus {
 
   private static NumberedText characters(NumberedText words) {
     NumberedText.Builder characters = new NumberedText.Builder(words.name());
-    Tokenizer tokenizer = new Tokenizer(Reading.Tokens.CHARACTERS, characters);
+    Tokenizer tokenizer = new Tokenizer(Reading.Tokens.CHARACTERS, characters::add);
     words.forEachWord(
         word -> tokenizer.accept(word.equals(Vocabulary.END_OF_SENTENCE) ? "\n" : word + " "));
     return characters.build();

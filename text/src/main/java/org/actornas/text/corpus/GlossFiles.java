@@ -51,7 +51,7 @@ public final class GlossFiles {
     Files.writeString(folder.resolve(GlossCorpus.RAW_FILE), raw);
     for (Map.Entry<Split, StringBuilder> split : texts.entrySet()) {
       NumberedText.Builder text = new NumberedText.Builder(GlossCorpus.NAME);
-      new Tokenizer(Reading.Tokens.WORDS, text).accept(split.getValue().toString());
+      new Tokenizer(Reading.Tokens.WORDS, text::add).accept(split.getValue().toString());
       Files.write(folder.resolve(GlossCorpus.file(split.getKey())), text.build().encode());
     }
   }

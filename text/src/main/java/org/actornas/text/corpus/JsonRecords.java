@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import java.util.regex.Pattern;
  * one array. A record is a string, or an object with a field for the text or for a {@link
  * Conversation}.
  */
-final class JsonRecords {
+final class JsonRecords implements Records {
   private static final Pattern NAME = Pattern.compile("(?i)\\.(jsonl|ndjson|json)(\\.gz)?$");
 
   /** An object's first field, which may be inside an array; or an array's first string. */
@@ -36,10 +37,10 @@ final class JsonRecords {
   /** Half of a character, which an escape can express but UTF-8 cannot. */
   private static final Pattern LONE_SURROGATE = Pattern.compile("\\p{Cs}");
 
-  private static final int SHOWN_FIELDS = 10;
   private static final JsonMapper JSON = new JsonMapper();
 
   private final String name;
+  private final Reading reading;
   private final String field;
   private final String option;
   private final boolean readsMessages;
@@ -48,10 +49,11 @@ final class JsonRecords {
    * @param name the name of the file, for error messages
    * @param option the option that names the field, for error messages
    */
-  JsonRecords(String name, String field, String option, boolean readsMessages) {
+  JsonRecords(String name, Reading reading, String option, boolean readsMessages) {
     this.readsMessages = readsMessages;
     this.name = name;
-    this.field = field;
+    this.reading = reading;
+    this.field = reading.textField();
     this.option = option;
   }
 
@@ -62,7 +64,38 @@ final class JsonRecords {
    * @param isCut whether more characters may follow
    */
   static boolean isJson(String name, String start, boolean isCut) throws IOException {
-    return NAME.matcher(name).find() || (beginsLikeJson(start) && hasRecord(start, isCut));
+    return isNamed(name) || (beginsLikeJson(start) && hasRecord(start, isCut));
+  }
+
+  static boolean isNamed(String name) {
+    return NAME.matcher(name).find();
+  }
+
+  /** Whether some characters are the valid beginning of a JSON value, but not all of it. */
+  static boolean isUnfinished(String start) throws IOException {
+    try (JsonParser json = factory().createParser(start)) {
+      json.nextToken();
+      json.skipChildren();
+      return false;
+    } catch (JsonProcessingException e) {
+      return e.getOriginalMessage().startsWith("Unexpected end-of-input");
+    }
+  }
+
+  /** Whether some characters begin with an object that has a text or a conversation. */
+  boolean beginsWithText(String start) throws IOException {
+    try (JsonParser json = factory().createParser(start)) {
+      if (json.nextToken() == JsonToken.START_ARRAY) {
+        json.nextToken();
+      }
+      if (!json.hasToken(JsonToken.START_OBJECT)) {
+        return false;
+      }
+      var unused = text(json);
+      return hasRecord(start, true);
+    } catch (JsonProcessingException | CorpusException e) {
+      return false;
+    }
   }
 
   static boolean beginsLikeJson(String start) {
@@ -90,15 +123,14 @@ final class JsonRecords {
         .build();
   }
 
-  /**
-   * Passes the text of each record to {@code texts}.
-   *
-   * @throws CorpusException if the input is not JSON, or a record has no text
-   */
-  void read(Reader characters, Consumer<String> texts) throws IOException {
+  @Override
+  public void read(Reader characters, Consumer<String> texts) throws IOException {
     try (JsonParser json = factory().createParser(characters)) {
       try {
-        records(json, text -> texts.accept(LONE_SURROGATE.matcher(text).replaceAll("\uFFFD")));
+        records(
+            json,
+            text ->
+                texts.accept(LONE_SURROGATE.matcher(text.replace('\0', ' ')).replaceAll("\uFFFD")));
       } catch (JsonProcessingException e) {
         throw new CorpusException(
             "%s looks like JSON, but line %d is not valid: %s. Correct the line, or read the file as plain text with %s="
@@ -131,35 +163,42 @@ final class JsonRecords {
     if (json.hasToken(JsonToken.VALUE_STRING)) {
       return json.getText();
     }
+    if (isNull(json)) {
+      return "";
+    }
     if (!json.hasToken(JsonToken.START_OBJECT)) {
       throw noRecord(json);
     }
     int line = json.currentTokenLocation().getLineNr();
     String text = null;
-    JsonNode messages = null;
+    boolean isEmpty = false;
+    ObjectNode conversation = JSON.createObjectNode();
     List<String> others = new ArrayList<>();
     for (String key = json.nextFieldName(); key != null; key = json.nextFieldName()) {
       boolean isString = json.nextToken() == JsonToken.VALUE_STRING;
       if (key.equals(field) && isString) {
         text = json.getText();
-      } else if (readsMessages
-          && (key.equals(field) || key.equals(Conversation.FIELD))
-          && json.hasToken(JsonToken.START_ARRAY)) {
+      } else if (key.equals(field) && isNull(json)) {
+        isEmpty = true;
+      } else if (key.equals(field) && readsMessages && json.hasToken(JsonToken.START_ARRAY)) {
         JsonNode list = JSON.readTree(json);
-        if (key.equals(field) && !list.path(0).isObject()) {
+        if (!list.path(0).isObject() && !(list.isEmpty() && reading.isExtended())) {
           throw noString(line, "a list");
         }
-        messages = messages == null || key.equals(field) ? list : messages;
+        conversation.set(key, list);
       } else if (key.equals(field)) {
         throw noString(line, value(json));
-      } else if (isString && others.size() < SHOWN_FIELDS) {
+      } else if (readsMessages && Conversation.FIELDS.contains(key)) {
+        conversation.set(key, isNull(json) ? JSON.nullNode() : JSON.readTree(json));
+      }
+      if (isString && others.size() < SHOWN_FIELDS) {
         others.add(key);
       }
       json.skipChildren();
     }
-    if (text == null && messages != null) {
+    if (text == null) {
       try {
-        return Conversation.text(messages);
+        text = Conversation.of(conversation, reading).orElse(isEmpty ? "" : null);
       } catch (IllegalArgumentException e) {
         throw new CorpusException("%s line %d: %s".formatted(name, line, e.getMessage()), e);
       }
@@ -175,6 +214,11 @@ final class JsonRecords {
               .formatted(name, line, field, others, option));
     }
     return text;
+  }
+
+  /** Whether a value stands for a missing text. Python writes NaN for one. */
+  private boolean isNull(JsonParser json) throws IOException {
+    return reading.isExtended() && (json.hasToken(JsonToken.VALUE_NULL) || json.isNaN());
   }
 
   private CorpusException noString(int line, String found) {

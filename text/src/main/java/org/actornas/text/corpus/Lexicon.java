@@ -14,11 +14,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.text.corpus.Reading.Tokens;
+import org.actornas.text.file.TextFile;
 import org.actornas.text.subword.Subwords;
 import org.actornas.text.subword.TokenizerFile;
 
@@ -189,45 +188,8 @@ public record Lexicon(
     return reading.tokens() == Tokens.CHARACTERS;
   }
 
-  /**
-   * Reads the tokens of a file as those of a corpus are read. Except for subwords, each line ends
-   * with {@code <eos>}.
-   *
-   * @param option the option that names the field of JSON records, for advice
-   * @param doubts receives a warning if the file is probably not read as intended
-   * @throws CorpusException if the file cannot be read or decoded, or has no word
-   */
-  public List<String> tokens(Path file, String option, Consumer<String> doubts) {
-    if (subwords.isPresent()) {
-      Reading rules =
-          new Reading(0, reading.tokens(), reading.textField(), hasDocuments(), reading.listing());
-      byte[] text = RawFile.named(file, rules, option);
-      Misreadings.ofRawFile(file, text).ifPresent(doubts);
-      conventions.doubt(text).map(doubt -> file + " " + doubt).ifPresent(doubts);
-      return names(subwords.get().encode(text));
-    }
-    return list(Text.read(file, reading, option, doubts));
-  }
-
-  private List<String> names(int[] ids) {
+  List<String> names(int[] ids) {
     return Arrays.stream(ids).mapToObj(vocabulary::word).toList();
-  }
-
-  /** Divides the tokens of a file into lines, each with the tokens of its line end. */
-  public List<List<String>> lines(List<String> tokens) {
-    if (subwords.isPresent()) { // a subword may reach into the indentation of the next line
-      String text = text(tokens).replace(Documents.END, "");
-      return Stream.of(text.split("(?<=\n)")).map(this::promptTokens).toList();
-    }
-    List<List<String>> lines = new ArrayList<>();
-    int from = 0;
-    for (int at = 0; at < tokens.size(); at++) {
-      if (tokens.get(at).equals(Vocabulary.END_OF_SENTENCE)) {
-        lines.add(tokens.subList(from, at + 1));
-        from = at + 1;
-      }
-    }
-    return lines;
   }
 
   /** Returns the tokens of the beginning of a sentence, without a final {@code <eos>}. */
@@ -235,9 +197,13 @@ public record Lexicon(
     if (subwords.isPresent()) {
       return names(subwords.get().encode(bytes(prompt)));
     }
-    NumberedText.Builder text = new NumberedText.Builder("the prompt");
-    new Tokenizer(reading.tokens(), text).accept(prompt.strip() + "\n");
-    List<String> tokens = list(text.build());
+    List<String> tokens = new ArrayList<>();
+    // the other spaces of Unicode are parts of ASCII words
+    String text =
+        reading.tokens() == Tokens.ASCII_WORDS
+            ? prompt.replaceAll("\\A\\s+|(?<!\\s)\\s+\\z", "")
+            : prompt.strip();
+    new Tokenizer(reading.tokens(), tokens::add).accept(text + "\n");
     tokens.remove(tokens.size() - 1);
     if (hasCharacters() && !tokens.isEmpty() && prompt.endsWith(" ")) {
       tokens.add(Vocabulary.SPACE);
@@ -249,12 +215,6 @@ public record Lexicon(
   public byte[] bytes(String prompt) {
     byte[] text = prompt.getBytes(StandardCharsets.UTF_8);
     return hasDocuments() ? Documents.read(text) : text;
-  }
-
-  private static List<String> list(NumberedText text) {
-    List<String> tokens = new ArrayList<>(text.numbers().size());
-    text.forEachWord(tokens::add);
-    return tokens;
   }
 
   /** Joins tokens to one line, or subwords to their text. */

@@ -9,6 +9,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.actornas.text.corpus.Reading.Tokens;
+import org.actornas.text.file.Table;
+import org.actornas.text.file.TextFile;
+import org.actornas.text.file.Utf8;
 
 /** Recognizes texts that can be read, but probably not as the user intends, and gives advice. */
 final class Misreadings {
@@ -36,9 +39,6 @@ final class Misreadings {
   /** A share of words or lines that abbreviations and headings do not reach. */
   private static final double OFTEN = 0.05;
 
-  /** The number of characters by which a file's layout is judged. */
-  private static final int BEGINNING = 1 << 16;
-
   private Misreadings() {}
 
   /** Judges the first characters of a file that is read as plain text. */
@@ -56,7 +56,9 @@ final class Misreadings {
       doubt = "begins like JSON, but its first record is not valid, so it is read as plain text.";
     } else if (!lines.isEmpty() && isTableHeader(lines.get(0))) {
       doubt =
-          "looks like a table (CSV or TSV), but all its columns are read as text. Save only the column of the text.";
+          "looks like a table (CSV or TSV), but all its columns are read as text. To read one, let the name end in .csv, and give "
+              + option
+              + "=NAME.";
     } else if (MARKUP.matcher(start).lookingAt()) {
       doubt =
           "looks like HTML, XML, RTF or PDF, and its markup is read as text. Save it as plain text.";
@@ -69,16 +71,38 @@ final class Misreadings {
   }
 
   /** Judges a file that is read as raw text. Its markup may be what the user wants. */
-  static Optional<String> ofRawFile(Path file, byte[] text) {
+  static Optional<String> ofRawFile(Path file, byte[] text, Reading reading) {
     String start = new String(text, 0, Math.min(text.length, Utf8.START), StandardCharsets.UTF_8);
     String doubt = null;
     if (JsonRecords.beginsLikeJson(start)) {
       doubt =
           "looks like JSON, but is read as plain text. To read only the field corpus.text-field, let its name end in .jsonl.";
+    } else if (Table.isNamed(file.toString())
+        && reading.isExtended()
+        && !reading.textField().isEmpty()
+        && !RawFile.hasTextColumn(file, reading)) {
+      doubt =
+          "has no column '%s', so all its columns are read as text. Name one with %s=NAME."
+              .formatted(reading.textField(), Text.FIELD_OPTION);
     } else if (start.startsWith(LFS_POINTER)) {
       doubt = LFS_ADVICE;
     }
     return Optional.ofNullable(doubt).map(reason -> file + " " + reason);
+  }
+
+  /** Judges the first characters of a text that a model of subwords scores as plain text. */
+  static Optional<String> ofScoredText(String name, String start, String option) {
+    String advice =
+        "looks like %s, but is read as plain text. %s=NAME scores only that %s, and %s= hides this warning.";
+    String doubt = null;
+    if (JsonRecords.beginsLikeJson(start)) {
+      doubt = advice.formatted("JSON", option, "field", option);
+    } else if (Table.isNamed(name) || start.lines().limit(1).anyMatch(Misreadings::isTableHeader)) {
+      doubt = advice.formatted("a table", option, "column", option);
+    } else if (start.startsWith(LFS_POINTER)) {
+      doubt = LFS_ADVICE;
+    }
+    return Optional.ofNullable(doubt).map(reason -> name + " " + reason);
   }
 
   /** Points to raw reading if words or characters lose what a file has. */
@@ -108,7 +132,7 @@ final class Misreadings {
   private static boolean isIndented(Path file) {
     String start;
     try {
-      start = TextFile.beginning(file, BEGINNING);
+      start = TextFile.beginning(file);
     } catch (IOException e) {
       return false; // the file was read a moment ago, and a hint is not worth a failure
     }

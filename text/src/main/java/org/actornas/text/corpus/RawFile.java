@@ -1,18 +1,25 @@
 package org.actornas.text.corpus;
 
+import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.actornas.text.file.Table;
+import org.actornas.text.file.TextFile;
 import org.actornas.text.subword.Subwords;
 
 /** Reads the text of one file as it is, without splitting it into words. */
 final class RawFile {
   private static final Pattern RECORDS = Pattern.compile("(?i).*\\.(jsonl|ndjson)(\\.gz)?");
-  private static final Pattern JSON = Pattern.compile("(?i).*\\.json(\\.gz)?");
 
   /** The heap that a byte of text needs until it has become tokens. */
   private static final int HEAP_PER_BYTE = 8;
@@ -28,26 +35,18 @@ final class RawFile {
 
   private RawFile() {}
 
-  /** Whether a file in a folder is read as JSON records. There, a .json file is source code. */
-  static boolean isJsonLines(Path file) {
-    return RECORDS.matcher(file.toString()).matches();
-  }
-
   /**
    * Reads a file that the user has named, as UTF-8.
    *
-   * @param option the option that names the field of JSON records, for advice
+   * @param repairs receives a warning if invalid bytes have been replaced
    * @throws CorpusException if the file cannot be read or decoded, or is empty
    */
-  static byte[] named(Path file, Reading reading, String option) {
-    boolean hasRecords = isJsonLines(file) || JSON.matcher(file.toString()).matches();
+  static byte[] named(Path file, Reading reading, Consumer<String> repairs) {
     byte[] text;
     try {
-      text = read(file, hasRecords, reading.listing(Reading.Listing.ALL), option);
-    } catch (TextFile.UndecodableException e) {
-      throw new CorpusException(e.getMessage() + ".", e);
+      text = read(file, true, reading, repairs);
     } catch (IOException e) {
-      throw new CorpusException("cannot read " + file + ": " + e, e);
+      throw CorpusException.unreadable(file.toString(), e);
     }
     if (text.length == 0) {
       throw new CorpusException(file + " is empty.");
@@ -58,39 +57,68 @@ final class RawFile {
   /**
    * Reads a file as UTF-8, without a leading byte order mark.
    *
-   * @param hasRecords whether the name says that the file has JSON records. A record that does not
-   *     end with a line feed gets one
+   * @param isNamed false for a file that was found in a folder
    * @throws CorpusException if a record has no text
    */
-  static byte[] read(Path file, boolean hasRecords, Reading reading, String option)
+  static byte[] read(Path file, boolean isNamed, Reading reading, Consumer<String> repairs)
       throws IOException {
-    String field = hasRecords ? reading.textField() : "";
+    String name = file.toString();
+    List<byte[]> result = new ArrayList<>();
+    TextFile.read(
+        file,
+        true,
+        Optional.of(repairs).filter(any -> reading.isExtended()),
+        characters ->
+            result.add(
+                text(name, characters, records(name, characters, isNamed, reading), reading)));
+    return result.get(0);
+  }
+
+  /** In a folder, a .json file is source code, and so is a table without the column of the text. */
+  private static Optional<Records> records(
+      String name, BufferedReader characters, boolean isNamed, Reading reading) throws IOException {
+    if (reading.textField().isEmpty()) {
+      return Optional.empty();
+    } else if (isNamed ? JsonRecords.isNamed(name) : RECORDS.matcher(name).matches()) {
+      boolean readsMessages = isNamed || reading.listing() != Reading.Listing.GITIGNORE;
+      return Optional.of(new JsonRecords(name, reading, Text.FIELD_OPTION, readsMessages));
+    } else if (!Table.isNamed(name)) {
+      return Optional.empty();
+    }
+    String start = TextFile.beginning(characters);
+    return isNamed
+        ? Optional.of(Records.requireTable(name, start, reading, Text.FIELD_OPTION))
+        : Records.ofTable(name, start, reading).filter(any -> reading.isExtended());
+  }
+
+  /** Whether a file is a table of which only the text is read, even in a folder. */
+  static boolean hasTextColumn(Path file, Reading reading) {
+    try {
+      return reading.isExtended()
+          && Table.isNamed(file.toString())
+          && Records.ofTable(file.toString(), TextFile.beginning(file), reading).isPresent();
+    } catch (IOException e) {
+      return false; // reading the file reports the cause
+    }
+  }
+
+  /** Reads records, or plain text if there are none. Each record ends with a line feed. */
+  static byte[] text(String name, Reader characters, Optional<Records> records, Reading reading)
+      throws IOException {
     ByteArrayOutputStream bytes =
         new ByteArrayOutputStream() {
           @Override
           public synchronized void write(byte[] more, int offset, int length) {
-            requireRoom(file, (long) size() + length);
+            requireRoom(name, (long) size() + length);
             super.write(more, offset, length);
           }
         };
     try (PrintWriter text = new PrintWriter(bytes, false, StandardCharsets.UTF_8)) {
-      TextFile.read(
-          file,
-          true,
-          characters -> {
-            if (field.isEmpty()) {
-              characters.transferTo(text);
-            } else {
-              new JsonRecords(
-                      file.toString(),
-                      field,
-                      option,
-                      reading.listing() != Reading.Listing.GITIGNORE)
-                  .read(
-                      characters,
-                      record -> text.append(ended(record.replace('\0', ' '), reading.documents())));
-            }
-          });
+      if (records.isPresent()) {
+        records.get().read(characters, record -> text.append(ended(record, reading.documents())));
+      } else {
+        characters.transferTo(text);
+      }
     }
     return reading.documents()
         ? Documents.withoutLeadingLineEnds(Documents.read(bytes.toByteArray()))
@@ -107,14 +135,14 @@ final class RawFile {
   /**
    * @throws TooLongException if a text of this length is too long
    */
-  static void requireRoom(Path path, long bytes) {
+  static void requireRoom(String name, long bytes) {
     long most = Math.min(LONGEST_ARRAY, Runtime.getRuntime().maxMemory() / HEAP_PER_BYTE);
     if (bytes > most) {
       throw new TooLongException(
           String.format(
               Locale.ROOT,
               "%s has more than %,d bytes of text, which is too much%s",
-              path,
+              name,
               most,
               most == LONGEST_ARRAY
                   ? ". Use a shorter text."

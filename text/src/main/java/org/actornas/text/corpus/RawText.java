@@ -3,6 +3,7 @@ package org.actornas.text.corpus;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -48,15 +49,16 @@ public final class RawText {
     requireExists(path);
     String name = CorpusFolder.nameOf(path);
     if (!Files.isDirectory(path)) {
-      byte[] text = RawFile.named(SplitFiles.of(path).get(0), reading, Text.FIELD_OPTION);
+      List<String> repairs = new ArrayList<>();
+      byte[] text = RawFile.named(SplitFiles.of(path).get(0), reading, repairs::add);
       return of(
           name,
           List.of(text),
           "",
-          Misreadings.ofRawFile(path, text),
+          Misreadings.ofRawFile(path, text, reading).or(() -> repairs.stream().findFirst()),
           new TextFiles(path, List.of(path)));
     }
-    if (SplitFiles.areIn(path)) {
+    if (SplitFiles.areIn(path, reading)) {
       return ofSplitFiles(path, reading);
     }
     TextFolder folder = TextFolder.read(path, reading);
@@ -71,7 +73,7 @@ public final class RawText {
   /** Lists the files that {@link #read} takes its text from, in their order. */
   public static List<Path> files(Path path, Reading reading) {
     requireExists(path);
-    return Files.isDirectory(path) && !SplitFiles.areIn(path)
+    return Files.isDirectory(path) && !SplitFiles.areIn(path, reading)
         ? TextFolder.read(path, reading).files().stream().map(path::resolve).toList()
         : SplitFiles.of(path);
   }
@@ -111,8 +113,9 @@ public final class RawText {
 
   private static RawText ofSplitFiles(Path folder, Reading reading) {
     List<Path> files = SplitFiles.of(folder);
+    List<String> repairs = new ArrayList<>();
     List<byte[]> splits =
-        files.stream().map(file -> RawFile.named(file, reading, Text.FIELD_OPTION)).toList();
+        files.stream().map(file -> RawFile.named(file, reading, repairs::add)).toList();
     List<String> names = files.stream().map(file -> String.valueOf(file.getFileName())).toList();
     boolean repeats = splits.stream().map(ByteBuffer::wrap).distinct().count() < splits.size();
     return new RawText(
@@ -124,7 +127,8 @@ public final class RawText {
                     .formatted(String.join(", ", names)))
             .filter(any -> repeats)
             .or(() -> SplitFiles.unreadParts(folder, files))
-            .or(() -> Misreadings.ofRawFile(files.get(0), splits.get(0))),
+            .or(() -> Misreadings.ofRawFile(files.get(0), splits.get(0), reading))
+            .or(() -> repairs.stream().findFirst()),
         new TextFiles(folder, files));
   }
 

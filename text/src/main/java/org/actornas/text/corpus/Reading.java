@@ -8,13 +8,29 @@ import org.actornas.protocol.log.Labelled;
  *
  * @param maxVocabulary how many of the most frequent tokens to keep, including {@code <unk>} and
  *     {@code <eos>}; 0 for no limit
- * @param textField the field that has the text in a file of JSON records; empty to read such a file
- *     as plain text
+ * @param textField the field that has the text in JSON records, or the column of a table; empty to
+ *     read such a file as plain text
  * @param documents whether each record and each file of a folder ends with a token of its own. It
  *     applies only to raw text
  */
 public record Reading(
-    int maxVocabulary, Tokens tokens, String textField, boolean documents, Listing listing) {
+    int maxVocabulary,
+    Tokens tokens,
+    String textField,
+    boolean documents,
+    Listing listing,
+    Formats formats) {
+  /** Which forms of text are understood. */
+  public enum Formats implements Labelled {
+    /** Also tables in a folder, all forms of conversations, null texts, and a few invalid bytes. */
+    EXTENDED,
+    /**
+     * Plain text, and JSON records with a text or with messages. Every field "text" within a part
+     * of a message counts. Stored runs depend on these rules.
+     */
+    BASIC
+  }
+
   /** Which files of a folder are raw text. */
   public enum Listing implements Labelled {
     /** The files that Git tracks, and those that are neither hidden nor ignored. */
@@ -30,6 +46,11 @@ public record Reading(
 
   public Reading(int maxVocabulary, Tokens tokens, String textField) {
     this(maxVocabulary, tokens, textField, false, Listing.GIT);
+  }
+
+  public Reading(
+      int maxVocabulary, Tokens tokens, String textField, boolean documents, Listing listing) {
+    this(maxVocabulary, tokens, textField, documents, listing, Formats.EXTENDED);
   }
 
   /** What a token is. */
@@ -55,7 +76,21 @@ public record Reading(
   }
 
   Reading listing(Listing other) {
-    return new Reading(maxVocabulary, tokens, textField, documents, other);
+    return new Reading(maxVocabulary, tokens, textField, documents, other, formats);
+  }
+
+  /** These rules without a limit on the vocabulary. */
+  public Reading withAllWords() {
+    return new Reading(0, tokens, textField, documents, listing, formats);
+  }
+
+  public boolean isExtended() {
+    return formats == Formats.EXTENDED;
+  }
+
+  /** A user who names another field than the default must learn that a record lacks it. */
+  boolean readsAllConversations() {
+    return isExtended() && textField.equals("text");
   }
 
   public boolean isRaw() {

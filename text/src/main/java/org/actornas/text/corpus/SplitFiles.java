@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.actornas.text.file.Table;
 
 /** Finds the files of a corpus. */
 final class SplitFiles {
@@ -25,7 +26,6 @@ final class SplitFiles {
   private static final Pattern TEXT =
       Pattern.compile("([^.]+|[^.].*\\.(" + EXTENSIONS + "|train|valid|val|dev|test))(\\.gz)?");
 
-  private static final Pattern TABLE = Pattern.compile(".*\\.(csv|tsv)(\\.gz)?");
   private static final int SHOWN_FILES = 12;
 
   private SplitFiles() {}
@@ -47,10 +47,6 @@ final class SplitFiles {
       if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
         throw new CorpusException("cannot read " + file + ". It must be a file that you may read.");
       }
-      if (TABLE.matcher(file.toString().toLowerCase(Locale.ROOT)).matches()) {
-        throw new CorpusException(
-            file + " is a table. Save the column of the text as a .txt file or as JSON Lines.");
-      }
     }
     return files;
   }
@@ -59,14 +55,18 @@ final class SplitFiles {
    * Whether a folder of raw text has one file for each split. Names such as requirements-test.txt
    * count only if it has no other text.
    */
-  static boolean areIn(Path folder) {
+  static boolean areIn(Path folder, Reading reading) {
     List<String> files;
     try {
       files = inFolder(folder).stream().map(file -> String.valueOf(file.getFileName())).toList();
     } catch (CorpusException noSuchSet) {
       return false;
     }
-    return files.stream().allMatch(name -> stem(name).matches("|ptb|wiki"))
+    if (Table.isNamed(files.get(0))
+        && !RawFile.hasTextColumn(folder.resolve(files.get(0)), reading)) {
+      return false;
+    }
+    return files.stream().allMatch(name -> stem(name).matches("|ptb|wiki|csv|tsv"))
         || names(folder).stream()
             .allMatch(name -> files.contains(name) || name.matches("(?i)(readme|licen[cs]e).*"));
   }
@@ -74,7 +74,9 @@ final class SplitFiles {
   /** Warns if a folder that is read as one text seems to have splits of its own. */
   static Optional<String> joinedSplits(Path folder) {
     List<String> named =
-        names(folder).stream().filter(name -> isText(name) && splitsOf(name).size() == 1).toList();
+        names(folder).stream()
+            .filter(name -> (isText(name) || Table.isNamed(name)) && splitsOf(name).size() == 1)
+            .toList();
     return byStem(named).stream()
         .filter(set -> set.size() > 1 && set.containsKey(Split.TRAIN))
         .findFirst()
@@ -89,7 +91,7 @@ final class SplitFiles {
     List<String> read = files.stream().map(file -> String.valueOf(file.getFileName())).toList();
     List<String> parts =
         names(folder).stream()
-            .filter(name -> isText(name) && !read.contains(name))
+            .filter(name -> (isText(name) || Table.isNamed(name)) && !read.contains(name))
             .filter(name -> read.stream().anyMatch(whole -> isPartOf(name, whole)))
             .toList();
     return parts.isEmpty()
@@ -129,7 +131,7 @@ final class SplitFiles {
     }
     if (!missing.isEmpty()) {
       throw new CorpusException(
-          "folder %s has %s. It has %s. Each split needs a file of plain text or JSON Lines, which may be compressed by gzip. The names may differ only in the word for the split. If you give one file as --data, nas splits it."
+          "folder %s has %s. It has %s. Each split needs a file of plain text, JSON Lines or CSV, which may be compressed by gzip. The names may differ only in the word for the split. If you give one file as --data, nas splits it."
               .formatted(
                   folder,
                   String.join(" and ", missing),
@@ -173,8 +175,13 @@ final class SplitFiles {
                 .formatted(
                     folder, shown(sets.stream().flatMap(SplitFiles::namesOf).toList(), ", ")));
       }
+      return fullest;
     }
-    return fullest;
+    List<Map<Split, List<String>>> tables =
+        byStem(names.stream().filter(Table::isNamed).toList()).stream()
+            .filter(set -> set.size() > fullest.size())
+            .toList();
+    return tables.size() == 1 ? tables.get(0) : fullest;
   }
 
   private static Collection<Map<Split, List<String>>> byStem(List<String> names) {

@@ -1,19 +1,23 @@
 package org.actornas.text.corpus;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.actornas.text.corpus.Reading.Tokens;
+import org.actornas.text.file.Table;
+import org.actornas.text.file.TextFile;
 
-/** Reads the tokens of one file, which has plain text or {@linkplain JsonRecords JSON records}. */
+/** Reads the tokens of one file, which has plain text or {@link Records}. */
 final class Text {
   /** The option that names the field of a corpus's JSON records. */
   static final String FIELD_OPTION = "--set corpus.text-field";
 
   /** The number of characters that decide what kind of file it is. */
-  private static final int START = 1 << 13;
+  static final int START = 1 << 13;
 
   private Text() {}
 
@@ -26,65 +30,79 @@ final class Text {
    */
   static NumberedText read(Path file, Reading reading, String option, Consumer<String> doubts) {
     String name = file.toString();
-    NumberedText.Builder builder = new NumberedText.Builder(name);
-    Tokenizer tokenizer = new Tokenizer(reading.tokens(), builder);
+    List<NumberedText> result = new ArrayList<>();
     try {
       TextFile.read(
           file,
           reading.tokens() == Tokens.ASCII_WORDS,
-          decoded -> {
-            Reader characters = new BufferedReader(decoded);
-            String start = start(characters);
-            if (!reading.textField().isEmpty()
-                && JsonRecords.isJson(name, start, start.length() == START)) {
-              records(
-                  new JsonRecords(name, reading.textField(), option, true), characters, tokenizer);
-            } else {
-              Misreadings.ofStart(name, start, reading, option).ifPresent(doubts);
-              lines(characters, tokenizer);
-            }
+          Optional.of(doubts).filter(any -> reading.isExtended()),
+          characters -> {
+            String start = TextFile.beginning(characters);
+            Optional<Records> records =
+                Table.isNamed(name) && !reading.textField().isEmpty()
+                    ? Optional.of(Records.requireTable(name, start, reading, option))
+                    : json(name, start, reading, option, doubts);
+            result.add(words(name, characters, records, reading));
           });
-    } catch (TextFile.UndecodableException e) {
-      throw new CorpusException(e.getMessage() + ".", e);
     } catch (IOException e) {
-      throw new CorpusException("cannot read " + name + ": " + e, e);
+      throw CorpusException.unreadable(name, e);
+    }
+    return result.get(0);
+  }
+
+  /** Returns a reader of JSON records if the name or the first characters call for one. */
+  static Optional<Records> json(
+      String name, String beginning, Reading reading, String option, Consumer<String> doubts)
+      throws IOException {
+    String start = beginning.substring(0, Math.min(beginning.length(), START));
+    if (!reading.textField().isEmpty()
+        && JsonRecords.isJson(name, start, start.length() == START)) {
+      return Optional.of(new JsonRecords(name, reading, option, true));
+    }
+    Misreadings.ofStart(name, start, reading, option).ifPresent(doubts);
+    return Optional.empty();
+  }
+
+  /** Reads the tokens of records, or of plain text if there are none. */
+  static NumberedText words(
+      String name, Reader characters, Optional<Records> records, Reading reading)
+      throws IOException {
+    NumberedText.Builder builder = new NumberedText.Builder(name);
+    Tokenizer tokenizer = new Tokenizer(reading.tokens(), builder::add);
+    if (records.isPresent()) {
+      records
+          .get()
+          .read(
+              characters,
+              text -> {
+                tokenizer.accept(text.isEmpty() ? "\n" : text);
+                tokenizer.end();
+              });
+    } else {
+      forEachPiece(characters, tokenizer::accept);
+      tokenizer.end();
     }
     NumberedText text = builder.build();
     if (!text.hasWord()) {
-      throw new CorpusException(
-          name + " is empty. It needs one sentence a line, the words separated by blanks.");
+      throw empty(name, reading);
     }
     return text;
   }
 
-  /** Returns the first characters, and leaves them in the reader. */
-  private static String start(Reader characters) throws IOException {
-    StringBuilder start = new StringBuilder();
-    characters.mark(START + 1);
-    for (int c; start.length() < START && (c = characters.read()) >= 0; ) {
-      start.append((char) c);
-    }
-    characters.reset();
-    return start.toString();
+  static CorpusException empty(String name, Reading reading) {
+    return new CorpusException(
+        name
+            + " is empty."
+            + (reading.isRaw()
+                ? ""
+                : " It needs one sentence a line, the words separated by blanks."));
   }
 
-  private static void records(JsonRecords records, Reader characters, Tokenizer tokenizer)
-      throws IOException {
-    records.read(
-        characters,
-        text -> {
-          tokenizer.accept(text.isEmpty() ? "\n" : text.replace('\0', ' '));
-          tokenizer.end();
-        });
-  }
-
-  private static void lines(Reader characters, Tokenizer tokenizer) throws IOException {
-    char[] buffer = new char[1 << 16];
+  /** Passes characters to {@code pieces} as they arrive. */
+  static void forEachPiece(Reader characters, Consumer<String> pieces) throws IOException {
+    char[] buffer = new char[TextFile.BUFFER];
     for (int count = characters.read(buffer); count >= 0; count = characters.read(buffer)) {
-      for (int i = 0; i < count; i++) {
-        tokenizer.accept(buffer[i]);
-      }
+      pieces.accept(new String(buffer, 0, count));
     }
-    tokenizer.end();
   }
 }

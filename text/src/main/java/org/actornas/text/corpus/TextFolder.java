@@ -22,6 +22,7 @@ import org.actornas.checkpoint.GitView;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.Sha256;
 import org.actornas.text.corpus.Reading.Listing;
+import org.actornas.text.file.TextFile;
 
 /** The texts of all files in a folder and below it, in the order of their names. */
 final class TextFolder {
@@ -51,6 +52,7 @@ final class TextFolder {
   private final boolean ignores;
   private final List<byte[]> texts = new ArrayList<>();
   private final List<Path> files = new ArrayList<>();
+  private final List<String> repairs = new ArrayList<>();
   private final Set<String> hashes = new HashSet<>();
   private final Map<Omission, List<Path>> leftOut = new EnumMap<>(Omission.class);
   private Optional<String> doubt = Optional.empty();
@@ -98,7 +100,7 @@ final class TextFolder {
     }
     if (folder.texts.isEmpty()) {
       throw new CorpusException(
-              "folder %s has no text. It needs files of plain text or JSON Lines, which may be compressed by gzip.%s"
+              "folder %s has no text. It needs files of plain text, JSON Lines or CSV, which may be compressed by gzip.%s"
                   .formatted(path, folder.omissions()))
           .with(folder.doubt);
     }
@@ -115,9 +117,15 @@ final class TextFolder {
     return texts;
   }
 
-  /** Warns if most of the text seems misread, or else if a file that is not binary was left out. */
+  /**
+   * Warns if most of the text seems misread, or else if a file that is not binary was left out or
+   * repaired.
+   */
   Optional<String> doubt() {
-    return misreading.filter(any -> misreadBytes > bytes / 2).or(() -> doubt);
+    return misreading
+        .filter(any -> misreadBytes > bytes / 2)
+        .or(() -> doubt)
+        .or(() -> repairs.stream().findFirst());
   }
 
   /** A sentence on what was left out, after a space; empty if nothing was. */
@@ -209,7 +217,7 @@ final class TextFolder {
       if (TextFile.isBinary(file)) {
         return Optional.of(Omission.BINARY);
       }
-      text = RawFile.read(file, RawFile.isJsonLines(file), reading, Text.FIELD_OPTION);
+      text = RawFile.read(file, false, reading, repairs::add);
     } catch (RawFile.TooLongException e) {
       throw e;
     } catch (IOException | CorpusException e) {
@@ -228,10 +236,10 @@ final class TextFolder {
       return Optional.of(Omission.REPEATED);
     }
     bytes += text.length;
-    RawFile.requireRoom(root, bytes);
+    RawFile.requireRoom(root.toString(), bytes);
     texts.add(reading.documents() ? Documents.of(text) : text);
     files.add(root.relativize(file));
-    Optional<String> misread = Misreadings.ofRawFile(file, text);
+    Optional<String> misread = Misreadings.ofRawFile(file, text, reading);
     misreading = misreading.or(() -> misread);
     misreadBytes += misread.isPresent() ? text.length : 0;
     return Optional.empty();

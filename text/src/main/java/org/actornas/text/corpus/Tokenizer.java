@@ -2,7 +2,9 @@ package org.actornas.text.corpus;
 
 import java.text.Normalizer;
 import java.util.List;
+import java.util.function.Consumer;
 import org.actornas.text.corpus.Reading.Tokens;
+import org.actornas.text.file.TextFile;
 
 /**
  * Divides characters into tokens, and adds {@code <eos>} after every line, including empty lines.
@@ -24,7 +26,7 @@ final class Tokenizer {
       List.of(Vocabulary.UNKNOWN, Vocabulary.END_OF_SENTENCE);
 
   private final Tokens tokens;
-  private final NumberedText.Builder text;
+  private final Consumer<String> text;
   private final StringBuilder word = new StringBuilder();
   private boolean mayCompose;
   private boolean lineBegun;
@@ -34,7 +36,7 @@ final class Tokenizer {
   /** The number of CRs that end lines unless an LF follows them. */
   private int returns;
 
-  Tokenizer(Tokens tokens, NumberedText.Builder text) {
+  Tokenizer(Tokens tokens, Consumer<String> text) {
     this.tokens = tokens;
     this.text = text;
   }
@@ -102,7 +104,7 @@ final class Tokenizer {
 
   private void endLine() {
     endWord();
-    text.add(Vocabulary.END_OF_SENTENCE);
+    text.accept(Vocabulary.END_OF_SENTENCE);
     lineBegun = false;
     lineHasWord = false;
   }
@@ -115,12 +117,12 @@ final class Tokenizer {
     word.setLength(0);
     mayCompose = false;
     if (tokens == Tokens.CHARACTERS && lineHasWord) {
-      text.add(Vocabulary.SPACE);
+      text.accept(Vocabulary.SPACE);
     }
     if (tokens != Tokens.CHARACTERS || INDIVISIBLE.contains(whole)) {
-      text.add(whole);
+      text.accept(whole);
     } else {
-      whole.codePoints().forEach(point -> text.add(Character.toString(point)));
+      whole.codePoints().forEach(point -> text.accept(Character.toString(point)));
     }
     lineHasWord = true;
   }

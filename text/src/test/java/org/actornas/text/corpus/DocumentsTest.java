@@ -130,7 +130,7 @@ class DocumentsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "{\"from\": \"gpt\", \"value\": \"a\"}",
+        "{\"from\": \"gpt\", \"said\": \"a\"}",
         "{\"role\": \"user\", \"content\": 1}",
         "\"a\""
       })

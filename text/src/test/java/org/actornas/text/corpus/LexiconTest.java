@@ -3,6 +3,7 @@ package org.actornas.text.corpus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +25,11 @@ class LexiconTest {
 
   @TempDir private Path folder;
 
+  private static List<String> tokens(Lexicon lexicon, String text) {
+    return new TextLines(lexicon, "text.txt", false, "--field", doubt -> {})
+        .tokens(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+  }
+
   private static Lexicon subwords() {
     byte[] text = TEXT.getBytes(StandardCharsets.UTF_8);
     return Lexicon.of(Subwords.learn(text, 270), RAW, Conventions.of(text));
@@ -34,14 +40,12 @@ class LexiconTest {
     subwords().write(folder);
 
     Lexicon read = Lexicon.read(folder, Reading.words(0));
-    List<String> tokens =
-        read.tokens(Files.writeString(folder.resolve("text.txt"), TEXT), "--field", doubt -> {});
+    List<String> tokens = tokens(read, TEXT);
 
     assertThat(read.conventions().lineEnds()).containsExactly("\r\n");
     assertThat(tokens).isEqualTo(subwords().promptTokens(TEXT)).hasSizeLessThan(TEXT.length() / 2);
     assertThat(read.text(read.promptTokens("the queen"))).isEqualTo("the queen");
     assertThat(read.endsLine(read.idsAfterLineEnd(tokens)[0])).isTrue();
-    assertThat(read.lines(tokens)).hasSize(40);
   }
 
   @Test
@@ -50,16 +54,10 @@ class LexiconTest {
     Files.delete(folder.resolve(Lexicon.READING_FILE));
 
     Lexicon read = Lexicon.read(folder, Reading.words(0));
-    List<String> tokens =
-        read.tokens(
-            Files.writeString(folder.resolve("text.txt"), "the king\nthe fool\n"),
-            "--field",
-            doubt -> {});
+    List<String> tokens = tokens(read, "the king\nthe fool\n");
 
     assertThat(read.idsAfterLineEnd(tokens)).containsExactly(1, 0, 3, 1, 0, 2, 1);
     assertThat(tokens).filteredOn(read::isUnknown).containsExactly("fool");
-    assertThat(read.lines(tokens))
-        .containsExactly(List.of("the", "king", "<eos>"), List.of("the", "fool", "<eos>"));
     assertThat(read.text(read.promptTokens(" the  king "))).isEqualTo("the king");
   }
 

@@ -102,7 +102,7 @@ class SavedTextsTest {
           """
           {"id": 1, "body": "b"} | line 2: the JSON record has no field 'text'. Its fields with a string are [body].
           {"a": {"text": "b"}}   | line 2: the JSON record has no field with a string.
-          {"text": null}         | line 2: the JSON field 'text' is null.
+          {"text": true}         | line 2: the JSON field 'text' is true.
           {"text": ["a"]}        | line 2: the JSON field 'text' is a list.
           17                     | line 2: found 17 in place of a JSON record.
           {"text": "cut sh       | looks like JSON, but line 2 is not valid
@@ -260,7 +260,8 @@ class SavedTextsTest {
   }
 
   @Test
-  void a_file_that_is_too_short_to_split_or_a_table_is_rejected() throws IOException {
+  void a_file_that_is_too_short_to_split_or_a_table_without_the_column_is_rejected()
+      throws IOException {
     Path table = Files.writeString(folder.resolve("reviews.csv"), "a,b\n".repeat(100));
 
     assertThatThrownBy(() -> oneFile("\u6211\u4EEC\u559C\u6B22\u8BFB\u4E66\n"))

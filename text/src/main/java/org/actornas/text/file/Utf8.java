@@ -1,4 +1,4 @@
-package org.actornas.text.corpus;
+package org.actornas.text.file;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
@@ -16,9 +16,14 @@ import java.util.Optional;
 /** Reads UTF-8 text files, with a helpful error if a file is compressed or has another encoding. */
 public final class Utf8 {
   /** The number of bytes by which the format of a file is recognized. */
-  static final int START = 1024;
+  public static final int START = 1024;
 
   static final String GZIP = "\u001F\u008B";
+
+  private static final String HAS_NUL = "has NUL bytes, so it is not a text. Use one in UTF-8";
+
+  /** Random bytes have three times this share of control characters, and texts almost none. */
+  private static final double BINARY_SHARE = 0.03;
 
   private static final int TAR_MAGIC_OFFSET = 257;
 
@@ -74,12 +79,21 @@ public final class Utf8 {
                 .formatted(number, left.get(), left.position() - 1, conversion("WINDOWS-1252"));
         return Optional.of(format(start).orElse(latin1));
       } else if (line.indexOf(0) >= 0) {
-        return Optional.of(
-            format(start).orElse("has NUL bytes, so it is not a text. Use one in UTF-8"));
+        return Optional.of(format(start).orElse(HAS_NUL));
       }
       number++;
     }
     return Optional.empty();
+  }
+
+  /** Explains why input with a fault is no damaged text, judging by its first bytes. */
+  static Optional<String> binary(String start) {
+    String bytes = start.replaceAll("\0+", "\0"); // a crash leaves a run of NULs in a log
+    // a terminal's output has the characters from BEL to CR, and ESC
+    long controls = bytes.chars().filter(c -> c < 7 || (c > '\r' && c < ' ' && c != 0x1B)).count();
+    boolean isBinary = bytes.equals("\0") || controls > 2 + BINARY_SHARE * bytes.length();
+    String cause = bytes.contains("\0") ? HAS_NUL : "is binary, not a text. Use one in UTF-8";
+    return format(start).or(() -> Optional.of(cause).filter(any -> isBinary));
   }
 
   private static String conversion(String encoding) {
