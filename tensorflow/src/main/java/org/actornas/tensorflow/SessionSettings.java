@@ -76,6 +76,20 @@ public record SessionSettings(
     return new Session(graph, config());
   }
 
+  /**
+   * Opens a session on a graph whose weights are constants. All that depends only on them is
+   * computed once. By default, TensorFlow computes a result of more than 10 MB in each run.
+   */
+  public Session openFrozen(Graph graph) {
+    NativeLog.skipFirstLines(this);
+    ConfigProto.Builder config = config().toBuilder();
+    config
+        .getGraphOptionsBuilder()
+        .getOptimizerOptionsBuilder()
+        .setMaxFoldedConstantInBytes(1L << 30);
+    return new Session(graph, config.build());
+  }
+
   ConfigProto config() {
     ConfigProto.Builder config =
         ConfigProto.newBuilder()

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.Stack;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Stream;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.recurrent.inference.ExportedModel;
 import org.actornas.recurrent.inference.Sampling;
@@ -22,7 +22,9 @@ import org.actornas.text.corpus.Conversation;
 import org.actornas.text.corpus.Lexicon;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterConsumer;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -32,7 +34,6 @@ import picocli.CommandLine.Spec;
 @Command(description = "Write sentences, a passage or documents with a trained model.")
 final class GenerateCommand implements Callable<Integer> {
   private static final int SENTENCE_LENGTH = 200;
-  private static final int DOCUMENT_LENGTH = 2000;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -74,7 +75,9 @@ final class GenerateCommand implements Callable<Integer> {
   @Option(
       names = "--stop",
       paramLabel = "TEXT",
-      description = "End each text before this one; may be repeated.")
+      parameterConsumer = StopText.class,
+      description =
+          "End each text before this one, in which \\n may stand for a line end and \\t for a tab; may be repeated.")
   private List<String> stops = new ArrayList<>();
 
   @Option(
@@ -148,6 +151,23 @@ final class GenerateCommand implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
+  /** Takes any text, even two hyphens. A text with an escape stops in both of its meanings. */
+  static final class StopText implements IParameterConsumer {
+    @Override
+    public void consumeParameters(Stack<String> arguments, ArgSpec option, CommandSpec command) {
+      if (arguments.isEmpty()
+          || command.optionsMap().containsKey(arguments.peek().split("=", 2)[0])) {
+        throw new ParameterException(
+            command.commandLine(), "--stop needs the text before which to stop.");
+      }
+      String text = arguments.pop();
+      option
+          .<List<String>>getValue()
+          .addAll(
+              List.of(text, text.replace("\\n", "\n").replace("\\r", "\r").replace("\\t", "\t")));
+    }
+  }
+
   private void require(boolean holds, String message) {
     if (!holds) {
       throw new ParameterException(spec.commandLine(), message);
@@ -167,16 +187,12 @@ final class GenerateCommand implements Callable<Integer> {
     if (passage != null) {
       return new Request(Unit.PASSAGE, prompt, passage, stops);
     }
-    int most = Objects.requireNonNullElse(maxLength, DOCUMENT_LENGTH);
+    int most = Objects.requireNonNullElse(maxLength, TextSampler.DOCUMENT_LENGTH);
     if (message != null) {
       require(
           lexicon.conventions().conversations(),
           "--message needs a model of conversations, but the text of this one has no answer of an assistant. Use --prompt, or train with --text on JSON Lines whose records have the field messages.");
-      return new Request(
-          Unit.DOCUMENT,
-          Conversation.prompt(prompt, message),
-          most,
-          Stream.concat(stops.stream(), Conversation.AFTER_ANSWER.stream()).toList());
+      return new Request(Unit.ANSWER, Conversation.prompt(prompt, message), most, stops);
     }
     if (documents != null) {
       require(
@@ -186,6 +202,10 @@ final class GenerateCommand implements Callable<Integer> {
     }
     return new Request(
         Unit.SENTENCE, prompt, Objects.requireNonNullElse(maxLength, SENTENCE_LENGTH), stops);
+  }
+
+  private boolean writesWholeTexts() {
+    return documents != null || message != null;
   }
 
   private int count() {
@@ -205,24 +225,22 @@ final class GenerateCommand implements Callable<Integer> {
             topP,
             allowsUnknown,
             remembered);
-    TextSampler sampler =
-        new TextSampler(model, request, sampling, new SplittableRandom(chosenSeed));
+    TextSampler sampler = new TextSampler(model, request, sampling);
+    SplittableRandom random = new SplittableRandom(chosenSeed);
     String beginning = message == null ? sampler.prompt() : "";
     PrintWriter console = spec.commandLine().getOut();
     for (int i = 0; i < count() && !console.checkError(); i++) {
       if (!json) {
-        console.print(i > 0 && request.unit() == Unit.DOCUMENT ? System.lineSeparator() : "");
-        print(sampler, beginning, request);
+        console.print(i > 0 && writesWholeTexts() ? System.lineSeparator() : "");
+        print(sampler.begin(random, 0), beginning, request);
         continue;
       }
-      Sample sample = sampler.next();
+      Sample sample = sampler.next(random);
       ObjectNode line =
           JsonNodeFactory.instance
               .objectNode()
-              .put("type", message == null ? Labelled.labelOf(request.unit()) : "answer")
-              .put(
-                  "text",
-                  message == null ? beginning + sample.added() : sample.added().stripTrailing())
+              .put("type", Labelled.labelOf(request.unit()))
+              .put("text", beginning + sample.added())
               .put("tokens", sample.tokens());
       if (request.unit() != Unit.PASSAGE || !stops.isEmpty()) {
         line.put("complete", sample.complete());
@@ -233,14 +251,19 @@ final class GenerateCommand implements Callable<Integer> {
   }
 
   /** Prints a text as it is drawn. */
-  private void print(TextSampler sampler, String beginning, Request request) {
+  private void print(TextSampler.Draft draft, String beginning, Request request) {
     PrintWriter console = spec.commandLine().getOut();
     console.print(beginning);
-    Sample sample = sampler.next(piece -> !console.append(piece).checkError()); // also flushes
+    while (draft.hasNext()) {
+      if (console.append(draft.next().text()).checkError()) { // also flushes
+        return;
+      }
+    }
+    Sample sample = draft.finish();
     if (request.unit() == Unit.SENTENCE || !(beginning + sample.added()).endsWith("\n")) {
       console.println();
     }
-    if (!console.checkError() && request.unit() == Unit.DOCUMENT && !sample.complete()) {
+    if (!console.checkError() && writesWholeTexts() && !sample.complete()) {
       spec.commandLine()
           .getErr()
           .printf(

@@ -6,10 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.SuggestedCommand;
-import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.inference.ExportedModel;
 import org.actornas.runs.Run;
 import org.actornas.runs.SearchFailedException;
@@ -17,9 +15,9 @@ import org.actornas.runs.UnfinishedModel;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.Runs;
 import org.actornas.search.lifecycle.LatestModel;
+import org.actornas.search.lifecycle.ModelFolder;
 import org.actornas.search.lifecycle.RunDirectory;
 import org.actornas.text.corpus.Lexicon;
-import org.actornas.text.corpus.Reading;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -28,9 +26,6 @@ import picocli.CommandLine.Spec;
 final class GivenModel {
   private static final List<String> FILES =
       List.of(Lexicon.VOCABULARY_FILE, ExportedModel.GRAPH_FILE);
-
-  /** The rules of the releases that recorded none. */
-  private static final Reading EARLIEST = new Reading(0, Reading.Tokens.ASCII_WORDS, "");
 
   @Parameters(
       index = "0",
@@ -45,7 +40,7 @@ final class GivenModel {
   ExportedModel open() throws CommandException {
     Path best = best();
     Path run = best.resolveSibling("");
-    boolean isInRun = best.endsWith(RunFile.BEST.fileName()) && GivenRun.isRun(run);
+    boolean isInRun = ModelFolder.isInRun(best);
     if (isInRun
         && !Files.exists(best.resolve(ExportedModel.GRAPH_FILE))
         && SupernetTraining.hasRun(run)) {
@@ -56,32 +51,24 @@ final class GivenModel {
     if (isInRun && !Files.exists(RunFile.TRAINING_RESULT.in(run))) {
       best = latest(run);
     }
-    String marker =
-        Files.exists(best.resolve(UnfinishedModel.FILE))
-            ? UnfinishedModel.FILE
-            : RunFile.TRAINING_RESULT.fileName();
-    for (String file : Stream.concat(Stream.of(marker), FILES.stream()).toList()) {
-      if (!Files.isRegularFile(best.resolve(file))) {
-        throw unreadable(
-            "%s is missing. A model needs the whole folder best/ of a trained run. A search that was stopped before its model trained has none until you resume it."
-                .formatted(best.resolve(file)));
-      }
-    }
-    Reading fallback =
-        isInRun && !Files.exists(best.resolve(Lexicon.READING_FILE))
-            ? configuredReading(run).orElse(EARLIEST)
-            : EARLIEST;
+
     try {
       UnfinishedModel.in(best)
           .ifPresent(model -> command.commandLine().getErr().println("note: " + model.sentence()));
-      return ExportedModel.open(best, Lexicon.read(best, fallback));
-    } catch (DamagedFileException e) {
-      throw new CommandException(
-          ExitCode.UNREADABLE_RUN, e.getMessage() + ". Copy or train the model again.", e);
+      return ModelFolder.open(best);
     } catch (IOException e) {
-      throw new CommandException(
-          ExitCode.UNREADABLE_RUN, "cannot read %s: %s".formatted(best, e), e);
+      throw new CommandException(ExitCode.UNREADABLE_RUN, e);
     }
+  }
+
+  /** The name of the run, or of the copy of its model. */
+  String name() throws CommandException {
+    Path best = best().toAbsolutePath().normalize();
+    return String.valueOf(
+        (best.endsWith(RunFile.BEST.fileName()) && best.getNameCount() > 1
+                ? best.resolveSibling("")
+                : best)
+            .getFileName());
   }
 
   /** Returns the error for a model whose outputs are not finite. */
@@ -139,7 +126,7 @@ final class GivenModel {
 
   private static CommandException untrained(Path run)
       throws CommandException, IOException, SearchFailedException {
-    if (configuredReading(run).isEmpty()) {
+    if (GivenRun.settings(run).text().isEmpty()) {
       return unreadable(
           run + " has no language model, because it does not search recurrent cells.");
     }
@@ -152,11 +139,6 @@ final class GivenModel {
               default -> "Let its search finish: " + SuggestedCommand.of("resume", run.toString());
             };
     return unreadable(run + " has no trained model yet. " + advice);
-  }
-
-  /** Returns the rules for reading in a run's config.conf; empty if the run has no text. */
-  private static Optional<Reading> configuredReading(Path run) throws CommandException {
-    return GivenRun.settings(run).text().map(ConfiguredCorpus::reading);
   }
 
   private static CommandException unreadable(String message) {

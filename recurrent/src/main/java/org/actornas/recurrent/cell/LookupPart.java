@@ -10,11 +10,11 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /** The part that looks up the training text. {@link Lookup} has its equations. */
-final class LookupPart extends PartModel {
+public final class LookupPart extends PartModel {
   /** The names of the index's arrays in an exported model. */
-  static final String TEXT = "lookup_text";
+  public static final String TEXT = "lookup_text";
 
-  static final String ORDER = "lookup_order";
+  public static final String ORDER = "lookup_order";
 
   @Override
   int remembered(int matches) {

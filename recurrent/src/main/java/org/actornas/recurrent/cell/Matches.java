@@ -94,7 +94,7 @@ final class Matches {
 
     private void read(int stream) {
       int before = text.length - minibatch.steps();
-      IntBuffer history = minibatch.history().of(stream);
+      IntBuffer history = minibatch.history().window(stream);
       int known = Math.min(before, history.limit());
       history.get(history.limit() - known, text, before - known, known);
       for (int step = 0; step < minibatch.steps(); step++) {
@@ -106,7 +106,7 @@ final class Matches {
       for (int at = before - known; at < text.length; at++) {
         int token = ++text[at];
         earlier[at] = latest[token];
-        latest[token] = at;
+        latest[token] = token == 0 ? -1 : at;
       }
     }
 

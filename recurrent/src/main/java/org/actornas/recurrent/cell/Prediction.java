@@ -141,6 +141,12 @@ public final class Prediction {
     return mixed;
   }
 
+  /** Returns the log probability of each target, [T*B]. */
+  Operand<TFloat32> logLikelihoods() {
+    Operand<TFloat32> p = softmax.probabilities();
+    return mixtures.isEmpty() ? softmax.logLikelihoods(p) : mixed(p).get(0).logLikelihoods();
+  }
+
   /** Returns the total loss of all targets, as a scalar. */
   Operand<TFloat32> totalLoss() {
     return mixtures.isEmpty() ? softmax.total() : mixed(softmax.probabilities()).get(0).total();

@@ -105,12 +105,12 @@ public final class BestCellFolder {
           new TextSampler(
               model,
               new Request(isRaw ? Unit.PASSAGE : Unit.SENTENCE, "", length, List.of()),
-              sampling,
-              new SplittableRandom(seed));
+              sampling);
+      SplittableRandom random = new SplittableRandom(seed);
       Stream<String> lines =
           isRaw
-              ? sampler.next().added().lines().filter(line -> !line.isBlank())
-              : Stream.generate(sampler::next)
+              ? sampler.next(random).added().lines().filter(line -> !line.isBlank())
+              : Stream.generate(() -> sampler.next(random))
                   .limit(SAMPLE_DRAWS)
                   .sorted(Comparator.comparing(sentence -> !sentence.complete()))
                   .map(TextSampler.Sample::added);

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 import org.actornas.recurrent.cell.CellWeights;
 import org.actornas.recurrent.cell.FixedArchitecture;
@@ -26,7 +25,6 @@ import org.actornas.recurrent.cell.Prediction;
 import org.actornas.recurrent.cell.TextInput;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.Parts;
-import org.actornas.recurrent.inference.ExportedModel;
 import org.actornas.recurrent.training.model.CellShape;
 import org.actornas.recurrent.training.model.WeightSet;
 import org.actornas.text.corpus.Corpus;
@@ -35,7 +33,6 @@ import org.tensorflow.Operand;
 import org.tensorflow.SavedModelBundle;
 import org.tensorflow.Signature;
 import org.tensorflow.ndarray.Shape;
-import org.tensorflow.ndarray.buffer.DataBuffers;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Placeholder;
 import org.tensorflow.proto.MetaGraphDef;
@@ -53,6 +50,9 @@ import org.tensorflow.types.TInt32;
  * saved_model.pb}. The state of a model that copies ends with its last tokens.
  */
 public final class ServingModel {
+  /** In a model that copies, the operation with the last K tokens of the next state, [B, K]. */
+  private static final String REMEMBERED = "remembered_tokens";
+
   private ServingModel() {}
 
   /**
@@ -66,7 +66,7 @@ public final class ServingModel {
     try (Graph graph = new Graph()) {
       GraphScope scope = GraphScope.portable(graph);
       Signature signature =
-          build(scope, shape, () -> constants(scope.tf(), shape, weights), maxHiddenNorm, corpus);
+          build(scope, shape, () -> shape.constants(scope.tf(), weights), maxHiddenNorm, corpus);
       metaGraph.setGraphDef(graph.toGraphDef());
       metaGraph.putSignatureDef(signature.key(), definition(signature));
     }
@@ -79,20 +79,6 @@ public final class ServingModel {
           .build()
           .writeTo(out);
     }
-  }
-
-  /** Adds the weights of a model to a graph. */
-  public static CellWeights constants(Ops tf, CellShape shape, WeightSet weights) {
-    Map<String, Operand<TFloat32>> constants = new HashMap<>();
-    weights
-        .arrays()
-        .forEach(
-            (name, array) ->
-                constants.put(
-                    name,
-                    tf.withName(name)
-                        .constant(array.tensorShape(), DataBuffers.of(array.values()))));
-    return shape.tensors(name -> Objects.requireNonNull(constants.get(name), name));
   }
 
   /** Adds a model to a graph. Models of the same sizes can share their weights. */
@@ -130,7 +116,7 @@ public final class ServingModel {
               tf, tf.slice(state, tf.array(0, column), tf.array(-1, part.getValue())), fresh);
       Operand<TFloat32> last =
           tf.slice(text, tf.stack(List.of(tf.constant(0), steps)), tf.array(-1, -1));
-      Ops named = part.getKey() == PartKind.COPYING ? tf.withName(ExportedModel.REMEMBERED) : tf;
+      Ops named = part.getKey() == PartKind.COPYING ? tf.withName(REMEMBERED) : tf;
       remembered.add(named.reshape(last, tf.array(-1, part.getValue())));
       texts.put(part.getKey(), text);
       column += part.getValue();

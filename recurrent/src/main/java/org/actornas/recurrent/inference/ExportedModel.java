@@ -1,34 +1,39 @@
 package org.actornas.recurrent.inference;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
+import java.nio.IntBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.IntFunction;
 import org.actornas.checkpoint.DamagedFileException;
+import org.actornas.recurrent.cell.FixedArchitecture;
+import org.actornas.recurrent.cell.GraphScope;
+import org.actornas.recurrent.cell.InferenceGraph;
+import org.actornas.recurrent.cell.InferenceGraph.Predicted;
+import org.actornas.recurrent.cell.InferenceGraph.Scores;
+import org.actornas.recurrent.cell.PartModel;
+import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.runs.json.JsonText;
-import org.actornas.tensorflow.Feeds;
 import org.actornas.tensorflow.Gpus;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.text.corpus.Lexicon;
+import org.actornas.text.corpus.Minibatch;
+import org.actornas.text.corpus.TextIndex;
 import org.tensorflow.Graph;
-import org.tensorflow.Operation;
-import org.tensorflow.Result;
 import org.tensorflow.Session;
-import org.tensorflow.Signature;
-import org.tensorflow.exceptions.TensorFlowException;
-import org.tensorflow.ndarray.Shape;
-import org.tensorflow.ndarray.buffer.DataBuffers;
-import org.tensorflow.proto.MetaGraphDef;
-import org.tensorflow.proto.SavedModel;
-import org.tensorflow.proto.SignatureDef;
-import org.tensorflow.types.TFloat32;
-import org.tensorflow.types.TInt32;
 
 /**
- * Runs the SavedModel of a folder {@code best/} on the CPU. It relies only on the signature, so it
- * runs the models of all releases. B is the batch size, T the number of time steps, H the size of
- * the state and V the size of the vocabulary.
+ * The loaded model of a folder {@code best/}. It runs on the CPU, on the calling thread, and any
+ * number of threads can use it at once.
+ *
+ * <p>The SavedModel searches its window and its index inside the graph, which is portable and slow.
+ * So this class puts its weights into an {@link InferenceGraph}. B is the batch size, T the number
+ * of time steps, H the size of the state and V the size of the vocabulary.
  */
 public final class ExportedModel implements AutoCloseable {
   /** The file with the graph and its weights, relative to {@code best/}. */
@@ -49,72 +54,86 @@ public final class ExportedModel implements AutoCloseable {
   /** Output: the hidden state after the last token, float32 [B, H]. */
   public static final String NEXT_STATE = "next_state";
 
-  /** In a model that copies, the operation with the last K tokens of the next state, [B, K]. */
-  public static final String REMEMBERED = "remembered_tokens";
-
   /** The file with the {@link #temperature}, which only models of subwords have. */
   public static final String SAMPLING_FILE = "sampling.json";
 
   /** The content of {@link #SAMPLING_FILE}. */
   public record Defaults(double temperature) {}
 
+  /** The number of log probabilities to compute at once. It affects only speed and memory. */
+  private static final int VALUES = 1 << 20;
+
   private final Lexicon lexicon;
+  private final Accents accents;
   private final double temperature;
-  private final SignatureDef signature;
-  private final int stateSize;
+  private final WeightsShape sizes;
+  private final Optional<TextIndex> index;
+
+  /** The number of last tokens that copying reads; 0 unless the model copies. */
+  private final int window;
+
   private final Graph graph;
+  private final InferenceGraph inference;
   private final Session session;
 
-  /** The number of tokens at the end of the state; 0 unless the model copies. */
-  private long window;
+  /** Keeps the native memory while a thread computes. */
+  private final ReadWriteLock lock = new ReentrantReadWriteLock();
+
+  private boolean isClosed;
 
   /**
-   * The outputs of one call.
+   * All that a model knows of the text so far.
    *
-   * @param logProbabilities [B, T, V]
-   * @param state [B, H]
+   * @param carry [H]
+   * @param latest the last tokens, for the lookup
+   * @param window the last tokens for copying, with -1 for a forgotten one
    */
   @SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies
-  record Outputs(float[] logProbabilities, float[] state) {}
+  record State(float[] carry, int[] latest, int[] window) {}
 
-  private ExportedModel(Lexicon lexicon, double temperature, SignatureDef signature) {
-    this.temperature = temperature;
+  /**
+   * The outputs for one text.
+   *
+   * @param logProbabilities [T, V]
+   */
+  @SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies
+  record Outputs(float[] logProbabilities, State state) {}
+
+  private ExportedModel(Graph graph, ModelFile file, Lexicon lexicon, double temperature) {
+    this.graph = graph;
     this.lexicon = lexicon;
-    this.signature = signature;
-    this.stateSize = (int) signature.getInputsOrThrow(STATE).getTensorShape().getDim(1).getSize();
-    this.graph = Gpus.newGraph();
-    this.session = SessionSettings.singleThreaded().open(graph);
+    this.accents = Accents.of(lexicon);
+    this.temperature = temperature;
+    this.sizes = file.shape().sizes();
+    this.index = file.index();
+    this.window = PartModel.remembered(sizes.parts()).getOrDefault(PartKind.COPYING, 0);
+    GraphScope scope = GraphScope.portable(graph);
+    this.inference =
+        new InferenceGraph(
+            scope,
+            sizes,
+            file.maxHiddenNorm(),
+            file.shape().constants(scope.tf(), file.weights()),
+            new FixedArchitecture(file.shape().cell()));
+    this.session = SessionSettings.singleThreaded().openFrozen(graph);
   }
 
   /**
-   * Loads a model, and tries it on one token. The caller closes it.
+   * Loads a model. The caller closes it.
    *
-   * @throws DamagedFileException if the model does not run, or has another vocabulary size
+   * @throws DamagedFileException if its files are incomplete, or do not belong together
    */
   public static ExportedModel open(Path folder, Lexicon lexicon) throws IOException {
     double temperature = temperatureIn(folder.resolve(SAMPLING_FILE));
-    Path file = folder.resolve(GRAPH_FILE);
-    try (InputStream in = Files.newInputStream(file)) {
-      MetaGraphDef saved = SavedModel.parseFrom(in).getMetaGraphs(0);
-      ExportedModel model =
-          new ExportedModel(
-              lexicon, temperature, saved.getSignatureDefOrThrow(Signature.DEFAULT_KEY));
-      try {
-        model.graph.importGraphDef(saved.getGraphDef());
-        Operation remembered = model.graph.operation(REMEMBERED);
-        model.window = remembered == null ? 0 : remembered.output(0).shape().get(1);
-        model.requireVocabulary(folder.resolve(Lexicon.VOCABULARY_FILE));
-        return model;
-      } catch (IOException | RuntimeException e) {
-        model.close();
-        throw e;
-      }
-    } catch (InvalidProtocolBufferException
-        | TensorFlowException
-        | IllegalArgumentException
-        | IndexOutOfBoundsException e) {
-      throw new DamagedFileException(file, "it is incomplete, or is not a model that nas wrote", e);
+    ModelFile file = ModelFile.read(folder);
+    int size = file.shape().sizes().vocabulary();
+    if (size != lexicon.vocabulary().size()) {
+      throw new DamagedFileException(
+          folder.resolve(Lexicon.VOCABULARY_FILE),
+          "it has %d lines, but the model has %d tokens"
+              .formatted(lexicon.vocabulary().size(), size));
     }
+    return Gpus.onNewGraph(graph -> new ExportedModel(graph, file, lexicon, temperature));
   }
 
   private static double temperatureIn(Path file) throws IOException {
@@ -131,32 +150,43 @@ public final class ExportedModel implements AutoCloseable {
     return temperature;
   }
 
-  private void requireVocabulary(Path file) throws DamagedFileException {
-    int size = predict(new int[1], zeroState(1)).logProbabilities().length;
-    if (size != lexicon.vocabulary().size()) {
-      throw new DamagedFileException(
-          file,
-          "it has %d lines, but the model has %d tokens"
-              .formatted(lexicon.vocabulary().size(), size));
-    }
-  }
-
   public Lexicon lexicon() {
     return lexicon;
   }
 
-  /** Returns the state at the beginning of a text, [B, H]. */
-  float[] zeroState(int batch) {
-    return new float[batch * stateSize];
+  /** Returns a text with its accents in the form that the model knows. */
+  public String normalized(String text) {
+    return accents.applyTo(text);
+  }
+
+  /** Returns a text with the accents and the line ends that the model knows. */
+  public String adapted(String text) {
+    return lexicon.conventions().adapted(normalized(text));
+  }
+
+  /** Returns the state at the beginning of a text. */
+  State start() {
+    return new State(new float[sizes.state()], new int[0], new int[0]);
+  }
+
+  /** The most time steps of a minibatch with some streams. */
+  int steps(int batch) {
+    return Math.max(1, Math.min(64, VALUES / sizes.vocabulary() / batch));
   }
 
   /** Reads the beginning of a text, and predicts the next token. */
   Outputs after(int[] ids) {
-    Outputs outputs = new Outputs(new float[0], zeroState(1));
-    for (int id : ids) {
-      outputs = predict(new int[] {id}, outputs.state());
+    if (ids.length == 0) {
+      return new Outputs(new float[0], start());
     }
-    return outputs;
+    State state = start();
+    int last = ids.length - 1;
+    for (int at = 0; at < last; at += steps(1)) {
+      state =
+          predict(Arrays.copyOfRange(ids, at, Math.min(last, at + steps(1))), state, Scores.TARGETS)
+              .state();
+    }
+    return predict(new int[] {ids[last]}, state);
   }
 
   /**
@@ -166,46 +196,96 @@ public final class ExportedModel implements AutoCloseable {
    * @param drawn the number of drawn tokens, including this one
    * @param kept the number of drawn tokens that the model keeps for the next call
    */
-  Outputs afterOwn(int id, Outputs before, long drawn, int kept) {
-    float[] state = before.state().clone();
+  Outputs afterOwn(int id, State before, long drawn, int kept) {
+    int[] seen = before.window().clone();
     // Even among so few tokens, a repeated one would be a match, and repeat itself for ever.
     long own = kept > Sampling.USUAL_REMEMBERED ? 0 : Math.min(kept, Math.min(drawn - 1, window));
-    for (int back = 1; back <= own; back++) {
-      state[stateSize - back] = state[stateSize - back] == id + 1 ? 0 : state[stateSize - back];
+    for (int at = seen.length - (int) own; at < seen.length; at++) {
+      seen[at] = seen[at] == id ? -1 : seen[at];
     }
-    Outputs outputs = predict(new int[] {id}, state);
+    Outputs outputs = predict(new int[] {id}, new State(before.carry(), before.latest(), seen));
     if (kept < Math.min(drawn, window)) {
-      outputs.state()[stateSize - 1 - kept] = 0;
+      int[] after = outputs.state().window();
+      after[after.length - 1 - kept] = -1;
     }
     return outputs;
   }
 
+  /** Predicts the successor of each of some further tokens. */
+  Outputs predict(int[] tokens, State before) {
+    return predict(tokens, before, Scores.VOCABULARY);
+  }
+
+  private Outputs predict(int[] tokens, State before, Scores scores) {
+    Minibatch.History history =
+        history(
+            stream -> IntBuffer.wrap(before.latest()), stream -> IntBuffer.wrap(before.window()));
+    Predicted result =
+        run(new Minibatch(tokens.length, 1, tokens, tokens, history), before.carry(), scores);
+    return new Outputs(
+        result.logProbabilities(),
+        new State(
+            result.carry(),
+            last(before.latest(), tokens, TextIndex.CONTEXT),
+            last(before.window(), tokens, window)));
+  }
+
+  private static int[] last(int[] earlier, int[] later, int most) {
+    int[] all = Arrays.copyOf(earlier, earlier.length + later.length);
+    System.arraycopy(later, 0, all, earlier.length, later.length);
+    return Arrays.copyOfRange(all, Math.max(0, all.length - most), all.length);
+  }
+
+  /** Adds this model's index to the texts before some streams. */
+  Minibatch.History history(IntFunction<IntBuffer> texts, IntFunction<IntBuffer> windows) {
+    return new Minibatch.History() {
+      @Override
+      public IntBuffer of(int stream) {
+        return texts.apply(stream);
+      }
+
+      @Override
+      public IntBuffer window(int stream) {
+        return windows.apply(stream);
+      }
+
+      @Override
+      public TextIndex index() {
+        return index.orElseThrow();
+      }
+    };
+  }
+
   /**
-   * Predicts the successor of each token.
+   * Runs the graph.
    *
-   * @param tokens [B, T]
-   * @param state [B, H]
+   * @param carry [B, H]
+   * @throws CancellationException if the thread is interrupted
    */
-  Outputs predict(int[] tokens, float[] state) {
-    int batch = state.length / stateSize;
-    try (TInt32 tokensIn =
-            TInt32.tensorOf(Shape.of(batch, tokens.length / batch), DataBuffers.of(tokens));
-        TFloat32 stateIn = TFloat32.tensorOf(Shape.of(batch, stateSize), DataBuffers.of(state));
-        Result result =
-            session
-                .runner()
-                .feed(signature.getInputsOrThrow(TOKENS).getName(), tokensIn)
-                .feed(signature.getInputsOrThrow(STATE).getName(), stateIn)
-                .fetch(signature.getOutputsOrThrow(LOG_PROBABILITIES).getName())
-                .fetch(signature.getOutputsOrThrow(NEXT_STATE).getName())
-                .run()) {
-      return new Outputs(Feeds.array(result, 0), Feeds.array(result, 1));
+  Predicted run(Minibatch minibatch, float[] carry, Scores scores) {
+    if (Thread.currentThread().isInterrupted()) {
+      throw new CancellationException("the thread is interrupted");
+    }
+    lock.readLock().lock();
+    try {
+      if (isClosed) {
+        throw new IllegalStateException("the model is closed");
+      }
+      return inference.run(session, minibatch, carry, scores);
+    } finally {
+      lock.readLock().unlock();
     }
   }
 
   @Override
   public void close() {
-    session.close();
-    graph.close();
+    lock.writeLock().lock();
+    try {
+      isClosed = true;
+      session.close();
+      graph.close();
+    } finally {
+      lock.writeLock().unlock();
+    }
   }
 }

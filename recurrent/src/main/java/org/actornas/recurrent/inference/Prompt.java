@@ -3,6 +3,7 @@ package org.actornas.recurrent.inference;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.actornas.recurrent.inference.ExportedModel.Outputs;
 import org.actornas.text.corpus.Lexicon;
@@ -20,18 +21,28 @@ final class Prompt {
   /**
    * A token that may come next.
    *
-   * @param before the model's outputs after all tokens before it
+   * @param before the model's state after all tokens before it
    * @param known the number of its bytes that belong to the prompt
    */
-  record Opening(Outputs before, int token, int known, float logProbability) {}
+  record Opening(ExportedModel.State before, int token, int known) {}
 
-  private Prompt() {}
+  /** The log probability of each opening, given the text so far. */
+  final float[] logProbabilities;
 
-  /** Lets any token follow. */
-  static List<Opening> whole(Outputs outputs) {
-    return IntStream.range(0, outputs.logProbabilities().length)
-        .mapToObj(token -> new Opening(outputs, token, 0, outputs.logProbabilities()[token]))
-        .toList();
+  private final IntFunction<Opening> openings;
+
+  private Prompt(float[] logProbabilities, IntFunction<Opening> openings) {
+    this.logProbabilities = logProbabilities;
+    this.openings = openings;
+  }
+
+  Opening opening(int index) {
+    return openings.apply(index);
+  }
+
+  /** Lets any token follow. The index of an opening is its token. */
+  static Prompt whole(Outputs outputs) {
+    return new Prompt(outputs.logProbabilities(), token -> new Opening(outputs.state(), token, 0));
   }
 
   /**
@@ -39,7 +50,7 @@ final class Prompt {
    *
    * @param start the raw text before it
    */
-  static List<Opening> read(ExportedModel model, String start, String prompt) {
+  static Prompt read(ExportedModel model, String start, String prompt) {
     Lexicon lexicon = model.lexicon();
     if (prompt.isEmpty() && lexicon.reading().isRaw()) {
       return whole(model.after(lexicon.ids(lexicon.promptTokens(start))));
@@ -50,7 +61,7 @@ final class Prompt {
         .orElseGet(() -> whole(model.after(lexicon.idsAfterLineEnd(lexicon.promptTokens(prompt)))));
   }
 
-  private static List<Opening> healed(ExportedModel model, Subwords subwords, byte[] text) {
+  private static Prompt healed(ExportedModel model, Subwords subwords, byte[] text) {
     List<Cover> covers =
         subwords.covers(text).stream().filter(cover -> cover.tokens().length > 0).toList();
     int[] first = covers.get(0).tokens();
@@ -63,6 +74,7 @@ final class Prompt {
     // The start is given, so the first token of a cover has no probability.
     Outputs common = model.after(Arrays.copyOf(first, shared));
     List<Opening> openings = new ArrayList<>();
+    float[] logs = new float[covers.stream().mapToInt(cover -> cover.next().length).sum()];
     for (Cover cover : covers) {
       Outputs outputs = common;
       float sum = 0;
@@ -71,10 +83,21 @@ final class Prompt {
         outputs = model.predict(new int[] {cover.tokens()[at]}, outputs.state());
       }
       for (int token : cover.next()) {
-        openings.add(
-            new Opening(outputs, token, cover.known(), sum + outputs.logProbabilities()[token]));
+        logs[openings.size()] = sum + outputs.logProbabilities()[token];
+        openings.add(new Opening(outputs.state(), token, cover.known()));
       }
     }
-    return openings;
+    double top = IntStream.range(0, logs.length).mapToDouble(i -> logs[i]).max().orElseThrow();
+    float total =
+        (float)
+            (top
+                + Math.log(
+                    IntStream.range(0, logs.length)
+                        .mapToDouble(i -> Math.exp(logs[i] - top))
+                        .sum()));
+    for (int i = 0; i < logs.length; i++) {
+      logs[i] -= total;
+    }
+    return new Prompt(logs, openings::get);
   }
 }

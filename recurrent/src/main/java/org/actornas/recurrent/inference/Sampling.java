@@ -59,7 +59,12 @@ public record Sampling(double temperature, double topP, boolean allowsUnknown, i
     int best = -1;
     double highest = Double.NEGATIVE_INFINITY;
     for (int id = 0; id < logits.length; id++) {
-      double value = logits[id] - temperature * Math.log(-Math.log(random.nextDouble()));
+      double uniform = random.nextDouble();
+      // The noise is below -ln(1 - uniform), so most tokens lose without the two logarithms.
+      if (logits[id] - temperature * 0.7 * Math.getExponent(1 - uniform) < highest) {
+        continue;
+      }
+      double value = logits[id] - temperature * Math.log(-Math.log(uniform));
       if (value > highest) {
         best = id;
         highest = value;

@@ -1,5 +1,7 @@
 package org.actornas.recurrent.inference;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 
 /**
@@ -9,44 +11,71 @@ import java.util.List;
 final class StoppedText {
   private final List<String> stops;
   private final StringBuilder text = new StringBuilder();
-  private int released;
-  private boolean isStopped;
+  private final boolean stripsEnd;
+  private final Deque<ScoredToken> held = new ArrayDeque<>();
 
-  StoppedText(List<String> stops) {
+  // places in the text:
+  private int taken;
+  private int certain;
+
+  private boolean hasEnded;
+
+  /**
+   * @param stripsEnd whether the text loses the white space at its end
+   */
+  StoppedText(List<String> stops, boolean stripsEnd) {
     this.stops = stops;
+    this.stripsEnd = stripsEnd;
   }
 
-  /** Appends a piece. Returns the further text that is certain now. */
-  String add(String piece) {
-    text.append(piece);
-    String held = text.substring(released);
-    int end = stops.stream().mapToInt(held::indexOf).filter(at -> at >= 0).min().orElse(-1);
-    isStopped = end >= 0;
-    if (isStopped) {
-      text.setLength(released + end);
-      return rest();
+  void add(ScoredToken token) {
+    held.add(token);
+    String open = text.append(token.text()).substring(certain);
+    int stop = stops.stream().mapToInt(open::indexOf).filter(at -> at >= 0).min().orElse(-1);
+    if (stop >= 0) {
+      text.setLength(certain + stop);
+      end();
+      return;
     }
-    int certain = 0;
-    while (certain < held.length() && !beginsStop(held.substring(certain))) {
-      certain++;
+    int safe = 0;
+    while (safe < open.length() && !beginsStop(open.substring(safe))) {
+      safe++;
     }
-    released += certain;
-    return held.substring(0, certain);
+    certain += kept(open.substring(0, safe));
   }
 
   private boolean beginsStop(String end) {
     return stops.stream().anyMatch(stop -> stop.startsWith(end));
   }
 
-  /** Returns the text that was held back. */
-  String rest() {
-    String rest = text.substring(released);
-    released = text.length();
-    return rest;
+  private int kept(String end) {
+    return (stripsEnd ? end.stripTrailing() : end).length();
   }
 
-  boolean isStopped() {
-    return isStopped;
+  /** Releases the tokens that were held back. */
+  void end() {
+    hasEnded = true;
+    certain += kept(text.substring(certain));
+    text.setLength(certain);
+  }
+
+  boolean hasEnded() {
+    return hasEnded;
+  }
+
+  /** Whether a further token is certain to belong to the text. */
+  boolean hasCertain() {
+    return !held.isEmpty()
+        && (taken + held.element().text().length() <= certain || (hasEnded && taken < certain));
+  }
+
+  /** Returns the next certain token. The last one may lack its end. */
+  ScoredToken take() {
+    ScoredToken token = held.remove();
+    int from = taken;
+    taken = Math.min(certain, from + token.text().length());
+    return new ScoredToken(
+        text.substring(from, taken), token.logProbability(), token.alternatives());
   }
 
   @Override

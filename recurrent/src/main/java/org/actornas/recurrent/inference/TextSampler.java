@@ -1,20 +1,26 @@
 package org.actornas.recurrent.inference;
 
+import java.util.Iterator;
 import java.util.List;
-import java.util.OptionalInt;
-import java.util.function.Predicate;
+import java.util.NoSuchElementException;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.actornas.recurrent.inference.Prompt.Opening;
+import org.actornas.text.corpus.Conversation;
 import org.actornas.text.corpus.Lexicon;
 import org.actornas.text.corpus.TextDecoder;
 import org.actornas.text.corpus.Vocabulary;
 import org.actornas.text.subword.Subwords;
+import org.jspecify.annotations.Nullable;
 
 /** Draws independent texts that continue one prompt. */
 public final class TextSampler {
   /** A model can draw any byte, and these would command a terminal. */
   private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}&&[^\\t\\n\\r\\f]]");
+
+  /** The usual limit on the tokens of a document or an answer. */
+  public static final int DOCUMENT_LENGTH = 2000;
 
   /** The kind of text to write. */
   public enum Unit {
@@ -23,7 +29,9 @@ public final class TextSampler {
     /** Goes on over lines and documents. */
     PASSAGE,
     /** Begins after the end of a document, and ends with one, if the model has that token. */
-    DOCUMENT
+    DOCUMENT,
+    /** The rest of a message in a conversation, without the white space at its end. */
+    ANSWER
   }
 
   /**
@@ -32,7 +40,16 @@ public final class TextSampler {
    * @param most the most tokens to add to the prompt
    * @param stops a text ends before any of these; none is empty
    */
-  public record Request(Unit unit, String prompt, long most, List<String> stops) {}
+  public record Request(Unit unit, String prompt, long most, List<String> stops) {
+    /** Asks for a passage that also ends with its document, if the model knows documents. */
+    public static Request continuing(String prompt, long most, List<String> stops) {
+      return new Request(
+          Unit.PASSAGE,
+          prompt,
+          most,
+          Stream.concat(stops.stream(), Stream.of(Subwords.END_NAME)).toList());
+    }
+  }
 
   /**
    * A generated text.
@@ -47,24 +64,27 @@ public final class TextSampler {
   private final Lexicon lexicon;
   private final Request request;
   private final Sampling sampling;
-  private final RandomGenerator random;
+
   private final String prompt;
   private final List<String> stops;
-  private final List<Opening> openings;
+  private final Prompt openings;
 
-  public TextSampler(
-      ExportedModel model, Request request, Sampling sampling, RandomGenerator random) {
+  public TextSampler(ExportedModel model, Request request, Sampling sampling) {
     this.model = model;
     this.lexicon = model.lexicon();
     this.request = request;
     this.sampling = sampling;
-    this.random = random;
-    this.prompt =
-        lexicon.reading().isRaw()
-            ? lexicon.conventions().adapted(request.prompt())
-            : request.prompt();
-    this.stops = request.stops().stream().map(lexicon.conventions()::adapted).toList();
-    boolean beginsDocument = request.unit() == Unit.DOCUMENT && lexicon.hasDocuments();
+
+    this.prompt = lexicon.reading().isRaw() ? model.adapted(request.prompt()) : request.prompt();
+    boolean isAnswer = request.unit() == Unit.ANSWER;
+    this.stops =
+        Stream.concat(
+                request.stops().stream(),
+                Conversation.AFTER_ANSWER.stream().filter(any -> isAnswer))
+            .map(model::adapted)
+            .toList();
+    boolean beginsDocument =
+        (isAnswer || request.unit() == Unit.DOCUMENT) && lexicon.hasDocuments();
     this.openings =
         Prompt.read(
             model, beginsDocument ? Subwords.END_NAME : lexicon.conventions().start(), prompt);
@@ -83,63 +103,123 @@ public final class TextSampler {
         : new TextDecoder(lexicon).text(lexicon.ids(tokens));
   }
 
-  public Sample next() {
-    return next(piece -> true);
+  /** Draws a whole text. */
+  public Sample next(RandomGenerator random) {
+    return begin(random, 0).finish();
   }
 
   /**
-   * Draws a text.
+   * Begins a text.
    *
-   * @param reader receives the added text in pieces, and returns whether it wants more
-   * @throws ArithmeticException if no allowed token has a probability
+   * @param alternatives how many of the most probable tokens to list beside each drawn one
    */
-  public Sample next(Predicate<String> reader) {
-    TextDecoder decoder = new TextDecoder(lexicon, !prompt().isEmpty() && !prompt().endsWith("\n"));
-    StoppedText text = new StoppedText(stops);
-    Opening next = draw(openings, true);
-    if (isInPrompt(next)) {
-      next =
-          draw(Prompt.whole(model.predict(new int[] {next.token()}, next.before().state())), true);
+  public Draft begin(RandomGenerator random, int alternatives) {
+    return new Draft(random, alternatives);
+  }
+
+  /**
+   * A text whose tokens are drawn when they are asked for. A token waits while it may begin a stop
+   * text. The methods throw an {@link ArithmeticException} if no allowed token has a probability.
+   */
+  public final class Draft implements Iterator<ScoredToken> {
+    private final RandomGenerator random;
+    private final int alternatives;
+    private final TextDecoder decoder =
+        new TextDecoder(lexicon, !prompt().isEmpty() && !prompt().endsWith("\n"));
+    private final StoppedText text = new StoppedText(stops, request.unit() == Unit.ANSWER);
+    private @Nullable Opening last;
+    private long added;
+    private boolean isComplete;
+
+    private Draft(RandomGenerator random, int alternatives) {
+      this.random = random;
+      this.alternatives = alternatives;
     }
-    long added = 0;
-    while (!ends(next) && added < request.most()) {
-      added++;
-      if (!reader.test(text.add(printable(decoder.rest(next.token(), next.known()))))
-          || text.isStopped()) {
-        return new Sample(text.toString(), added, text.isStopped());
+
+    @Override
+    public boolean hasNext() {
+      while (!text.hasCertain() && !text.hasEnded()) {
+        drawToken();
       }
-      next =
-          draw(
-              Prompt.whole(
-                  model.afterOwn(next.token(), next.before(), added, sampling.remembered())),
-              false);
+      return text.hasCertain();
     }
-    var unused = reader.test(text.rest());
-    return new Sample(text.toString(), added, ends(next));
+
+    @Override
+    public ScoredToken next() {
+      if (!hasNext()) {
+        throw new NoSuchElementException();
+      }
+      return text.take();
+    }
+
+    /** Draws the remaining tokens, and returns the whole text. */
+    public Sample finish() {
+      forEachRemaining(token -> {});
+      return new Sample(text.toString(), added, isComplete);
+    }
+
+    private void drawToken() {
+      Prompt choices =
+          last == null
+              ? openings
+              : Prompt.whole(
+                  model.afterOwn(last.token(), last.before(), added, sampling.remembered()));
+      int index = draw(choices, added == 0, random);
+      Opening drawn = choices.opening(index);
+      if (isInPrompt(drawn)) {
+        choices = Prompt.whole(model.predict(new int[] {drawn.token()}, drawn.before()));
+        index = draw(choices, true, random);
+      }
+      add(choices, index);
+    }
+
+    private void add(Prompt choices, int index) {
+      Opening drawn = choices.opening(index);
+      if (ends(drawn) || added == request.most()) {
+        isComplete = ends(drawn);
+        text.end();
+        return;
+      }
+      List<ScoredToken> best =
+          ScoredToken.best(
+              choices.logProbabilities,
+              alternatives,
+              other -> spelled(choices.opening(other), decoder.copy()));
+      text.add(new ScoredToken(spelled(drawn, decoder), choices.logProbabilities[index], best));
+      isComplete = text.hasEnded();
+      last = drawn;
+      added++;
+    }
+
+    private String spelled(Opening one, TextDecoder by) {
+      return request.unit() != Unit.SENTENCE && ends(one)
+          ? Subwords.END_NAME
+          : printable(by.rest(one.token(), one.known()));
+    }
   }
 
   private boolean ends(Opening next) {
     return switch (request.unit()) {
       case SENTENCE -> lexicon.endsLine(next.token(), next.known());
       case PASSAGE -> stops.contains(Subwords.END_NAME) && lexicon.endsDocument(next.token());
-      case DOCUMENT -> lexicon.endsDocument(next.token());
+      case DOCUMENT, ANSWER -> lexicon.endsDocument(next.token());
     };
   }
 
-  private Opening draw(List<Opening> choices, boolean isFirst) {
-    OptionalInt unknown =
-        sampling.allowsUnknown()
-            ? OptionalInt.empty()
-            : lexicon.vocabulary().id(Vocabulary.UNKNOWN);
-    float[] logits = new float[choices.size()];
-    for (int i = 0; i < logits.length; i++) {
-      Opening one = choices.get(i);
-      boolean isForbidden =
-          one.token() == unknown.orElse(-1)
-              || (isFirst && request.unit() == Unit.SENTENCE && ends(one) && !isInPrompt(one));
-      logits[i] = isForbidden ? Float.NEGATIVE_INFINITY : one.logProbability();
+  private int draw(Prompt choices, boolean isFirst, RandomGenerator random) {
+    float[] logits = choices.logProbabilities.clone();
+    if (!sampling.allowsUnknown()) { // only words can be unknown, and their index is their id
+      lexicon
+          .vocabulary()
+          .id(Vocabulary.UNKNOWN)
+          .ifPresent(id -> logits[id] = Float.NEGATIVE_INFINITY);
     }
-    return choices.get(sampling.draw(logits, random));
+    for (int i = 0; isFirst && request.unit() == Unit.SENTENCE && i < logits.length; i++) {
+      if (ends(choices.opening(i)) && !isInPrompt(choices.opening(i))) {
+        logits[i] = Float.NEGATIVE_INFINITY;
+      }
+    }
+    return sampling.draw(logits, random);
   }
 
   /** Whether a token adds nothing to the prompt. */

@@ -1,7 +1,11 @@
 package org.actornas.recurrent.inference;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Arrays;
 import java.util.List;
-import org.actornas.text.corpus.Minibatch;
+import java.util.stream.IntStream;
+import org.actornas.text.corpus.Lexicon;
 import org.actornas.text.corpus.Streams;
 import org.actornas.text.corpus.Vocabulary;
 
@@ -19,62 +23,55 @@ public record TextScore(
   /** The score of no text. */
   public static final TextScore EMPTY = new TextScore(0, 0, 0, 0, 0);
 
-  /** The number of log probabilities to compute at once. It affects only speed and memory. */
-  private static final int VALUES = 1 << 21;
-
-  private static final int MAX_STEPS = 256;
-
-  /** Scores every token of a text. The model begins with a zero state and a line end. */
-  public static TextScore of(ExportedModel model, List<String> text) {
-    int[] ids = model.lexicon().idsAfterLineEnd(text);
-    TextScore counts = counts(model, text);
-    return ids.length == 1 ? counts : counts.plus(predict(model, new Streams(ids, 1)));
-  }
-
   /**
    * Scores a text in {@link Streams}, as a training run scores a split.
    *
    * @throws IllegalArgumentException if the text is too short for the streams
    */
   public static TextScore inStreams(ExportedModel model, List<String> text, int streams) {
-    return counts(model, text)
-        .plus(predict(model, new Streams(model.lexicon().ids(text), streams)));
+    int[] ids = model.lexicon().ids(text);
+    Streams cut = new Streams(ids, streams);
+    int length = cut.length() + 1;
+    ScoringBatches batches = new ScoringBatches(model);
+    List<ScoringBatches.Cursor> cursors =
+        IntStream.range(0, streams)
+            .mapToObj(
+                stream ->
+                    batches.cursor(
+                        Arrays.copyOfRange(ids, stream * length, (stream + 1) * length),
+                        cut.length()))
+            .toList();
+    batches.advance(cursors);
+    return cursors.stream()
+        .map(one -> ofTokens(one.scores, 0))
+        .reduce(ofWords(model.lexicon(), text), TextScore::plus)
+        .plus(ofTokens(new float[0], model.lexicon().bytesOf(cut)));
   }
 
-  private static TextScore counts(ExportedModel model, List<String> text) {
+  /** Counts the words of a text, and scores none. */
+  static TextScore ofWords(Lexicon lexicon, List<String> text) {
     return new TextScore(
         0,
         0,
         text.stream().filter(token -> !token.equals(Vocabulary.END_OF_SENTENCE)).count(),
-        text.stream().filter(model.lexicon()::isUnknown).count(),
+        text.stream().filter(lexicon::isUnknown).count(),
         0);
   }
 
-  private static TextScore predict(ExportedModel model, Streams streams) {
-    int vocabulary = model.lexicon().vocabulary().size();
-    int steps = Math.max(1, Math.min(MAX_STEPS, VALUES / vocabulary / streams.batch()));
-    float[] state = model.zeroState(streams.batch());
+  /**
+   * Sums the log probabilities of some tokens.
+   *
+   * @throws ArithmeticException if one is not finite
+   */
+  static TextScore ofTokens(float[] logProbabilities, long bytes) {
     double sum = 0;
-    for (Minibatch minibatch : streams.pass(steps)) {
-      ExportedModel.Outputs outputs =
-          model.predict(byStream(minibatch.inputs(), streams.batch()), state);
-      int[] targets = byStream(minibatch.targets(), streams.batch());
-      for (int i = 0; i < targets.length; i++) {
-        sum += outputs.logProbabilities()[i * vocabulary + targets[i]];
-      }
-      state = outputs.state();
+    for (float one : logProbabilities) {
+      sum += one;
     }
-    return new TextScore(sum, streams.targets(), 0, 0, model.lexicon().bytesOf(streams));
-  }
-
-  /** Transposes [T, B] to [B, T]. */
-  private static int[] byStream(int[] byStep, int batch) {
-    int steps = byStep.length / batch;
-    int[] transposed = new int[byStep.length];
-    for (int i = 0; i < byStep.length; i++) {
-      transposed[(i % batch) * steps + i / batch] = byStep[i];
+    if (!Double.isFinite(sum)) {
+      throw new ArithmeticException("the model computes no finite probabilities");
     }
-    return transposed;
+    return new TextScore(sum, logProbabilities.length, 0, 0, bytes);
   }
 
   public TextScore plus(TextScore other) {
@@ -98,5 +95,19 @@ public record TextScore(
   /** The share of unknown words, 0 to 1. */
   public double unknownShare() {
     return words == 0 ? 0 : (double) unknownWords / words;
+  }
+
+  /** Returns the keys that {@code nas score --json} prints. */
+  public ObjectNode json(String type) {
+    ObjectNode json =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("type", type)
+            .put("perplexity", Double.isFinite(perplexity()) ? perplexity() : null)
+            .put("log_probability", logProbability)
+            .put("tokens_scored", tokens)
+            .put("unknown", unknownWords)
+            .put("unknown_share", unknownShare());
+    return bytes == 0 ? json : json.put("bits_per_byte", bitsPerByte()).put("bytes_scored", bytes);
   }
 }

@@ -52,9 +52,8 @@ final class TimedModels implements ProbeTiming.Stopwatch, AutoCloseable {
       // An export knows no device, so it lacks the products that suit only a CPU.
       scope = new GraphScope(graph, GraphScope.of(graph, worker).tf(), false, 1, Precision.FLOAT32);
       weights =
-          ServingModel.constants(
+          shape.constants(
               scope.tf(),
-              shape,
               settings
                   .method()
                   .initialWeights(

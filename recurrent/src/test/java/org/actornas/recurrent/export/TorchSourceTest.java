@@ -189,9 +189,8 @@ class TorchSourceTest {
                         model,
                         new TextSampler.Request(
                             TextSampler.Unit.PASSAGE, python.getKey(), 20, List.of()),
-                        new Sampling(0, 1, false),
-                        new SplittableRandom(1));
-                assertThat(greedy.prompt() + greedy.next().added())
+                        new Sampling(0, 1, false));
+                assertThat(greedy.prompt() + greedy.next(new SplittableRandom(1)).added())
                     .isEqualTo(python.getValue().asText());
               });
     }

@@ -62,7 +62,7 @@ class CopyingModelTest {
   }
 
   float[] predict(int[] text) {
-    return model.predict(text, model.zeroState(1)).logProbabilities();
+    return model.predict(text, model.start()).logProbabilities();
   }
 
   @Test
@@ -90,7 +90,7 @@ class CopyingModelTest {
   @Test
   void one_token_at_a_time_gives_the_predictions_of_the_whole_text() {
     float[] whole = predict(TEXT);
-    float[] state = model.zeroState(1);
+    ExportedModel.State state = model.start();
 
     for (int step = 0; step < TEXT.length; step++) {
       ExportedModel.Outputs outputs = model.predict(new int[] {TEXT[step]}, state);
@@ -102,12 +102,12 @@ class CopyingModelTest {
 
   @Test
   void a_model_keeps_its_prompt_and_only_the_last_tokens_that_it_has_drawn() {
-    ExportedModel.Outputs outputs = model.predict(new int[] {7, 8}, model.zeroState(1));
+    ExportedModel.Outputs outputs = model.predict(new int[] {7, 8}, model.start());
     for (int drawn = 1; drawn <= 4; drawn++) {
-      outputs = model.afterOwn(drawn, outputs, drawn, 2);
+      outputs = model.afterOwn(drawn, outputs.state(), drawn, 2);
     }
 
-    assertThat(outputs.state()).endsWith(0, 8, 9, 0, 0, 4, 5);
-    assertThat(model.afterOwn(5, outputs, 5000, 3000).state()).endsWith(4, 5, 6);
+    assertThat(outputs.state().window()).containsExactly(7, 8, -1, -1, 3, 4);
+    assertThat(model.afterOwn(5, outputs.state(), 5, 3000).state().window()).endsWith(3, 4, 5);
   }
 }

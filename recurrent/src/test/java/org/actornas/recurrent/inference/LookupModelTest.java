@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.actornas.recurrent.export.BestCellFolder;
 import org.actornas.recurrent.training.SmallTraining;
 import org.actornas.text.corpus.Corpus;
 import org.actornas.text.corpus.Split;
-import org.actornas.text.corpus.TextIndex;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,19 +41,17 @@ class LookupModelTest extends CopyingModelTest {
   private float[] predictWith(Corpus corpus, Path folder) throws IOException {
     BestCellFolder.write(folder, trained, corpus);
     try (ExportedModel other = ExportedModel.open(folder, corpus.lexicon())) {
-      return other.predict(TEXT, other.zeroState(1)).logProbabilities();
+      return other.predict(TEXT, other.start()).logProbabilities();
     }
   }
 
   @Test
   void the_lookup_keeps_the_drawn_tokens_that_the_window_forgets() {
-    ExportedModel.Outputs outputs = model.predict(new int[] {7}, model.zeroState(1));
+    ExportedModel.Outputs outputs = model.predict(new int[] {7}, model.start());
     for (int drawn = 1; drawn <= 4; drawn++) {
-      outputs = model.afterOwn(drawn, outputs, drawn, 0);
+      outputs = model.afterOwn(drawn, outputs.state(), drawn, 0);
     }
 
-    assertThat(
-            Arrays.copyOf(outputs.state(), trained.shape().sizes().state() + TextIndex.CONTEXT - 1))
-        .endsWith(8, 2, 3, 4, 5);
+    assertThat(outputs.state().latest()).containsExactly(7, 1, 2, 3, 4);
   }
 }

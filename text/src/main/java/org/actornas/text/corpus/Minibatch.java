@@ -27,6 +27,11 @@ public record Minibatch(
      */
     IntBuffer of(int stream);
 
+    /** Returns the same text as far as a model may copy it, with -1 for each other token. */
+    default IntBuffer window(int stream) {
+      return of(stream);
+    }
+
     /** Returns the index of the training text, in which a model may look up its contexts. */
     default TextIndex index() {
       throw new IllegalStateException("this text belongs to no corpus, so it has no index");

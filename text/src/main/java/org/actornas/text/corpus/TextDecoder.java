@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.actornas.text.subword.Subwords;
 
 /**
  * Turns tokens into text as they arrive. A subword may end inside a character, which then waits for
@@ -50,6 +51,18 @@ public final class TextDecoder {
         .map(subwords -> subwords.decode(id))
         .map(bytes -> characters(Arrays.copyOfRange(bytes, skipped, bytes.length)))
         .orElseGet(() -> word(id));
+  }
+
+  /** Returns the text of a token. The end of a document has its name. */
+  public String named(int id) {
+    return lexicon.endsDocument(id) ? Subwords.END_NAME : text(id);
+  }
+
+  /** Returns a decoder at the same place of the text. */
+  public TextDecoder copy() {
+    TextDecoder copy = new TextDecoder(lexicon, isLineBegun);
+    copy.waiting = waiting.duplicate();
+    return copy;
   }
 
   private String characters(byte[] bytes) {

@@ -59,6 +59,18 @@ public final class TextIndex {
     IntStream.range(0, vocabulary).parallel().forEach(this::complete);
   }
 
+  /** Restores an index from its {@link #text} and its {@link #order}, which saves the sorting. */
+  public TextIndex(int[] text, int[] order, int vocabulary) {
+    this.wholeLength = text.length;
+    this.text = text;
+    this.tokenBits = 0;
+    this.order = order;
+    this.entries = new int[order.length];
+    this.starts = new int[vocabulary + 1];
+    findStarts();
+    IntStream.range(0, vocabulary).parallel().forEach(this::writeEntries);
+  }
+
   private static int[] passages(int[] tokens, int most) {
     int[] sample = new int[most];
     int length = most / PASSAGES;
@@ -79,11 +91,15 @@ public final class TextIndex {
     return place / stride * length + Math.min(place % stride, length - 1);
   }
 
-  private void sortByLastToken() {
+  private void findStarts() {
     for (int place = 0; place < order.length; place++) {
       starts[text[place] + 1]++;
     }
     Arrays.parallelPrefix(starts, Integer::sum);
+  }
+
+  private void sortByLastToken() {
+    findStarts();
     int[] next = starts.clone();
     for (int place = 0; place < order.length; place++) {
       order[next[text[place]]++] = place;
@@ -93,6 +109,10 @@ public final class TextIndex {
   /** Sorts the contexts that end with a token, and writes their entries. */
   private void complete(int token) {
     sort(starts[token], starts[token + 1], 1);
+    writeEntries(token);
+  }
+
+  private void writeEntries(int token) {
     for (int rank = starts[token]; rank < starts[token + 1]; rank++) {
       int shared = 0;
       while (rank > starts[token]

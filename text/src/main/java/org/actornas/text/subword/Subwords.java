@@ -188,10 +188,7 @@ public final class Subwords {
     List<Cover> covers = new ArrayList<>();
     for (int cut = 0; cut < length; cut++) {
       String rest = last.substring(cut);
-      int[] next =
-          IntStream.range(0, spellings.size())
-              .filter(token -> spellings.get(token).startsWith(rest))
-              .toArray();
+      int[] next = beginningWith(rest);
       int[] tokens =
           cut == 0
               ? before
@@ -202,6 +199,17 @@ public final class Subwords {
       }
     }
     return covers;
+  }
+
+  /** Returns the tokens that begin with the bytes of a token, including that one. */
+  public int[] extensions(int token) {
+    return beginningWith(spellings.get(token));
+  }
+
+  private int[] beginningWith(String bytes) {
+    return IntStream.range(0, spellings.size())
+        .filter(token -> spellings.get(token).startsWith(bytes))
+        .toArray();
   }
 
   /** Applies the merges to the bytes of a piece, in the order in which they were learned. */

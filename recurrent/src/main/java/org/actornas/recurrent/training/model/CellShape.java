@@ -1,9 +1,12 @@
 package org.actornas.recurrent.training.model;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -14,9 +17,12 @@ import org.actornas.recurrent.cell.CellWeights;
 import org.actornas.recurrent.cell.ResidualLayer;
 import org.actornas.recurrent.cell.WeightSpec;
 import org.actornas.recurrent.cell.WeightsShape;
+import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.form.Parts;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.tensorflow.Operand;
+import org.tensorflow.ndarray.buffer.DataBuffers;
+import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 
 /**
@@ -106,6 +112,34 @@ public record CellShape(RecurrentCell cell, WeightsShape sizes, boolean hasAllEd
     Map<String, int[]> weights = new LinkedHashMap<>();
     specs().forEach(one -> weights.put(one.name(), one.dimensions()));
     return weights;
+  }
+
+  /** Returns the shape of a model without a memory, from the dimensions of its weights. */
+  public static CellShape of(ArchitectureJson model, Function<String, Optional<int[]>> dimensions) {
+    RecurrentCell cell = model.architecture();
+    int[] embedding = dimensions.apply(EMBEDDING).orElseThrow();
+    int hidden = dimensions.apply(matrix(0)).orElseThrow()[0];
+    WeightsShape sizes =
+        new WeightsShape(embedding[0], embedding[1], hidden, cell.nodes(), model.nodeForm())
+            .with(cell.parts());
+    if (dimensions.apply(PROJECTION).isPresent()) {
+      sizes = sizes.projecting(embedding[1], hidden);
+    }
+    return new CellShape(cell, cell.parts().lstm() ? sizes.asLstm() : sizes);
+  }
+
+  /** Adds the weights to a graph, as constants with their names. */
+  public CellWeights constants(Ops tf, WeightSet weights) {
+    Map<String, Operand<TFloat32>> constants = new HashMap<>();
+    weights
+        .arrays()
+        .forEach(
+            (name, array) ->
+                constants.put(
+                    name,
+                    tf.withName(name)
+                        .constant(array.tensorShape(), DataBuffers.of(array.values()))));
+    return tensors(name -> Objects.requireNonNull(constants.get(name), name));
   }
 
   /** Looks up the tensor of each weight by name. */
