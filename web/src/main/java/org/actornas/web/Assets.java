@@ -1,5 +1,7 @@
 package org.actornas.web;
 
+import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.headers.RawHeader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
@@ -7,7 +9,12 @@ import java.util.Optional;
 import java.util.Properties;
 
 /** Finds the files of the web page on the class path. */
-final class Assets {
+public final class Assets {
+  private static final String POLICY =
+      "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self'"
+          + " data: blob:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors"
+          + " 'none'";
+
   private static final Map<String, String> TYPES =
       Map.of(
           "html", "text/html; charset=UTF-8",
@@ -47,6 +54,18 @@ final class Assets {
   record Asset(String type, byte[] content) {}
 
   private Assets() {}
+
+  /**
+   * Returns a file with the policy that lets it run only this server's scripts; empty if there is
+   * no such file.
+   */
+  public static Optional<HttpResponse> response(String name) throws IOException {
+    return named(name)
+        .map(
+            asset ->
+                Requests.file(asset.type(), asset.content())
+                    .addHeader(RawHeader.create("Content-Security-Policy", POLICY)));
+  }
 
   /** Finds a file by its name; empty if the page has no such file. */
   static Optional<Asset> named(String name) throws IOException {

@@ -3,7 +3,6 @@ package org.actornas.web;
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.marshalling.sse.EventStreamMarshalling;
 import akka.http.javadsl.model.HttpResponse;
-import akka.http.javadsl.model.headers.RawHeader;
 import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.PathMatchers;
 import akka.http.javadsl.server.Route;
@@ -45,10 +44,6 @@ public final class RunPages extends AllDirectives {
    * The content security policy. A browser runs only scripts from the page's own files, and loads
    * nothing from other machines.
    */
-  private static final String POLICY =
-      "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self'"
-          + " data: blob:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors"
-          + " 'none'";
 
   /** The form of an architecture that is its drawing. */
   static final String DRAWING = "svg";
@@ -351,12 +346,8 @@ public final class RunPages extends AllDirectives {
 
   private Route asset(String name) {
     return requests.response(
-        parameters -> {
-          Assets.Asset asset =
-              Assets.named(name)
-                  .orElseThrow(() -> new MissingException("the page has no file " + name));
-          return Requests.file(asset.type(), asset.content())
-              .addHeader(RawHeader.create("Content-Security-Policy", POLICY));
-        });
+        parameters ->
+            Assets.response(name)
+                .orElseThrow(() -> new MissingException("the page has no file " + name)));
   }
 }

@@ -15,7 +15,7 @@ final class CommandGroups implements IHelpSectionRenderer {
           new Group("Search on this machine", List.of("run", "resume", "study")),
           new Group(
               "Inspect and delete runs", List.of("ls", "show", "logs", "web", "report", "rm")),
-          new Group("Use a result", List.of("train", "generate", "score", "export")),
+          new Group("Use a result", List.of("train", "generate", "score", "serve", "export")),
           new Group(
               "Search on a cluster",
               List.of("submit", "status", "top", "queue", "pause", "resume", "stop", "fetch")),

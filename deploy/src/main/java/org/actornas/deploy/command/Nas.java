@@ -144,6 +144,7 @@ public final class Nas {
     commands.put("train", () -> new TrainCommand(runner, out, err));
     commands.put("generate", GenerateCommand::new);
     commands.put("score", ScoreCommand::new);
+    commands.put("serve", ServeCommand::new);
     commands.put("export", ExportCommand::new);
     commands.put("corpus", CorpusCommand::new);
     commands.put("node", () -> new NodeCommand(out));
