@@ -49,7 +49,7 @@ public final class Benchmarks implements Callable<Integer> {
       paramLabel = "PART",
       description =
           "Parts to measure: step, mixture, profile, checkpoint, scaling, slow_worker, stopped, ranking, demo, writing; one_stage, which needs 7z and zpaq;"
-              + " optuna, conditions and held_out, which need Optuna; pytorch, worth, supernet_overhead, supernet_memory,"
+              + " optuna, conditions and held_out, which need Optuna; pytorch, inference, worth, supernet_overhead, supernet_memory,"
               + " supernet_optuna and shrink, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
       EnumSet.of(
@@ -132,7 +132,8 @@ public final class Benchmarks implements Callable<Integer> {
 
     Set<Part> supernet = EnumSet.range(Part.SUPERNET_OVERHEAD, Part.SUPERNET_OPTUNA);
     supernet.retainAll(parts);
-    if ((!Collections.disjoint(parts, EnumSet.of(Part.PYTORCH, Part.WORTH)) || !supernet.isEmpty())
+    if ((!Collections.disjoint(parts, EnumSet.of(Part.PYTORCH, Part.INFERENCE, Part.WORTH))
+            || !supernet.isEmpty())
         && !PyTorch.imports(SupernetJobs.PYTHON, "torch")) {
       err.println("benchmarks: PyTorch was not found. Set NAS_PYTORCH to a Python that has it.");
       return 1;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.actornas.benchmarks.checkpoints.CheckpointProcess;
+import org.actornas.benchmarks.demo.InferenceProcess;
 import org.actornas.benchmarks.demo.OneStageProcess;
 import org.actornas.benchmarks.demo.StoppedProcess;
 import org.actornas.benchmarks.demo.WorthProcess;
@@ -35,6 +36,7 @@ enum Part {
   DEMO,
   ONE_STAGE,
   WRITING,
+  INFERENCE,
   WORTH,
   OPTUNA,
   CONDITIONS,
@@ -51,7 +53,7 @@ enum Part {
     return switch (this) {
       case STEP, MIXTURE, PYTORCH -> List.of("64", "200", "650", "1000");
       case PROFILE, CHECKPOINT, DEMO -> List.of("");
-      case SCALING, STOPPED -> List.of("4");
+      case SCALING, STOPPED, INFERENCE -> List.of("4");
       case SLOW_WORKER -> List.of("4", "5");
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
       case WORTH, ONE_STAGE -> List.of(ConfiguredCorpus.GLOSSES);
@@ -112,6 +114,7 @@ enum Part {
       case DEMO -> OneStageProcess.measureDemo(directory);
       case ONE_STAGE -> OneStageProcess.measure(variant, directory);
       case WRITING -> WritingProcess.measure(variant, directory);
+      case INFERENCE -> InferenceProcess.measure(variant, longRounds, directory);
       case WORTH -> WorthProcess.measure(variant, directory);
       default -> throw new IllegalArgumentException(this + " has no variants");
     };

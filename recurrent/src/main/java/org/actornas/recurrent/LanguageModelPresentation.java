@@ -369,6 +369,7 @@ final class LanguageModelPresentation extends CellPresentation {
     boolean isTrained = Files.exists(RunFile.TRAINING_RESULT.in(run));
     if (isTrained) {
       commands.put("let the model write", generate(run, run));
+      commands.put("try it in a browser", List.of("serve", run.toString()));
     }
     Path lstm = RunFile.YARDSTICK.in(run);
     if (Files.isDirectory(lstm) && lstmWins(run)) {

@@ -31,6 +31,7 @@ class InterfaceListTest {
     EnvironmentInterfaces.addTo(inventory, folder.resolve("scripts"));
     MetricInterfaces.addTo(inventory, folder.resolve("metrics"));
     RunInterfaces.addTo(inventory, folder.resolve("runs"));
+    ServerInterfaces.addTo(inventory, folder);
     HttpInterfaces.addTo(inventory, folder.resolve("runs"), folder.resolve("node"));
   }
 

@@ -141,6 +141,14 @@ final class RunInterfaces {
         "json nas score",
         SmallSearch.plain(
             "score", "--json", "--per-line", run.toString(), text.resolve("test.txt").toString()));
+    Path records = Files.writeString(folder.resolve("records.jsonl"), "{\"text\": \"a b\"}\n");
+    for (String lines : List.of("--per-line=true", "--per-line=false")) {
+      addLines(
+          inventory,
+          "json nas score",
+          SmallSearch.plain(
+              "score", "--json", "--per-token", lines, run.toString(), records.toString()));
+    }
     addFiles(inventory, "file " + CELLS + " ", run);
   }
 

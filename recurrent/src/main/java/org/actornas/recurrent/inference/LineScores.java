@@ -1,7 +1,6 @@
 package org.actornas.recurrent.inference;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +14,8 @@ import org.actornas.text.subword.Subwords;
 /**
  * Scores each line on its own, so that lines can be ranked.
  *
- * <p>A line end forms one subword with the white space after it. So the model is given the line end
- * before a line together with its indentation. The line's own end counts with every subword that
- * begins with it, because the next line is unknown.
+ * <p>{@link LineStarts} chooses what comes before a line. The line's end counts with every subword
+ * that begins with it, because the white space after it is unknown.
  */
 public final class LineScores {
   private LineScores() {}
@@ -82,17 +80,16 @@ public final class LineScores {
   private static List<ScoredText> ofSubwords(
       ExportedModel model, Subwords subwords, List<String> lines) {
     Lexicon lexicon = model.lexicon();
-    String start = lexicon.conventions().start();
+    LineStarts starts = new LineStarts(model, subwords);
     ScoringBatches batches = new ScoringBatches(model);
     List<Cursor> cursors = new ArrayList<>();
     List<Supplier<ScoredText>> results = new ArrayList<>();
     for (String given : lines) {
       String line =
           model.normalized(given) + (hasEnd(given) ? "" : lexicon.conventions().lineEnds().get(0));
-      int[] all = subwords.encode(lexicon.bytes(start + line));
-      int first = subwords.decode(all[0]).length < start.length() ? 1 : 0; // CR and LF may be apart
-      int indented = subwords.decode(Arrays.copyOf(all, first + 1)).length - start.length();
-      int[] ids = Arrays.copyOfRange(all, first, all.length);
+      LineStarts.Spelled spelled = starts.best(line);
+      int[] ids = spelled.ids();
+      int indented = spelled.given();
       if (ids.length == 1) { // a usual blank line is all in the given token
         results.add(
             () ->

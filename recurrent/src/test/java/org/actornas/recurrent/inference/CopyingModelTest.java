@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.within;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.actornas.recurrent.export.BestCellFolder;
 import org.actornas.recurrent.form.ArchitectureText;
@@ -109,5 +111,43 @@ class CopyingModelTest {
 
     assertThat(outputs.state().window()).containsExactly(7, 8, -1, -1, 3, 4);
     assertThat(model.afterOwn(5, outputs.state(), 5, 3000).state().window()).endsWith(3, 4, 5);
+  }
+
+  @Test
+  void the_saved_graph_gives_the_same_predictions(@TempDir Path folder) throws IOException {
+    BestCellFolder.writeModel(
+        folder, trained.shape(), trained.weights(), 0.1f, SmallTraining.CORPUS);
+    try (ExportedModel clipped = ExportedModel.open(folder, model.lexicon())) {
+      SavedModelsTest.assertAgrees(folder, clipped);
+    }
+  }
+
+  @Test
+  void a_long_text_gets_the_scores_of_one_pass() {
+    assertScoresOfOnePass(model);
+  }
+
+  static void assertScoresOfOnePass(ExportedModel model) {
+    int[] text = new SplittableRandom(1).ints(6500, 0, V).toArray();
+    ScoringBatches batches = new ScoringBatches(model);
+    ScoringBatches.Cursor pass = batches.cursor(text, text.length - 1);
+    batches.advance(List.of(pass));
+    assertThat(batches.scores(text)).containsExactly(pass.scores, within(1e-4f));
+  }
+
+  @Test
+  void words_are_completed_from_the_vocabulary() {
+    assertThat(WordSearch.complete(model, "w3 w1", 9))
+        .extracting(WordSearch.Word::completion)
+        .containsExactlyInAnyOrder("", "0", "1");
+    assertThat(WordSearch.complete(model, "w3 ", 1).get(0).logProbability())
+        .isCloseTo(
+            IntStream.range(0, V)
+                .mapToDouble(
+                    id ->
+                        ScoredText.of(model, "w3 w" + id).tokens().toList().get(1).logProbability())
+                .max()
+                .orElseThrow(),
+            within(1e-4));
   }
 }

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.actornas.recurrent.export.BestCellFolder;
 import org.actornas.recurrent.training.SmallTraining;
+import org.actornas.recurrent.training.model.WeightSet;
 import org.actornas.text.corpus.Corpus;
 import org.actornas.text.corpus.Split;
 import org.junit.jupiter.api.Test;
@@ -53,5 +55,19 @@ class LookupModelTest extends CopyingModelTest {
     }
 
     assertThat(outputs.state().latest()).containsExactly(7, 1, 2, 3, 4);
+  }
+
+  @Test
+  void a_model_that_never_forgets_also_gets_the_scores_of_one_pass(@TempDir Path folder)
+      throws IOException {
+    int hidden = trained.shape().sizes().hidden();
+    WeightSet counting =
+        trained.shape().collect(one -> trained.weights().get(one.name()).values().clone());
+    Arrays.fill(counting.get("b_input").values(), 0, hidden, -8); // the input gate
+    Arrays.fill(counting.get("b_input").values(), hidden, 2 * hidden, 50); // the forget gate
+    BestCellFolder.writeModel(folder, trained.shape(), counting, 25, SmallTraining.CORPUS);
+    try (ExportedModel other = ExportedModel.open(folder, model.lexicon())) {
+      assertScoresOfOnePass(other);
+    }
   }
 }
