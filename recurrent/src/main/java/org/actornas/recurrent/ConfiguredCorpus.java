@@ -48,7 +48,7 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored, Opti
   }
 
   ConfiguredCorpus withAllWords() {
-    return new ConfiguredCorpus(path, reading.withAllWords(), maxScored);
+    return new ConfiguredCorpus(path, reading.withVocabulary(0), maxScored);
   }
 
   /**

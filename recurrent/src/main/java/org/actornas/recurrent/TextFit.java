@@ -13,6 +13,7 @@ import org.actornas.recurrent.fit.TextSurvey;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.text.corpus.Split;
 
 /**
  * The defaults of a new search for a language model that follow from its text, its time and its
@@ -24,6 +25,11 @@ import org.actornas.runs.plan.FinalsPlan;
  */
 public record TextFit(Map<String, Object> values, FitRequest request, Fit chosen) {
   private static final String READING = "nas.budget.reading-time";
+  private static final String EVALUATED = "nas.evaluation.batch-size";
+  private static final String SPLIT_STREAMS = "nas.evaluation.split-streams";
+
+  /** A split with more tokens by the survey's estimate fills the default streams. */
+  private static final int SHORT_SPLIT = 3000;
 
   /** The plan of the final stage allows for this many seconds. */
   private static final int USUAL_READING = 5;
@@ -70,7 +76,38 @@ public record TextFit(Map<String, Object> values, FitRequest request, Fit chosen
                 given.corpus().maxScored()));
     Fit chosen = given.recipe().fit(request);
     values.putAll(chosen.values());
+    if (text.isRaw()) {
+      fitEvaluations(given, request, values);
+    }
     return Optional.of(new TextFit(values, request, chosen));
+  }
+
+  /** Lowers the numbers of streams that the validation split of a short raw text cannot fill. */
+  private static void fitEvaluations(
+      RecurrentProblem given, FitRequest request, Map<String, Object> values)
+      throws SearchFailedException {
+    if (request.text().facts().validTokens() > SHORT_SPLIT) {
+      return;
+    }
+    // the survey's estimate would also change searches whose streams do fit
+    ConfiguredCorpus corpus = given.corpus();
+    int subwords = (int) values.getOrDefault(OpenKeys.VOCABULARY, corpus.maxVocabulary());
+    int tokens =
+        new ConfiguredCorpus(
+                corpus.path(),
+                corpus.reading().withVocabulary(subwords),
+                corpus.maxScored(),
+                corpus.base())
+            .load()
+            .tokens(Split.VALID)
+            .length;
+    int batch = Math.max(1, tokens / (given.recipe().sharedSizes().steps() + 1));
+    if (batch < request.scoring().batch() && request.open().has(EVALUATED)) {
+      values.put(EVALUATED, batch);
+    }
+    if (tokens / 2 < request.scoring().splitStreams() && request.open().has(SPLIT_STREAMS)) {
+      values.put(SPLIT_STREAMS, batch);
+    }
   }
 
   static boolean fitsVocabulary(RecurrentProblem given, OpenKeys open) {

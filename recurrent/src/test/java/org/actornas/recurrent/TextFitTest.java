@@ -90,6 +90,28 @@ class TextFitTest {
   }
 
   @Test
+  void only_a_text_that_cannot_fill_the_evaluations_gets_fewer_streams(@TempDir Path other)
+      throws Exception {
+    String key = "nas.evaluation.batch-size";
+    TrainingSettings oneStream =
+        new TrainingSettings(
+            USUAL.sizes(), USUAL.regularization(), USUAL.descent(), USUAL.limits(), 1, 1);
+    RecurrentProblem problem =
+        SmallRecipes.problem(
+            SmallRecipes.oneStage(4, oneStream, LstmSize.NONE, CostModel.CPU),
+            SmallRecipes.story(other, 100),
+            Duration.ofMinutes(1));
+    int tokens = problem.corpus().load().facts().validTokens();
+
+    assertThat(fit(problem, ALL, Device.CPU).values()).containsEntry(key, tokens / 21);
+    assertThat(fit(problem, new OpenKeys(open -> !open.equals(key), true), Device.CPU).values())
+        .doesNotContainKey(key);
+
+    SmallRecipes.story(other, 400);
+    assertThat(fit(problem, ALL, Device.CPU).values()).doesNotContainKey(key);
+  }
+
+  @Test
   void more_time_and_more_workers_give_one_stage_a_wider_model() throws SearchFailedException {
     int least = value(fit(oneStage(CostModel.CPU, 120), ALL, Device.CPU), "hidden-size");
 

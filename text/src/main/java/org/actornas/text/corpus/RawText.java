@@ -98,7 +98,7 @@ public final class RawText {
       throw new CorpusException(
               String.format(
                   Locale.ROOT,
-                  "%s has only %,d bytes of text. A search needs about 50,000.%s",
+                  "%s has only %,d bytes of text. It needs at least 2,000, and a useful model about 50,000.%s",
                   name,
                   bytes,
                   omissions))

@@ -79,9 +79,9 @@ public record Reading(
     return new Reading(maxVocabulary, tokens, textField, documents, other, formats);
   }
 
-  /** These rules without a limit on the vocabulary. */
-  public Reading withAllWords() {
-    return new Reading(0, tokens, textField, documents, listing, formats);
+  /** These rules with another limit on the vocabulary. */
+  public Reading withVocabulary(int most) {
+    return new Reading(most, tokens, textField, documents, listing, formats);
   }
 
   public boolean isExtended() {
