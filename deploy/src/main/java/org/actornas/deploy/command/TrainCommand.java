@@ -541,7 +541,7 @@ final class TrainCommand implements Callable<Integer> {
         trained =
             new CellTraining(
                     plan,
-                    assignment.base().map(BaseModel::weights),
+                    assignment.base().map(base -> base.weightsFor(assignment.corpus().lexicon())),
                     listener(rows, time),
                     stopRequested)
                 .run();

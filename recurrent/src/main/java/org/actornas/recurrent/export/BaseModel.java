@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.FileChanges;
@@ -16,11 +18,13 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.recurrent.training.model.CellModel;
 import org.actornas.recurrent.training.model.CellShape;
+import org.actornas.recurrent.training.model.FloatArray;
 import org.actornas.recurrent.training.model.WeightSet;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.text.corpus.Lexicon;
 import org.actornas.text.corpus.Reading;
+import org.actornas.text.subword.Subwords;
 import org.actornas.text.subword.TokenizerFile;
 
 /** A trained model from which a training on another text begins. */
@@ -101,6 +105,29 @@ public record BaseModel(Lexicon lexicon, WeightSet weights) {
       model.close();
       throw e;
     }
+  }
+
+  /**
+   * Returns the first weights for a text. A model that has never seen the end of a document takes
+   * it for a line end, because a short training cannot teach it a new token.
+   */
+  public WeightSet weightsFor(Lexicon text) {
+    if (lexicon.hasDocuments() || !text.hasDocuments()) {
+      return weights;
+    }
+    int lineEnd = lexicon.idsAfterLineEnd(List.of())[0];
+    Map<String, FloatArray> arrays = new LinkedHashMap<>(weights.arrays());
+    for (String name : List.of(CellShape.EMBEDDING, CellShape.DECODER, CellShape.SOFTMAX_BIAS)) {
+      arrays.computeIfPresent(
+          name,
+          (any, rows) -> {
+            float[] values = rows.values().clone();
+            int width = values.length / rows.shape()[0];
+            System.arraycopy(values, lineEnd * width, values, Subwords.END * width, width);
+            return new FloatArray(rows.shape(), values);
+          });
+    }
+    return new WeightSet(arrays);
   }
 
   public static boolean isIn(Path run) {

@@ -19,9 +19,9 @@ import org.actornas.recurrent.training.Trainer;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.recurrent.training.model.CellModel;
 import org.actornas.recurrent.training.model.CellShape;
-import org.actornas.recurrent.training.model.WeightSet;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Lexicon;
 import org.actornas.text.corpus.Minibatch;
 import org.actornas.text.corpus.Split;
 import org.actornas.text.corpus.Streams;
@@ -36,6 +36,7 @@ final class BaseWeights implements WorkerWeights, SharedNetwork {
   private static final String FIXED = "the weights of a base model never change";
 
   private final Path folder;
+  private final Lexicon lexicon;
   private final CellShape shape;
   private final TrainingSettings settings;
   private final SessionSettings session;
@@ -43,16 +44,23 @@ final class BaseWeights implements WorkerWeights, SharedNetwork {
   /** Open only from the first score until the training begins, which needs the memory. */
   private @Nullable CellModel scored;
 
-  BaseWeights(Path folder, CellShape shape, TrainingSettings settings, SessionSettings session) {
+  BaseWeights(
+      Path folder,
+      Lexicon lexicon,
+      CellShape shape,
+      TrainingSettings settings,
+      SessionSettings session) {
     this.folder = folder;
+    this.lexicon = lexicon;
     this.shape = shape;
     this.settings = settings;
     this.session = session;
   }
 
-  private WeightSet weights() {
+  private BaseModel base() {
     try {
-      return BaseModel.weights(folder, shape);
+      return new BaseModel(
+          Lexicon.read(folder, lexicon.reading()), BaseModel.weights(folder, shape));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -68,7 +76,7 @@ final class BaseWeights implements WorkerWeights, SharedNetwork {
     close();
     trainer.spareValidations();
     if (trainer.progress().steps().taken() == 0) {
-      trainer.inherit(weights());
+      trainer.inherit(base().weightsFor(lexicon));
     }
   }
 
@@ -86,7 +94,7 @@ final class BaseWeights implements WorkerWeights, SharedNetwork {
   @Override
   public MinibatchScore evaluate(RecurrentCell cell, Minibatch minibatch, float[] carry) {
     if (scored == null) {
-      scored = BaseModel.open(weights(), shape, settings, session);
+      scored = BaseModel.open(base().weights(), shape, settings, session);
     }
     // the engine's first state has the size for any architecture
     int size = minibatch.targets().length / minibatch.steps() * shape.sizes().state();

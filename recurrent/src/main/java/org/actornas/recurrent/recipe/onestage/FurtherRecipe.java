@@ -194,7 +194,8 @@ public record FurtherRecipe(Recipe first, RecurrentCell model, Path base) implem
 
   @Override
   public WorkerWeights open(Corpus text, SessionSettings session) {
-    return new BaseWeights(base, shape(text.vocabulary().size()), training(), session);
+    return new BaseWeights(
+        base, text.lexicon(), shape(text.vocabulary().size()), training(), session);
   }
 
   @Override

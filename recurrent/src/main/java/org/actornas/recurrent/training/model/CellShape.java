@@ -35,13 +35,13 @@ import org.tensorflow.types.TFloat32;
  */
 public record CellShape(RecurrentCell cell, WeightsShape sizes, boolean hasAllEdges) {
   /** The embedding matrix, [V, E]. */
-  static final String EMBEDDING = "embedding";
+  public static final String EMBEDDING = "embedding";
 
   /** The softmax bias, [V]. */
   public static final String SOFTMAX_BIAS = "softmax_bias";
 
   /** The decoder matrix, [V, H]; exists only if the weights are not tied. */
-  static final String DECODER = "decoder";
+  public static final String DECODER = "decoder";
 
   /** The matrix P, [H, E]; exists only in a projected shape. */
   static final String PROJECTION = CellWeights.PROJECTION;
