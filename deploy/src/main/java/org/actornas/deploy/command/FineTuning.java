@@ -60,11 +60,20 @@ record FineTuning(
   /** Whether a configuration names another text than that of a run, and not just its new place. */
   static boolean isWanted(Path run, SearchConfig settings)
       throws CommandException, SearchFailedException {
-    return Files.exists(RunFile.TRAINING_RESULT.in(run))
-        && !hashOf(run)
-            .equals(
-                Optional.of(
-                    settings.corpus().load(baseOf(run, settings).map(BaseModel::lexicon)).hash()));
+    if (!Files.exists(RunFile.TRAINING_RESULT.in(run))) {
+      return false;
+    }
+    Optional<String> own = hashOf(run);
+    try {
+      return !own.equals(
+          Optional.of(
+              settings.corpus().load(baseOf(run, settings).map(BaseModel::lexicon)).hash()));
+    } catch (SearchFailedException e) {
+      if (settings.corpus().reading().isExtended()) {
+        throw e;
+      }
+      return true; // it may have a format that the run's own rules lack
+    }
   }
 
   private static Optional<String> hashOf(Path run) throws SearchFailedException {
@@ -118,6 +127,9 @@ record FineTuning(
             "nas.run.directory",
             run.toAbsolutePath().normalize().resolveSibling("").toString());
     config = unlessGiven(config, "nas.corpus.files", Reading.Listing.GIT.label());
+    if (!wanted.settings().corpus().path().equals(GivenRun.settings(run).corpus().path())) {
+      config = unlessGiven(config, "nas.corpus.formats", Reading.Formats.EXTENDED.label());
+    }
     Corpus corpus = config.settings().corpus().load(Optional.of(base.lexicon()));
     TrainingSettings training = config.settings().training();
     CellShape shape = training.shape(cell.architecture(), cell.nodeForm(), corpus);

@@ -33,6 +33,7 @@ class FuzzTest {
         List.of(
             Targets.wire(kit.system()),
             Targets.text(room("text")),
+            Targets.records(room("records")),
             Targets.lexicon(room("lexicon")),
             Targets.history(room("history")),
             Targets.namedHistory(room("named-history")),

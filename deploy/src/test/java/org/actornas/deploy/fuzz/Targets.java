@@ -231,6 +231,27 @@ final class Targets {
         });
   }
 
+  static Target records(Path folder) {
+    return new Target(
+        "tables and conversations",
+        List.of(
+            sampleOfRows("a.csv", "id,text\n", "1,'a ''b''\nc'\r\n"),
+            sampleOfRows("a.csv", "prompt; completion\n", "a; 'b'\n"),
+            sampleOfRows("a.tsv", "id\ttext\n", "1\t'a' b\n"),
+            sampleOfRows("a.jsonl", "", "{'conversations': [{'from': 'gpt', 'value': 'a'}]}\n"),
+            sampleOfRows("a.jsonl", "", "{'instruction': 'a', 'input': null, 'output': 'b'}\n")),
+        Set.of(CorpusException.class),
+        (name, bytes) -> {
+          var unused =
+              CorpusFolder.load(Files.write(folder.resolve(name), bytes), Reading.words(5));
+        });
+  }
+
+  private static Target.Sample sampleOfRows(String name, String header, String row) {
+    return new Target.Sample(
+        name, (header + row.repeat(40)).replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+  }
+
   /** The vocabulary of a trained model, its weights and its rules for reading. */
   static Target lexicon(Path run) throws IOException {
     Lexicon lexicon =

@@ -196,7 +196,7 @@ public final class Conversation {
   }
 
   private static String standardRole(String speaker) {
-    return switch (speaker.toLowerCase(Locale.ROOT)) {
+    return switch (speaker.strip().toLowerCase(Locale.ROOT)) {
       case "human" -> USER;
       case "gpt", "chatgpt", "bard", "bing", "bot", "model" -> ASSISTANT;
       case "developer" -> SYSTEM;

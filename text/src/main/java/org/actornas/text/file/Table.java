@@ -31,10 +31,16 @@ public final class Table {
   private final long headerLine;
   private final List<String> columns;
 
+  /** Whether a space follows each separator, as in "id, text". */
+  private final boolean isSpaced;
+
   private Table(char separator, char quote, CsvRecord header) {
     this.columns = names(header);
     this.separator = columns.size() == 1 ? NONE : separator;
     this.quote = quote;
+    this.isSpaced =
+        columns.size() > 1
+            && header.getFields().stream().skip(1).allMatch(cell -> cell.startsWith(" "));
     this.headerLine = header.getStartingLineNumber();
   }
 
@@ -112,10 +118,9 @@ public final class Table {
   public void read(String name, Reader characters, int needed, Consumer<List<String>> rows)
       throws IOException {
     try {
-      for (CsvRecord row : parser(separator, quote).ofCsvRecord(characters)) {
-        // joined files repeat their header
-        if (row.getStartingLineNumber() > headerLine
-            && (columns.size() == 1 || !names(row).equals(columns))) {
+      for (CsvRecord row :
+          parser(separator, quote).trimWhitespacesAroundQuotes(isSpaced).ofCsvRecord(characters)) {
+        if (row.getStartingLineNumber() > headerLine && (columns.size() == 1 || hasData(row))) {
           rows.accept(cells(name, row, needed));
         }
       }
@@ -125,11 +130,15 @@ public final class Table {
       throw new InvalidTextException(
           name,
           "is not a valid table: %s. A cell with a quote must be in quotes, and double its own: \"a \"\"b\"\" c\""
-              .formatted(
-                  String.valueOf(e.getMessage()).replace("Exception when reading", "in the")
-                      + (e.getCause() == null ? "" : ": " + e.getCause().getMessage())),
+              .formatted(Objects.requireNonNullElse(e.getCause(), e).getMessage()),
           e);
     }
+  }
+
+  /** Whether a row is neither a blank line nor the header again, as joined files have it. */
+  private boolean hasData(CsvRecord row) {
+    List<String> cells = names(row);
+    return !cells.equals(columns) && !cells.equals(List.of(""));
   }
 
   private List<String> cells(String name, CsvRecord row, int needed) throws InvalidTextException {
@@ -143,6 +152,7 @@ public final class Table {
     }
     return IntStream.range(0, columns.size())
         .mapToObj(at -> at < cells.size() ? RETURN.matcher(cells.get(at)).replaceAll("\n") : "")
+        .map(cell -> isSpaced ? cell.stripLeading() : cell)
         .toList();
   }
 }

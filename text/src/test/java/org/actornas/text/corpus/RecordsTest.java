@@ -49,6 +49,7 @@ class RecordsTest {
         "id,text,stars\n1,'''a'', b\nc',5\n2,,1\n3,d,2",
         "\uFEFFsep=;\r\nid; Text \r\n1,5;'''a'', b\r\nc'\r\n;\r\n\r\n3;d;;\r\n",
         "Reviews,\n\n,text\n1,'''a'', b\nc'\n2,\n,text\n3,d\n",
+        "id, text\n1, '''a'', b\nc'\n  \n2, \n3, d\n",
         "text\tid\n'''a'', b\nc'\t1\n\t2\nd\n",
         "id\ttext\n1\t'a', b\n2\tc\n3\t\n4\td\n",
         "text\n'''a'', b'\nc\n\nd\n"
