@@ -270,6 +270,15 @@ class ServeTest {
   }
 
   @Test
+  void a_model_of_an_earlier_release_scores_a_column_only_on_request() throws IOException {
+    Path table = Files.writeString(home.resolve("table.csv"), "id,text\n7,a\n");
+    Path earlier = StoredRuns.named("format-15-parts").folder().resolve("model");
+    assertThat(nas("score", chat, table, "--per-line")).endsWith("\ta\n");
+    assertThat(nas("score", earlier, table, "--per-line")).endsWith("\t7,a\n");
+    assertThat(nas("score", earlier, table, "--per-line", "--text-field=text")).endsWith("\ta\n");
+  }
+
+  @Test
   void a_stop_text_may_be_an_escape_or_two_hyphens() {
     assertThat(
             nas(

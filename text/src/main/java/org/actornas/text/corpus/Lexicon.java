@@ -58,6 +58,9 @@ public record Lexicon(
         JSON.createObjectNode()
             .put("tokens", reading.tokens().label())
             .put("text_field", reading.textField());
+    if (reading.isExtended()) {
+      rules.put("formats", reading.formats().label());
+    }
     if (subwords.isPresent()) {
       conventions.lineEnds().forEach(rules.putArray(LINE_ENDS)::add);
       rules
@@ -127,7 +130,13 @@ public record Lexicon(
   private static Reading reading(Path file, JsonNode rules) throws IOException {
     for (Tokens tokens : Tokens.values()) {
       if (tokens.label().equals(rules.path("tokens").asText())) {
-        return new Reading(0, tokens, rules.path("text_field").asText());
+        return new Reading(
+            0,
+            tokens,
+            rules.path("text_field").asText(),
+            false,
+            Reading.Listing.GIT,
+            rules.has("formats") ? Reading.Formats.EXTENDED : Reading.Formats.BASIC);
       }
     }
     throw new DamagedFileException(

@@ -173,8 +173,11 @@ public final class TextLines {
           ? Optional.of(Records.requireTable(name, start, reading, option))
           : Records.ofTable(name, start, reading);
     }
+    // a model with the basic formats has learned its tables as plain text
     Optional<Records> table =
-        Table.isNamed(name) ? Records.ofTable(name, start, reading) : Optional.empty();
+        Table.isNamed(name) && lexicon.reading().isExtended()
+            ? Records.ofTable(name, start, reading)
+            : Optional.empty();
     table.ifPresent(any -> announce("a table"));
     return table;
   }
