@@ -244,8 +244,8 @@ final class RunInterfaces {
       if (Files.isDirectory(file) && !OPAQUE.contains(name)) {
         addFiles(inventory, owner + "/", file);
       } else if (name.endsWith(".json")
-          && !name.equals(TokenizerFile.NAME)) { // its keys are Hugging Face's
-
+          && !name.equals(TokenizerFile.NAME)
+          && !name.endsWith("config.json")) { // their keys are Hugging Face's
         inventory.addKeys(owner, JSON.readTree(file.toFile()));
       } else if (name.endsWith(".jsonl")) {
         for (String line : Files.readAllLines(file)) {

@@ -91,6 +91,7 @@ public final class BestCellFolder {
     }
     Files.writeString(
         folder.resolve("model.py"), new TorchSource(shape, maxHiddenNorm, data).text());
+    TransformersFiles.write(folder, corpus.lexicon(), SAMPLE_TEMPERATURE);
     ServingModel.write(folder, shape, weights, maxHiddenNorm, corpus);
   }
 

@@ -17,6 +17,8 @@ import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.training.model.CellShape;
+import org.actornas.runs.json.JsonText;
+import org.actornas.text.corpus.Conversation;
 
 /** Writes {@code model.py}: a PyTorch module with the equations of one cell, node by node. */
 final class TorchSource {
@@ -68,16 +70,19 @@ final class TorchSource {
         end.append('\n').append(resource(template).stripTrailing());
       }
     }
-    return resource(TEMPLATE)
-        .replace("@CONSTANTS@", String.join("\n", constants()))
-        .replace("@WEIGHTS@", methodBody(weights()))
-        .replace("@CELL@", methodBody(equations()))
-        .replace("@SPLIT@", remembered.isEmpty() ? "" : "\n" + methodBody(splitState()))
-        .replace("@OUTPUT@", String.join("\n" + " ".repeat(12), output()))
-        .replace("@PROJECTION@", sizes.projected() ? " @ self.projection" : "")
-        .replace("@DECODER@", sizes.tied() ? "embedding" : "decoder")
-        .replace("@RETURN@", end)
-        .replace("@MASS@", sizes.parts().size(PartKind.LOOKUP) > 0 ? MASS : "");
+    String text =
+        resource(TEMPLATE)
+            .replace("@AFTER_ANSWER@", JsonText.write(Conversation.AFTER_ANSWER).replace(",", ", "))
+            .replace("@CONSTANTS@", String.join("\n", constants()))
+            .replace("@WEIGHTS@", methodBody(weights()))
+            .replace("@CELL@", methodBody(equations()))
+            .replace("@SPLIT@", remembered.isEmpty() ? "" : "\n" + methodBody(splitState()))
+            .replace("@OUTPUT@", String.join("\n" + " ".repeat(12), output()))
+            .replace("@PROJECTION@", sizes.projected() ? " @ self.projection" : "")
+            .replace("@DECODER@", sizes.tied() ? "embedding" : "decoder")
+            .replace("@RETURN@", end)
+            .replace("@MASS@", sizes.parts().size(PartKind.LOOKUP) > 0 ? MASS : "");
+    return text.replace("@EQUATIONS@", "%08x".formatted(text.hashCode()));
   }
 
   /** Takes the tokens of each part from the end of the state. */
@@ -134,7 +139,7 @@ final class TorchSource {
     return lines;
   }
 
-  private static String resource(String name) throws IOException {
+  static String resource(String name) throws IOException {
     try (InputStream in =
         Objects.requireNonNull(TorchSource.class.getResourceAsStream(name), name)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.actornas.protocol.architecture.Architecture;
@@ -21,6 +22,7 @@ import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.inference.ExportedModel;
 import org.actornas.recurrent.inference.Sampling;
 import org.actornas.recurrent.inference.TextSampler;
+import org.actornas.recurrent.inference.TextScore;
 import org.actornas.recurrent.training.SmallTraining;
 import org.actornas.recurrent.training.TrainedCell;
 import org.actornas.recurrent.training.Trainer;
@@ -40,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs exported models in the Python that NAS_PYTORCH names. It needs torch, safetensors,
- * tokenizers and ruff.
+ * transformers and ruff.
  */
 class TorchSourceTest {
   private static final String PYTHON = System.getenv().getOrDefault("NAS_PYTORCH", "");
@@ -51,6 +53,9 @@ class TorchSourceTest {
   /** A text on which the rules for reading disagree. */
   private static final String TEXT =
       "the cafe\u0301 opens\r\nthe\u00A0<unk>\tcloses\u2028\n\na \uD83D\uDE00\u200Bopens\rthe\uFEFF caf\u00E9\n";
+
+  /** Has the letters that name the byte 0 and the line feed in a vocabulary. */
+  private static final String SCORED = "User: Who is \u0100 , \u010A ?\n  the king\n".repeat(5);
 
   /** Scores all models in one process, because importing torch takes seconds. */
   private static final String SCORE =
@@ -196,6 +201,50 @@ class TorchSourceTest {
     }
   }
 
+  @Test
+  void transformers_and_one_model_py_use_several_models_in_one_process() throws Exception {
+    assumeTrue(!PYTHON.isEmpty(), "NAS_PYTORCH names no Python with PyTorch");
+    StringBuilder turns = new StringBuilder();
+    SplittableRandom random = new SplittableRandom(1);
+    for (int turn = 1; turn <= 200; turn++) {
+      String who = List.of("king", "queen", "miller").get(random.nextInt(3));
+      turns.append("User: Who is the %s?\nAssistant: A %s.\n".formatted(who, who));
+      turns.append(turn % 4 == 0 ? END : "");
+    }
+    String plain = turns.toString().replace(END, "").replace("Assistant", "Guide");
+    Map<String, Double> scores =
+        Map.of(
+            "chat",
+                scoreOfExport(
+                    "chat", "lstm + gate + copying 32 + lookup 64 + layer 0 0 1", turns.toString()),
+            "copying",
+                scoreOfExport("copying", "0 0 1 + copying 400", plain.replace("?\n", " ?\r\n")),
+            "tanh", scoreOfExport("tanh", "0", plain),
+            "sigmoid", scoreOfExport("sigmoid", "3", plain));
+    new JsonMapper()
+        .writeValue(
+            dir.resolve("expected.json").toFile(), Map.of("text", SCORED, "scores", scores));
+
+    python("-c", TorchSource.resource("several_models.py"));
+    python("-m", "ruff", "check", "--isolated", "--extend-select=ANN,E", "chat/best");
+    python("-m", "ruff", "format", "--isolated", "--diff", "chat/best");
+  }
+
+  /** Exports a model of subwords to NAME/best, and returns its score of {@link #SCORED}. */
+  private double scoreOfExport(String name, String architecture, String text) throws IOException {
+    Reading reading =
+        new Reading(300, Tokens.SUBWORDS, "", text.contains(END), Reading.Listing.GIT);
+    Corpus corpus =
+        RawText.read(Files.writeString(dir.resolve("book.txt"), text), reading).tokenize(reading);
+    RecurrentCell cell = ArchitectureText.parse(architecture).architecture();
+    Path best = dir.resolve(name).resolve("best");
+    BestCellFolder.write(
+        best, BestCellFolderTest.trained(corpus, NodeForm.HIGHWAY, cell, 7, NO_LIMIT), corpus);
+    try (ExportedModel model = ExportedModel.open(best, corpus.lexicon())) {
+      return TextScore.of(model, corpus.lexicon().promptTokens(SCORED)).logProbability();
+    }
+  }
+
   private static RecurrentCell cell(String decisions, CellOutput output) {
     return new RecurrentCell(Architecture.parse(decisions), output);
   }
@@ -242,6 +291,9 @@ class TorchSourceTest {
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
     builder.environment().put("OMP_NUM_THREADS", "1");
+    builder.environment().put("HF_HUB_OFFLINE", "1");
+    builder.environment().put("HF_HUB_DISABLE_PROGRESS_BARS", "1");
+    builder.environment().put("HF_HOME", dir.resolve(".cache").toString());
     Process process = builder.start();
     try {
       assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
