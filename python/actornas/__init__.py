@@ -12,10 +12,13 @@ from ._shrink.api import restore, shrink
 from ._shrink.results import SmallerModel, SmallerModels
 from ._supernet.flop_counter import flops
 from ._supernet.server import supernet
+from ._text.model import LanguageModel, load_model
+from ._text.search import search_text
 
 __all__ = [
     "Architecture",
     "ConfigurationError",
+    "LanguageModel",
     "SearchError",
     "SmallerModel",
     "SmallerModels",
@@ -24,10 +27,12 @@ __all__ = [
     "directory",
     "flops",
     "load",
+    "load_model",
     "report",
     "restore",
     "rows",
     "search",
+    "search_text",
     "seed_all",
     "shrink",
     "stopped",

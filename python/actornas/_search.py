@@ -190,7 +190,7 @@ def run(
         reason.touch()
         variables = {"NAS_REASON_FILE": str(reason), **(server.variables if server else {})}
         raised = NasWarnings(folder / "logs/local.jsonl")
-        has_progress = not quiet and keys["evaluation.kind"] == "command"
+        has_progress = not quiet and keys.get("evaluation.kind") == "command"
         hides_log = quiet or (has_progress and in_notebook())
         nas = NasProcess(["run", which, f"--config={file}"], variables, scratch, hides_log, raised)
         stack.callback(nas.close)

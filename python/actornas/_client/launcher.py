@@ -41,6 +41,12 @@ def _close_guard_pipes() -> None:
 os.register_at_fork(after_in_child=_close_guard_pipes)
 
 
+def close_in_forks(process: subprocess.Popen[bytes]) -> None:
+    """Makes this process the only one that holds the input of a child open."""
+    if process.stdin:
+        _GUARD_PIPES.add(process.stdin)
+
+
 class SearchError(RuntimeError):
     """nas has failed, or cannot be found."""
 
@@ -131,8 +137,7 @@ class NasProcess:
             stderr=subprocess.DEVNULL,
             start_new_session=True,
         )
-        if self._guard.stdin:
-            _GUARD_PIPES.add(self._guard.stdin)
+        close_in_forks(self._guard)
         self._readers = [
             threading.Thread(target=self._show, args=(lines, None if quiet else stream), daemon=True)
             for lines, stream in ((self._process.stdout, sys.stdout), (self._process.stderr, sys.stderr))

@@ -1,0 +1,1 @@
+"""Searches for a language model, and uses it."""
