@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.actornas.recurrent.inference.Accents;
 import org.actornas.text.corpus.Conversation;
 import org.actornas.text.corpus.Lexicon;
 import org.actornas.text.subword.Subwords;
@@ -87,6 +88,13 @@ final class TransformersFiles {
             .put("tokenizer_class", "PreTrainedTokenizerFast")
             .put("start_id", start(lexicon))
             .put("pad_token", lexicon.vocabulary().word(PADDING))
+            .put(
+                "accents",
+                switch (Accents.of(lexicon)) {
+                  case COMPOSED -> "NFC";
+                  case SEPARATE -> "NFD";
+                  case ANY -> "";
+                })
             .put("padding_side", "left")
             // the name of the byte 0 is a letter, which must stay one in a text
             .put("split_special_tokens", !lexicon.hasDocuments());

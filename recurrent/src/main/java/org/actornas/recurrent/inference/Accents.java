@@ -9,7 +9,7 @@ import org.actornas.text.corpus.TextDecoder;
 import org.actornas.text.subword.Subwords;
 
 /** The form in which a model knows accents. Both forms look the same, but have other bytes. */
-enum Accents {
+public enum Accents {
   /** An accent and its letter are one character (NFC). */
   COMPOSED,
   /** An accent is a character of its own (NFD). */
@@ -27,7 +27,7 @@ enum Accents {
    * The learned tokens stand in for the training text, so that the models of all releases have an
    * answer.
    */
-  static Accents of(Lexicon lexicon) {
+  public static Accents of(Lexicon lexicon) {
     if (!lexicon.reading().isRaw()) {
       return ANY;
     }

@@ -21,8 +21,8 @@ import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.inference.ExportedModel;
 import org.actornas.recurrent.inference.Sampling;
+import org.actornas.recurrent.inference.ScoredText;
 import org.actornas.recurrent.inference.TextSampler;
-import org.actornas.recurrent.inference.TextScore;
 import org.actornas.recurrent.training.SmallTraining;
 import org.actornas.recurrent.training.TrainedCell;
 import org.actornas.recurrent.training.Trainer;
@@ -241,7 +241,7 @@ class TorchSourceTest {
     BestCellFolder.write(
         best, BestCellFolderTest.trained(corpus, NodeForm.HIGHWAY, cell, 7, NO_LIMIT), corpus);
     try (ExportedModel model = ExportedModel.open(best, corpus.lexicon())) {
-      return TextScore.of(model, corpus.lexicon().promptTokens(SCORED)).logProbability();
+      return ScoredText.of(model, SCORED).total().logProbability();
     }
   }
 

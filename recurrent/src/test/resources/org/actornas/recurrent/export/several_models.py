@@ -2,6 +2,7 @@
 
 import json
 import runpy
+import unicodedata
 import unittest
 import warnings
 from pathlib import Path
@@ -42,6 +43,7 @@ class TransformersTest(unittest.TestCase):
                 one.save_pretrained(f"{name}/saved")
             for model, tokenizer in (both, opened(f"{name}/saved")):
                 assert_close(score(model, tokenizer, [TEXT]).item(), SCORES[name], rtol=1e-5, atol=0)
+                self.assertEqual(tokenizer.encode(unicodedata.normalize("NFD", TEXT)), tokenizer.encode(TEXT))
                 self.assertEqual(tokenizer.decode(tokenizer.encode(TEXT)[1:], skip_special_tokens=True), TEXT)
 
     def test_padding_changes_no_loss_and_no_gradient(self) -> None:
@@ -103,6 +105,10 @@ class ModelPyTest(unittest.TestCase):
         self.assertRaisesRegex(ValueError, "another model", first["perplexity"], second, ids)
         with warnings.catch_warnings(action="error"):
             self.assertRaisesRegex(UserWarning, "model.folder", first["decode"], ids)
+
+    def test_a_prompt_gets_the_accents_of_the_model(self) -> None:
+        own = code("tanh")
+        self.assertEqual(own["generate"](own["load"](), "e\u0301", 1)[0], "\u00e9")
 
     def test_only_a_model_of_conversations_answers(self) -> None:
         own = code("chat")
