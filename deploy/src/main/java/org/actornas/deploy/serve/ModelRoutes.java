@@ -20,10 +20,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.util.Set;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -41,7 +41,7 @@ final class ModelRoutes extends AllDirectives {
   private final ServerOptions options;
   private final ServedModel model;
   private final JobQueue queue;
-  private final Set<CompletableFuture<?>> jobs = ConcurrentHashMap.newKeySet();
+  private final List<CompletableFuture<?>> jobs = new CopyOnWriteArrayList<>();
   private volatile boolean hasLeft;
 
   ModelRoutes(ActorSystem<?> system, ServerOptions options, ServedModel model, JobQueue queue) {
@@ -139,11 +139,12 @@ final class ModelRoutes extends AllDirectives {
 
   private CompletableFuture<?> start(Job job, Consumer<ObjectNode> out) {
     CompletableFuture<?> end = queue.submit(() -> job.work().accept(out));
+    jobs.removeIf(CompletableFuture::isDone);
     jobs.add(end);
     if (hasLeft) {
       clientLeft();
     }
-    return end.whenComplete((done, failure) -> jobs.remove(end));
+    return end;
   }
 
   private CompletableFuture<HttpResponse> whole(Job job) {

@@ -363,10 +363,10 @@ class ServeTest {
         ModelServer small =
             server(endless, new ServerOptions.Limits(1, 1, Integer.MAX_VALUE, 2000))) {
       int to = small.listen();
-      try (Socket running = new Socket("127.0.0.1", to)) {
+      try (Socket running = new Socket(InetAddress.getLoopbackAddress(), to)) {
         askForEver(running, streams);
         awaitLoad(to, 1, 0);
-        try (Socket waiting = new Socket("127.0.0.1", to)) {
+        try (Socket waiting = new Socket(InetAddress.getLoopbackAddress(), to)) {
           askForEver(waiting, streams);
           awaitLoad(to, 1, 1);
           assertRejected(
