@@ -123,7 +123,7 @@ class ServedModel(unittest.TestCase):
         with self.client.chat.completions.stream(**request, n=2, logprobs=True) as stream:
             choices = stream.get_final_completion().choices
         self.assertEqual([(one.message.role, one.message.content) for one in choices], [("assistant", ANSWER)] * 2)
-        self.assertEqual("".join(one.token for one in choices[0].logprobs.content), ANSWER)
+        self.assertEqual(["".join(one.token for one in choice.logprobs.content) for choice in choices], [ANSWER] * 2)
 
     def test_errors_become_the_exceptions_of_the_client(self):
         with self.assertRaises(openai.BadRequestError) as raised:

@@ -89,7 +89,8 @@ public final class TextModel implements AutoCloseable {
    * @param prompt may be empty, or end inside a word
    */
   public Stream<Token> write(String prompt, WritingOptions options) {
-    return drawn(Request.continuing(prompt, options.tokens, options.stops), options);
+    return drawn(
+        new Request(TextSampler.Unit.COMPLETION, prompt, options.tokens, options.stops), options);
   }
 
   /** Answers a user's message, with a model of conversations. */

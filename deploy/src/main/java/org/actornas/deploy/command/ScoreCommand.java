@@ -135,7 +135,8 @@ final class ScoreCommand implements Callable<Integer> {
     if (known.equals(text)) {
       return tokens;
     }
-    warn("the accents of the text are scored in the Unicode form that the model knows.");
+    warn(
+        "accents and other characters with two forms in Unicode are scored in the form that the model knows.");
     return model.lexicon().promptTokens(known);
   }
 

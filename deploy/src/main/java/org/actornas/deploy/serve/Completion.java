@@ -72,6 +72,10 @@ final class Completion {
   }
 
   private void writeChoice(ChoiceJson choice, List<ScoredToken> echo, TextSampler.Draft draft) {
+    if (reply.isChat()
+        && reply.streams()) { // OpenAI's client counts a token of the first chunk twice
+      out.accept(response(List.of(choice.of(List.of(), null))));
+    }
     List<ScoredToken> unsent = new ArrayList<>(echo);
     while (draft.hasNext()) {
       unsent.add(draft.next());

@@ -93,9 +93,12 @@ record CompletionRequest(
     for (String name : List.of("frequency_penalty", "presence_penalty")) {
       body.unsupported(name, value -> value.isNumber() && value.asDouble() == 0);
     }
-    for (String name : List.of("logit_bias", "suffix", "tools", "functions")) {
+    for (String name : List.of("logit_bias", "suffix", "functions")) {
       body.unsupported(name, value -> value.isEmpty() && value.asText().isEmpty());
     }
+    body.unsupported(
+        "tools",
+        value -> value.isEmpty() || body.json().path("tool_choice").asText().equals("none"));
     body.unsupported("best_of", value -> value.asInt() == 1 || value.asInt() == choices);
     body.unsupported("response_format", value -> value.path("type").asText().equals("text"));
   }
@@ -167,10 +170,15 @@ record CompletionRequest(
           one.isTextual()
               ? lexicon.promptTokens(model.normalized(one.asText()))
               : one.valueStream().map(id -> lexicon.vocabulary().word(id.asInt())).toList();
+      // an echo of words has lost the white space of its prompt
+      boolean isVerbatim = one.isTextual() && (lexicon.reading().isRaw() || !body.flag("echo"));
       inputs.add(
           new Input(
-              Request.continuing(
-                  one.isTextual() ? one.asText() : lexicon.text(tokens), most, stops),
+              new Request(
+                  TextSampler.Unit.COMPLETION,
+                  isVerbatim ? one.asText() : lexicon.text(tokens),
+                  most,
+                  stops),
               tokens));
     }
     return inputs;

@@ -63,7 +63,17 @@ final class ServedModel {
   Job score(RequestBody body) {
     String text = body.text("text");
     boolean perToken = body.flag("per_token");
-    return body.flag("per_line")
+    boolean perLine = body.flag("per_line");
+    long entries =
+        (perLine ? LineScores.split(text).size() : 0L)
+            + (perToken ? model.lexicon().promptTokens(text).size() : 0);
+    if (entries > maxTokens) {
+      throw new RequestException(
+          "text",
+          "The response would list %,d lines and tokens, but this server allows %,d (--max-tokens). Send a shorter text."
+              .formatted(entries, maxTokens));
+    }
+    return perLine
         ? new Job(false, out -> out.accept(lines(text, perToken)))
         : new Job(false, out -> out.accept(ScoredText.of(model, text).json("summary", perToken)));
   }

@@ -299,6 +299,8 @@ class ServeTest {
   void java_answers_and_completes_until_the_model_is_closed() throws Exception {
     TextModel java = TextModel.load(chat);
     try (java) {
+      assertThat(joined(java.write("", WritingOptions.maxTokens(9).temperature(0))))
+          .startsWith("User: Who");
       assertThat(
               joined(java.answer("Who is the king?", WritingOptions.maxTokens(50).temperature(0))))
           .isEqualTo(ANSWER);
@@ -343,6 +345,10 @@ class ServeTest {
         "application/json");
     assertRejected(
         request(port, "/v1/score", "{'text': '" + "a".repeat(2000) + "'}"), 413, "2,000 bytes");
+    assertRejected(
+        request(port, "/v1/score", "{'per_token': true, 'text': '" + "~".repeat(1001) + "'}"),
+        400,
+        "1,001 lines and tokens");
   }
 
   @Test

@@ -37,15 +37,15 @@ public enum Accents {
                 IntStream.range(Subwords.BYTES, lexicon.vocabulary().size())
                     .flatMap(id -> IntStream.of(id, ' '))
                     .toArray());
-    if (MARK.matcher(tokens).find()) {
-      return Normalizer.isNormalized(tokens, Form.NFD) ? SEPARATE : ANY;
+    if (Normalizer.isNormalized(tokens, Form.NFC) && !MARK.matcher(tokens).find()) {
+      return COMPOSED;
     }
-    return Normalizer.isNormalized(tokens, Form.NFC) ? COMPOSED : ANY;
+    return Normalizer.isNormalized(tokens, Form.NFD) ? SEPARATE : ANY;
   }
 
   String applyTo(String text) {
     return switch (this) {
-      case COMPOSED -> MARK.matcher(text).find() ? Normalizer.normalize(text, Form.NFC) : text;
+      case COMPOSED -> Normalizer.normalize(text, Form.NFC);
       case SEPARATE -> Normalizer.normalize(text, Form.NFD);
       case ANY -> text;
     };

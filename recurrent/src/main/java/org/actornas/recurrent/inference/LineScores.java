@@ -22,7 +22,7 @@ public final class LineScores {
 
   /** Divides a text into lines, each with its line end. */
   public static List<String> split(String text) {
-    return text.isEmpty() ? List.of() : List.of(text.split("(?<=\n)|(?<=\r)(?!\n)"));
+    return text.isEmpty() ? List.of() : List.of(text.split("(?<=\n)"));
   }
 
   /**
@@ -85,8 +85,9 @@ public final class LineScores {
     List<Cursor> cursors = new ArrayList<>();
     List<Supplier<ScoredText>> results = new ArrayList<>();
     for (String given : lines) {
+      String text = lexicon.hasDocuments() ? given.replace(Subwords.END_NAME, "") : given;
       String line =
-          model.normalized(given) + (hasEnd(given) ? "" : lexicon.conventions().lineEnds().get(0));
+          model.normalized(text) + (hasEnd(text) ? "" : lexicon.conventions().lineEnds().get(0));
       LineStarts.Spelled spelled = starts.best(line);
       int[] ids = spelled.ids();
       int indented = spelled.given();

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.actornas.recurrent.inference.ExportedModel.Outputs;
 import org.actornas.text.corpus.Lexicon;
@@ -38,6 +39,49 @@ final class Prompt {
 
   Opening opening(int index) {
     return openings.apply(index);
+  }
+
+  /** Returns the tokens after an opening. Their probabilities include that of the opening. */
+  Prompt after(ExportedModel model, int index) {
+    Prompt next = whole(model.predict(new int[] {opening(index).token()}, opening(index).before()));
+    for (int i = 0; i < next.logProbabilities.length; i++) {
+      next.logProbabilities[i] += logProbabilities[index];
+    }
+    return next;
+  }
+
+  /** Replaces some openings by the tokens {@link #after} them. */
+  Prompt skipping(ExportedModel model, Predicate<Opening> isSkipped) {
+    List<Opening> all = new ArrayList<>();
+    List<Float> scores = new ArrayList<>();
+    for (int i = 0; i < logProbabilities.length; i++) {
+      Opening one = opening(i);
+      Prompt some =
+          isSkipped.test(one)
+              ? after(model, i)
+              : new Prompt(new float[] {logProbabilities[i]}, any -> one);
+      for (int j = 0; j < some.logProbabilities.length; j++) {
+        all.add(some.opening(j));
+        scores.add(some.logProbabilities[j]);
+      }
+    }
+    float[] logs = new float[all.size()];
+    IntStream.range(0, logs.length).forEach(i -> logs[i] = scores.get(i));
+    return new Prompt(logs, all::get);
+  }
+
+  /** Reads a prompt with any line end at its end. An empty one begins a document. */
+  static Prompt toComplete(ExportedModel model, String prompt) {
+    Lexicon lexicon = model.lexicon();
+    if (!lexicon.reading().isRaw() && prompt.endsWith("\n")) {
+      return whole(model.after(lexicon.idsAfterLineEnd(LineScores.words(lexicon, prompt))));
+    }
+    return read(
+        model,
+        prompt.isEmpty() && lexicon.hasDocuments()
+            ? Subwords.END_NAME
+            : lexicon.conventions().start(),
+        prompt);
   }
 
   /** Lets any token follow. The index of an opening is its token. */

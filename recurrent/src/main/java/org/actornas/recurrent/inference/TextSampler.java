@@ -30,6 +30,11 @@ public final class TextSampler {
     PASSAGE,
     /** Begins after the end of a document, and ends with one, if the model has that token. */
     DOCUMENT,
+    /**
+     * Joins the prompt as it was given, and ends with its document. Without a prompt, it is a whole
+     * document.
+     */
+    COMPLETION,
     /** The rest of a message in a conversation, without the white space at its end. */
     ANSWER
   }
@@ -40,16 +45,7 @@ public final class TextSampler {
    * @param most the most tokens to add to the prompt
    * @param stops a text ends before any of these; none is empty
    */
-  public record Request(Unit unit, String prompt, long most, List<String> stops) {
-    /** Asks for a passage that also ends with its document, if the model knows documents. */
-    public static Request continuing(String prompt, long most, List<String> stops) {
-      return new Request(
-          Unit.PASSAGE,
-          prompt,
-          most,
-          Stream.concat(stops.stream(), Stream.of(Subwords.END_NAME)).toList());
-    }
-  }
+  public record Request(Unit unit, String prompt, long most, List<String> stops) {}
 
   /**
    * A generated text.
@@ -69,6 +65,9 @@ public final class TextSampler {
   private final List<String> stops;
   private final Prompt openings;
 
+  /** Whether a model of words puts a space before its first one. */
+  private final boolean needsSpace;
+
   public TextSampler(ExportedModel model, Request request, Sampling sampling) {
     this.model = model;
     this.lexicon = model.lexicon();
@@ -83,11 +82,16 @@ public final class TextSampler {
                 Conversation.AFTER_ANSWER.stream().filter(any -> isAnswer))
             .map(model::adapted)
             .toList();
+    boolean isCompletion = request.unit() == Unit.COMPLETION;
     boolean beginsDocument =
         (isAnswer || request.unit() == Unit.DOCUMENT) && lexicon.hasDocuments();
     this.openings =
-        Prompt.read(
-            model, beginsDocument ? Subwords.END_NAME : lexicon.conventions().start(), prompt);
+        isCompletion
+            ? Prompt.toComplete(model, prompt)
+            : Prompt.read(
+                model, beginsDocument ? Subwords.END_NAME : lexicon.conventions().start(), prompt);
+    String before = isCompletion ? prompt : prompt();
+    this.needsSpace = !before.isEmpty() && before.equals(before.stripTrailing());
   }
 
   /**
@@ -124,8 +128,7 @@ public final class TextSampler {
   public final class Draft implements Iterator<ScoredToken> {
     private final RandomGenerator random;
     private final int alternatives;
-    private final TextDecoder decoder =
-        new TextDecoder(lexicon, !prompt().isEmpty() && !prompt().endsWith("\n"));
+    private final TextDecoder decoder = new TextDecoder(lexicon, needsSpace);
     private final StoppedText text = new StoppedText(stops, request.unit() == Unit.ANSWER);
     private @Nullable Opening last;
     private long added;
@@ -165,9 +168,8 @@ public final class TextSampler {
               : Prompt.whole(
                   model.afterOwn(last.token(), last.before(), added, sampling.remembered()));
       int index = draw(choices, added == 0, random);
-      Opening drawn = choices.opening(index);
-      if (isInPrompt(drawn)) {
-        choices = Prompt.whole(model.predict(new int[] {drawn.token()}, drawn.before()));
+      if (isInPrompt(choices.opening(index))) {
+        choices = choices.after(model, index);
         index = draw(choices, true, random);
       }
       add(choices, index);
@@ -180,11 +182,15 @@ public final class TextSampler {
         text.end();
         return;
       }
+      Prompt all =
+          added == 0 && alternatives > 0
+              ? openings.skipping(model, TextSampler.this::isInPrompt)
+              : choices;
       List<ScoredToken> best =
           ScoredToken.best(
-              choices.logProbabilities,
+              all.logProbabilities,
               alternatives,
-              other -> spelled(choices.opening(other), decoder.copy()));
+              other -> spelled(all.opening(other), decoder.copy()));
       text.add(new ScoredToken(spelled(drawn, decoder), choices.logProbabilities[index], best));
       isComplete = text.hasEnded();
       last = drawn;
@@ -202,7 +208,7 @@ public final class TextSampler {
     return switch (request.unit()) {
       case SENTENCE -> lexicon.endsLine(next.token(), next.known());
       case PASSAGE -> stops.contains(Subwords.END_NAME) && lexicon.endsDocument(next.token());
-      case DOCUMENT, ANSWER -> lexicon.endsDocument(next.token());
+      case DOCUMENT, COMPLETION, ANSWER -> lexicon.endsDocument(next.token());
     };
   }
 

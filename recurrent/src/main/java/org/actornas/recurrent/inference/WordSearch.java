@@ -78,7 +78,7 @@ public final class WordSearch {
     WordSearch search =
         new WordSearch(
             lexicon, begun.find(Math.max(0, text.length() - LONGEST)) ? begun.group() : "");
-    search.extend("", 0, Prompt.read(model, lexicon.conventions().start(), text));
+    search.extend("", 0, Prompt.toComplete(model, text));
     for (int step = 0; step < STEPS * (count + 4) && search.mayImprove(count); step++) {
       Spelling best = search.open.remove();
       search.extend(

@@ -150,4 +150,15 @@ class CopyingModelTest {
                 .orElseThrow(),
             within(1e-4));
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"w1", "w1 ", "w1\n", "unknown"})
+  void a_completion_of_words_joins_its_prompt(String prompt) {
+    TextSampler sampler =
+        new TextSampler(
+            model,
+            new TextSampler.Request(TextSampler.Unit.COMPLETION, prompt, 1, List.of()),
+            new Sampling(1, 1, false));
+    assertThat(prompt + sampler.next(new SplittableRandom(1)).added()).matches("\\w+\\sw\\d+");
+  }
 }

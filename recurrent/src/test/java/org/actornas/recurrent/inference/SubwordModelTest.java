@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.export.BestCellFolder;
@@ -136,6 +137,7 @@ class SubwordModelTest {
   @Test
   void accents_take_the_form_of_the_training_text_unless_it_has_both(@TempDir Path folder)
       throws IOException {
+    assertThat(model.normalized("\u0627\u0654")).isEqualTo("\u0623");
     String separate = Normalizer.normalize(book(), Normalizer.Form.NFD);
     assertThat(Accents.of(model.lexicon()).applyTo("öo\u0308")).isEqualTo("öö");
     assertThat(Accents.of(corpus(folder, separate).lexicon()).applyTo("öo\u0308"))
@@ -163,7 +165,9 @@ class SubwordModelTest {
   void written_tokens_have_the_scores_and_alternatives_of_the_written_text() {
     List<ScoredToken> written = new ArrayList<>();
     new TextSampler(
-            model, TextSampler.Request.continuing("", 30, List.of()), new Sampling(0, 1, false))
+            model,
+            new TextSampler.Request(TextSampler.Unit.COMPLETION, "", 30, List.of()),
+            new Sampling(0, 1, false))
         .begin(new SplittableRandom(1), 2)
         .forEachRemaining(written::add);
     String text = written.stream().map(ScoredToken::text).collect(Collectors.joining());
@@ -205,5 +209,23 @@ class SubwordModelTest {
             .score(new TextLines(model.lexicon(), "standard input", false, "", doubt -> {}), slow);
     assertThat(scored).containsExactly(1L, 2L, 3L);
     assertThat(total.logProbability()).isCloseTo(3 * score("The end.\n"), within(1e-3));
+  }
+
+  @Test
+  void the_first_token_has_one_distribution_whether_or_not_it_begins_in_the_prompt() {
+    TextSampler sampler =
+        new TextSampler(
+            model,
+            new TextSampler.Request(TextSampler.Unit.COMPLETION, "The König.\n", 1, List.of()),
+            new Sampling(5, 1, false));
+    List<ScoredToken> first =
+        IntStream.range(0, 30)
+            .mapToObj(seed -> sampler.begin(new SplittableRandom(seed), 3).next())
+            .toList();
+    assertThat(first.stream().map(ScoredToken::alternatives).distinct()).hasSize(1);
+    assertThat(first.get(0).alternatives())
+        .extracting(ScoredToken::text)
+        .contains("\n")
+        .doesNotContain("");
   }
 }

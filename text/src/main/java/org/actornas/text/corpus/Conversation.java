@@ -178,10 +178,14 @@ public final class Conversation {
     JsonNode speaker = message.path(isShareGpt ? "from" : "role");
     String role = speaker.isTextual() ? speaker.asText() : "";
     JsonNode content = message.path(isShareGpt ? "value" : "content");
-    if (isExtended && CALLS.contains(role)) {
+    boolean hasCall = message.has("tool_calls") || (isExtended && message.has("function_call"));
+    boolean isOnlyCall =
+        CALLS.contains(role)
+            || CALLS.contains(message.path("type").asText())
+            || (hasCall && content.isTextual() && content.asText().isBlank());
+    if (isExtended && isOnlyCall) {
       return new Turn(role, "");
     }
-    boolean hasCall = message.has("tool_calls") || (isExtended && message.has("function_call"));
     boolean isCall = content.isNull() || (content.isMissingNode() && hasCall);
     if (role.isEmpty() || !(content.isTextual() || content.isArray() || isCall)) {
       throw new IllegalArgumentException(
@@ -208,7 +212,7 @@ public final class Conversation {
   /** The texts of a message's parts. The result of a tool may have parts of its own. */
   private static List<String> texts(JsonNode parts) {
     List<String> texts = new ArrayList<>();
-    for (JsonNode part : parts) {
+    for (JsonNode part : parts.isTextual() ? List.of(parts) : parts) {
       String type = part.path("type").asText();
       JsonNode text = part.isTextual() ? part : part.path("text");
       if (type.equals("tool_result")) {

@@ -196,9 +196,9 @@ final class JsonRecords implements Records {
       }
       json.skipChildren();
     }
-    if (text == null) {
+    if (text == null || (text.isEmpty() && reading.readsAllConversations())) {
       try {
-        text = Conversation.of(conversation, reading).orElse(isEmpty ? "" : null);
+        text = Conversation.of(conversation, reading).orElse(isEmpty ? "" : text);
       } catch (IllegalArgumentException e) {
         throw new CorpusException("%s line %d: %s".formatted(name, line, e.getMessage()), e);
       }

@@ -88,9 +88,9 @@ public record Reading(
     return formats == Formats.EXTENDED;
   }
 
-  /** A user who names another field than the default must learn that a record lacks it. */
+  /** A user who names a field of their own must learn that a record lacks it. */
   boolean readsAllConversations() {
-    return isExtended() && textField.equals("text");
+    return isExtended() && (textField.equals("text") || textField.equals("messages"));
   }
 
   public boolean isRaw() {

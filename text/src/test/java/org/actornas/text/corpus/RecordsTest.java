@@ -156,4 +156,22 @@ class RecordsTest {
       assertThatThrownBy(() -> RawText.read(path, STORED)).hasMessageContaining("is not UTF-8");
     }
   }
+
+  @Test
+  void the_field_messages_takes_a_conversation_that_has_a_text_beside_it() throws IOException {
+    Path alpaca = file("a.jsonl", "{'instruction': 'Q', 'output': 'A', 'text': 'Below is'}");
+    assertThat(RawFile.named(alpaca, new Reading(300, Tokens.SUBWORDS, "messages"), repair -> {}))
+        .asString(UTF_8)
+        .isEqualTo("User: Q\nAssistant: A\n")
+        .isEqualTo(text("b.jsonl", "{'instruction': 'Q', 'output': 'A', 'text': ''}"));
+  }
+
+  @Test
+  void a_call_adds_nothing_in_any_form_but_its_result_does() throws IOException {
+    assertThat(
+            text(
+                "a.jsonl",
+                "{'messages': [{'type': 'function_call'}, {'role': 'assistant', 'content': ' ', 'tool_calls': []}, {'role': 'user', 'content': [{'type': 'tool_result', 'content': 'R'}]}]}"))
+        .isEqualTo("User: R\n");
+  }
 }
