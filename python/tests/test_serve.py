@@ -80,7 +80,7 @@ class ServedModel(unittest.TestCase):
         usual = f"User: Who is the king?\nAssistant: {ANSWER}\n" * 20
         (self.folder / "today.log").write_text(usual + "User: Who is the Isles?\n" + usual)
         rows = self.call("sh", "-c", block("model.md", "Find odd lines in a log")).splitlines()
-        self.assertEqual((len(rows), rows[0].split("\t")[0]), (10, "41"))
+        self.assertEqual((len(rows), rows[0].split("\t")[0]), (3, "41"))
 
     def test_the_guide_chats(self):
         self.assertEqual(self.python(block("model.md", "Chat").replace("stream=", "temperature=0, stream=")), ANSWER)

@@ -139,9 +139,7 @@ public final class TextModel implements AutoCloseable {
    * fastest.
    */
   public List<Score> scoreLines(List<String> lines) {
-    return LineScores.of(model, lines.stream().map(model::adapted).toList()).stream()
-        .map(TextModel::scoreOf)
-        .toList();
+    return LineScores.of(model, lines).stream().map(TextModel::scoreOf).toList();
   }
 
   /**

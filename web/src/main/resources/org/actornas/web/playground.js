@@ -91,7 +91,7 @@ function Chat({ model }) {
   return html`
     <div role="log">${messages.map(one => html`<p class="written ${one.role}" dir="auto">${one.content}</p>`)}</div>
     <${Request} label="Send" action=${answer} controls=${controls}>
-      <input name="text" required autocomplete="off" dir="auto" aria-label="Message" placeholder="Write a message." />
+      <textarea name="text" required rows="2" dir="auto" aria-label="Message" placeholder="Write a message. Ctrl+Enter sends it." />
     <//>`;
 }
 

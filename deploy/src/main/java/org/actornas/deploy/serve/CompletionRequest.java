@@ -130,7 +130,8 @@ record CompletionRequest(
   private static Input conversation(RequestBody body, Lexicon lexicon, int most) {
     if (!lexicon.conventions().conversations()) {
       throw new RequestException(
-          "model", "This model has not been trained on conversations. Use /v1/completions.");
+          "model",
+          "This model has not been trained on conversations. It can only continue a prompt (/v1/completions).");
     }
     JsonNode messages = body.json().path("messages");
     if (!messages.isArray() || messages.isEmpty()) {

@@ -80,7 +80,7 @@ final class ServedModel {
 
   private ObjectNode lines(String text, boolean perToken) {
     List<String> lines = LineScores.split(text);
-    List<ScoredText> scores = LineScores.of(model, lines.stream().map(model::adapted).toList());
+    List<ScoredText> scores = LineScores.of(model, lines);
     ObjectNode summary =
         scores.stream()
             .map(ScoredText::total)

@@ -107,7 +107,7 @@ final class Successors {
       different[0] = index.preload(ranks, successors.length); // overwritten before it is read
       int first = minibatch.history().place(shard.from() + row);
       for (int step = 0; step < minibatch.steps(); step++) {
-        int place = first == TextIndex.ELSEWHERE ? first : first + step;
+        int place = first < 0 ? first : first + step;
         int found =
             index.match(
                 text, TextIndex.CONTEXT - 1 + step, ranks[step], place, successors, lengths);

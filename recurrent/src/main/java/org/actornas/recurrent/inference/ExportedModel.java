@@ -87,9 +87,10 @@ public final class ExportedModel implements AutoCloseable {
    * @param carry [H]
    * @param latest the last tokens, for the lookup
    * @param window the last tokens for copying, with -1 for a forgotten one
+   * @param isExcerpt see {@link TextIndex#EXCERPT}
    */
   @SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies
-  record State(float[] carry, int[] latest, int[] window) {}
+  record State(float[] carry, int[] latest, int[] window, boolean isExcerpt) {}
 
   /**
    * The outputs for one text.
@@ -166,7 +167,12 @@ public final class ExportedModel implements AutoCloseable {
 
   /** Returns the state at the beginning of a text. */
   State start() {
-    return new State(new float[sizes.state()], new int[0], new int[0]);
+    return new State(new float[sizes.state()], new int[0], new int[0], false);
+  }
+
+  /** Returns the state before a text that may stand anywhere, such as a single line. */
+  State anywhere() {
+    return new State(new float[sizes.state()], new int[0], new int[0], true);
   }
 
   /** The most time steps of a minibatch with some streams. */
@@ -175,11 +181,11 @@ public final class ExportedModel implements AutoCloseable {
   }
 
   /** Reads the beginning of a text, and predicts the next token. */
-  Outputs after(int[] ids) {
+  Outputs after(State start, int[] ids) {
     if (ids.length == 0) {
-      return new Outputs(new float[0], start());
+      return new Outputs(new float[0], start);
     }
-    State state = start();
+    State state = start;
     int last = ids.length - 1;
     for (int at = 0; at < last; at += steps(1)) {
       state =
@@ -203,7 +209,9 @@ public final class ExportedModel implements AutoCloseable {
     for (int at = seen.length - (int) own; at < seen.length; at++) {
       seen[at] = seen[at] == id ? -1 : seen[at];
     }
-    Outputs outputs = predict(new int[] {id}, new State(before.carry(), before.latest(), seen));
+    Outputs outputs =
+        predict(
+            new int[] {id}, new State(before.carry(), before.latest(), seen, before.isExcerpt()));
     if (kept < Math.min(drawn, window)) {
       int[] after = outputs.state().window();
       after[after.length - 1 - kept] = -1;
@@ -219,7 +227,9 @@ public final class ExportedModel implements AutoCloseable {
   private Outputs predict(int[] tokens, State before, Scores scores) {
     Minibatch.History history =
         history(
-            stream -> IntBuffer.wrap(before.latest()), stream -> IntBuffer.wrap(before.window()));
+            stream -> IntBuffer.wrap(before.latest()),
+            stream -> IntBuffer.wrap(before.window()),
+            before.isExcerpt());
     Predicted result =
         run(new Minibatch(tokens.length, 1, tokens, tokens, history), before.carry(), scores);
     return new Outputs(
@@ -227,7 +237,8 @@ public final class ExportedModel implements AutoCloseable {
         new State(
             result.carry(),
             last(before.latest(), tokens, TextIndex.CONTEXT),
-            last(before.window(), tokens, window)));
+            last(before.window(), tokens, window),
+            before.isExcerpt()));
   }
 
   private static int[] last(int[] earlier, int[] later, int most) {
@@ -237,7 +248,8 @@ public final class ExportedModel implements AutoCloseable {
   }
 
   /** Adds this model's index to the texts before some streams. */
-  Minibatch.History history(IntFunction<IntBuffer> texts, IntFunction<IntBuffer> windows) {
+  Minibatch.History history(
+      IntFunction<IntBuffer> texts, IntFunction<IntBuffer> windows, boolean areExcerpts) {
     return new Minibatch.History() {
       @Override
       public IntBuffer of(int stream) {
@@ -252,6 +264,11 @@ public final class ExportedModel implements AutoCloseable {
       @Override
       public TextIndex index() {
         return index.orElseThrow();
+      }
+
+      @Override
+      public int place(int stream) {
+        return areExcerpts ? TextIndex.EXCERPT : TextIndex.ELSEWHERE;
       }
     };
   }

@@ -57,7 +57,7 @@ public final class LineScores {
 
   private static List<ScoredText> ofWords(ExportedModel model, List<String> lines) {
     Lexicon lexicon = model.lexicon();
-    ScoringBatches batches = new ScoringBatches(model);
+    ScoringBatches batches = new ScoringBatches(model, model.anywhere());
     List<List<String>> words = lines.stream().map(line -> words(lexicon, line)).toList();
     List<Cursor> cursors =
         words.stream()
@@ -81,13 +81,13 @@ public final class LineScores {
       ExportedModel model, Subwords subwords, List<String> lines) {
     Lexicon lexicon = model.lexicon();
     LineStarts starts = new LineStarts(model, subwords);
-    ScoringBatches batches = new ScoringBatches(model);
+    ScoringBatches batches = new ScoringBatches(model, model.anywhere());
     List<Cursor> cursors = new ArrayList<>();
     List<Supplier<ScoredText>> results = new ArrayList<>();
     for (String given : lines) {
       String text = lexicon.hasDocuments() ? given.replace(Subwords.END_NAME, "") : given;
       String line =
-          model.normalized(text) + (hasEnd(text) ? "" : lexicon.conventions().lineEnds().get(0));
+          model.adapted(text) + (hasEnd(text) ? "" : lexicon.conventions().lineEnds().get(0));
       LineStarts.Spelled spelled = starts.best(line);
       int[] ids = spelled.ids();
       int indented = spelled.given();

@@ -76,7 +76,7 @@ final class LineStarts {
   private double cost(Spelled line) {
     float[] next =
         predictions.computeIfAbsent(
-            line.ids()[0], id -> model.after(new int[] {id}).logProbabilities());
+            line.ids()[0], id -> model.after(model.anywhere(), new int[] {id}).logProbabilities());
     return (line.isUsual() ? 0 : MARGIN) - (line.ids().length > 1 ? next[line.ids()[1]] : 0);
   }
 }

@@ -71,13 +71,14 @@ final class Prompt {
   }
 
   /** Reads a prompt with any line end at its end. An empty one begins a document. */
-  static Prompt toComplete(ExportedModel model, String prompt) {
+  static Prompt toComplete(ExportedModel model, ExportedModel.State from, String prompt) {
     Lexicon lexicon = model.lexicon();
     if (!lexicon.reading().isRaw() && prompt.endsWith("\n")) {
-      return whole(model.after(lexicon.idsAfterLineEnd(LineScores.words(lexicon, prompt))));
+      return whole(model.after(from, lexicon.idsAfterLineEnd(LineScores.words(lexicon, prompt))));
     }
     return read(
         model,
+        from,
         prompt.isEmpty() && lexicon.hasDocuments()
             ? Subwords.END_NAME
             : lexicon.conventions().start(),
@@ -94,18 +95,20 @@ final class Prompt {
    *
    * @param start the raw text before it
    */
-  static Prompt read(ExportedModel model, String start, String prompt) {
+  static Prompt read(ExportedModel model, ExportedModel.State from, String start, String prompt) {
     Lexicon lexicon = model.lexicon();
     if (prompt.isEmpty() && lexicon.reading().isRaw()) {
-      return whole(model.after(lexicon.ids(lexicon.promptTokens(start))));
+      return whole(model.after(from, lexicon.ids(lexicon.promptTokens(start))));
     }
     return lexicon
         .subwords()
-        .map(subwords -> healed(model, subwords, lexicon.bytes(start + prompt)))
-        .orElseGet(() -> whole(model.after(lexicon.idsAfterLineEnd(lexicon.promptTokens(prompt)))));
+        .map(subwords -> healed(model, from, subwords, lexicon.bytes(start + prompt)))
+        .orElseGet(
+            () -> whole(model.after(from, lexicon.idsAfterLineEnd(lexicon.promptTokens(prompt)))));
   }
 
-  private static Prompt healed(ExportedModel model, Subwords subwords, byte[] text) {
+  private static Prompt healed(
+      ExportedModel model, ExportedModel.State from, Subwords subwords, byte[] text) {
     List<Cover> covers =
         subwords.covers(text).stream().filter(cover -> cover.tokens().length > 0).toList();
     int[] first = covers.get(0).tokens();
@@ -116,7 +119,7 @@ final class Prompt {
             .min()
             .orElse(first.length);
     // The start is given, so the first token of a cover has no probability.
-    Outputs common = model.after(Arrays.copyOf(first, shared));
+    Outputs common = model.after(from, Arrays.copyOf(first, shared));
     List<Opening> openings = new ArrayList<>();
     float[] logs = new float[covers.stream().mapToInt(cover -> cover.next().length).sum()];
     for (Cover cover : covers) {

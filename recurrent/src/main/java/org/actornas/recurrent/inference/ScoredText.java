@@ -46,7 +46,7 @@ public final class ScoredText {
         TextScore.ofWords(model.lexicon(), text),
         "",
         ids,
-        new ScoringBatches(model).scores(ids));
+        new ScoringBatches(model, model.start()).scores(ids));
   }
 
   /** Scores a text, with the accents and the line ends that the model knows. */

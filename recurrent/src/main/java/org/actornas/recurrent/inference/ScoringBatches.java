@@ -19,7 +19,7 @@ import org.actornas.text.corpus.Minibatch;
 /**
  * Scores texts side by side, because a time step of one stream takes almost as long as one of many.
  */
-record ScoringBatches(ExportedModel model) {
+record ScoringBatches(ExportedModel model, ExportedModel.State start) {
   private static final int BATCH = 32;
 
   /** The tokens between two places at which states are compared. */
@@ -60,7 +60,7 @@ record ScoringBatches(ExportedModel model) {
    * ones.
    */
   Cursor cursor(int[] ids, int count) {
-    return new Cursor(ids, new float[ids.length - 1], model.start().carry(), 0, count);
+    return new Cursor(ids, new float[ids.length - 1], start.carry(), 0, count);
   }
 
   /** Moves each cursor to its end. */
@@ -123,8 +123,7 @@ record ScoringBatches(ExportedModel model) {
     List<Cursor> cursors = new ArrayList<>(List.of(first));
     for (int section = 1; section < sections; section++) {
       cursors.add(
-          new Cursor(
-              first.ids, first.scores, model.start().carry(), first.at + section * SECTION, 0));
+          new Cursor(first.ids, first.scores, start.carry(), first.at + section * SECTION, 0));
     }
     Map<Integer, float[]> states = new HashMap<>();
     for (int done = 0; done < SECTION; done += STRIDE) {
@@ -164,7 +163,8 @@ record ScoringBatches(ExportedModel model) {
     }
     IntFunction<IntBuffer> before = row -> IntBuffer.wrap(batch.get(row).ids, 0, batch.get(row).at);
     return model.run(
-        new Minibatch(steps, size, inputs, targets, model.history(before, before)),
+        new Minibatch(
+            steps, size, inputs, targets, model.history(before, before, start.isExcerpt())),
         carry.array(),
         scores);
   }

@@ -85,11 +85,15 @@ public final class TextSampler {
     boolean isCompletion = request.unit() == Unit.COMPLETION;
     boolean beginsDocument =
         (isAnswer || request.unit() == Unit.DOCUMENT) && lexicon.hasDocuments();
+    ExportedModel.State from = prompt.isEmpty() ? model.anywhere() : model.start();
     this.openings =
         isCompletion
-            ? Prompt.toComplete(model, prompt)
+            ? Prompt.toComplete(model, from, prompt)
             : Prompt.read(
-                model, beginsDocument ? Subwords.END_NAME : lexicon.conventions().start(), prompt);
+                model,
+                from,
+                beginsDocument ? Subwords.END_NAME : lexicon.conventions().start(),
+                prompt);
     String before = isCompletion ? prompt : prompt();
     this.needsSpace = !before.isEmpty() && before.equals(before.stripTrailing());
   }

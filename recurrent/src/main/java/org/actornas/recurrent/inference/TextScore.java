@@ -32,7 +32,7 @@ public record TextScore(
     int[] ids = model.lexicon().ids(text);
     Streams cut = new Streams(ids, streams);
     int length = cut.length() + 1;
-    ScoringBatches batches = new ScoringBatches(model);
+    ScoringBatches batches = new ScoringBatches(model, model.start());
     List<ScoringBatches.Cursor> cursors =
         IntStream.range(0, streams)
             .mapToObj(

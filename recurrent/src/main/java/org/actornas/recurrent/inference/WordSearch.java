@@ -28,8 +28,8 @@ public final class WordSearch {
   /** The most words to ask for. */
   public static final int MOST = 100;
 
-  private static final String WORD = "[\\p{L}\\p{M}\\p{N}_]++(?:['’][\\p{L}\\p{M}]++)*+";
-  private static final Pattern BEGUN = Pattern.compile(WORD + "['’]?\\z");
+  private static final String WORD = "[\\p{L}\\p{M}\\p{N}_]++(?:['’-][\\p{L}\\p{M}\\p{N}]++)*+";
+  private static final Pattern BEGUN = Pattern.compile(WORD + "['’-]?\\z");
   private static final Pattern NEXT = Pattern.compile("\\h*+(" + WORD + ")");
 
   /** The last characters of a prefix in which a word may have begun. */
@@ -78,7 +78,7 @@ public final class WordSearch {
     WordSearch search =
         new WordSearch(
             lexicon, begun.find(Math.max(0, text.length() - LONGEST)) ? begun.group() : "");
-    search.extend("", 0, Prompt.toComplete(model, text));
+    search.extend("", 0, Prompt.toComplete(model, model.anywhere(), text));
     for (int step = 0; step < STEPS * (count + 4) && search.mayImprove(count); step++) {
       Spelling best = search.open.remove();
       search.extend(
@@ -149,7 +149,8 @@ public final class WordSearch {
                 : lexicon.promptTokens(prefix));
     boolean isInWord = !before.isEmpty() && prefix.equals(prefix.stripTrailing());
     String begun = isInWord ? before.remove(before.size() - 1) : "";
-    float[] next = model.after(lexicon.idsAfterLineEnd(before)).logProbabilities();
+    float[] next =
+        model.after(model.anywhere(), lexicon.idsAfterLineEnd(before)).logProbabilities();
     List<String> words = lexicon.vocabulary().words();
     int[] fitting =
         IntStream.range(0, next.length).filter(id -> words.get(id).startsWith(begun)).toArray();

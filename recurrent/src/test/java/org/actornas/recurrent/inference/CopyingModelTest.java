@@ -129,7 +129,7 @@ class CopyingModelTest {
 
   static void assertScoresOfOnePass(ExportedModel model) {
     int[] text = new SplittableRandom(1).ints(6500, 0, V).toArray();
-    ScoringBatches batches = new ScoringBatches(model);
+    ScoringBatches batches = new ScoringBatches(model, model.start());
     ScoringBatches.Cursor pass = batches.cursor(text, text.length - 1);
     batches.advance(List.of(pass));
     assertThat(batches.scores(text)).containsExactly(pass.scores, within(1e-4f));

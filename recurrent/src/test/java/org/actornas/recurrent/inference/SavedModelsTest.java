@@ -61,7 +61,7 @@ class SavedModelsTest {
       float[] state =
           new float
               [(int) saved.graph().operationOrThrow(ExportedModel.STATE).output(0).shape().get(1)];
-      ExportedModel.Outputs outputs = model.after(new int[0]);
+      ExportedModel.Outputs outputs = model.after(model.start(), new int[0]);
       for (int at = 0; at < text.length; at++) {
         int[] window = outputs.state().window();
         for (int back = 1; back <= window.length; back++) {

@@ -97,7 +97,7 @@ class SubwordModelTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"    The König.\n", "The König.", "The Ko\u0308nig.\n"})
+  @ValueSource(strings = {"    The König.\n", "The König.", "The König.\r\n", "The Ko\u0308nig.\n"})
   void a_line_scores_as_its_twin(String line) {
     assertThat(score(line))
         .isCloseTo(score("The König.\n"), within(1.5))
@@ -121,7 +121,7 @@ class SubwordModelTest {
   void lines_score_together_as_they_do_alone_and_their_tokens_spell_them() {
     List<String> lines =
         LineScores.split(
-            book().substring(0, 900) + "\n \t \n\uD83D\uDE00\r\n" + "König ".repeat(50) + "\n");
+            book().substring(0, 900) + "\n \t \n\uD83D\uDE00\n" + "König ".repeat(50) + "\n");
     assertThat(LineScores.of(model, lines))
         .zipSatisfy(
             lines,

@@ -29,6 +29,10 @@ public final class ModelFolder {
    * @throws IOException with a message for the user, if a file is missing or damaged
    */
   public static ExportedModel open(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      throw new IOException(
+          folder + " is not a folder. Give that of a trained model, such as runs/book/best.");
+    }
     String marker =
         Files.exists(folder.resolve(UnfinishedModel.FILE))
             ? UnfinishedModel.FILE

@@ -19,6 +19,9 @@ public final class TextIndex {
   /** The place of a context that is not from the training text. */
   public static final int ELSEWHERE = -1;
 
+  /** Like {@link #ELSEWHERE}, for a text that any other one may have preceded. */
+  public static final int EXCERPT = -2;
+
   private static final int INTS_OF_CACHE_LINE = 16;
   private static final int PASSAGES = 1000;
   private static final int PLACE_BITS = 25;
@@ -193,12 +196,16 @@ public final class TextIndex {
    * @param tokens has the context, with -1 for a missing token
    * @param last the index of the context's latest token
    * @param rank see {@link #ranks}
-   * @param place the place of that token in the training text, or {@link #ELSEWHERE}
+   * @param place the place of that token in the training text, {@link #ELSEWHERE} or {@link
+   *     #EXCERPT}
    * @param successors receives the token that has followed each match. Its length limits the
    *     matches
    * @param lengths receives the number of tokens that each match shares with the context
    */
   public int match(int[] tokens, int last, int rank, int place, int[] successors, int[] lengths) {
+    if (place == EXCERPT) {
+      return matchExcerpt(tokens, last, rank, successors, lengths);
+    }
     int from = starts[tokens[last]];
     int to = starts[tokens[last] + 1];
 
@@ -224,6 +231,29 @@ public final class TextIndex {
         successors[found] = entries[at] >>> LENGTH_BITS;
         lengths[found++] = length;
       }
+    }
+    return found;
+  }
+
+  /**
+   * At the beginning of a text, a context is short, and many places may have all of it. Its
+   * neighbours would only be those after the lowest tokens, which often go on in one rare way. So
+   * it gets an even sample of them.
+   */
+  private int matchExcerpt(int[] tokens, int last, int rank, int[] successors, int[] lengths) {
+    int[] highest = Arrays.copyOfRange(tokens, last + 1 - CONTEXT, last + 1);
+    int missing = 0;
+    while (highest[missing] < 0) {
+      highest[missing++] = vocabulary();
+    }
+    long places = missing == 0 ? 0 : ranks(highest)[0] - rank;
+    if (places <= successors.length / 2) {
+      return match(tokens, last, rank, ELSEWHERE, successors, lengths);
+    }
+    int found = (int) Math.min(places, successors.length);
+    for (int i = 0; i < found; i++) {
+      successors[i] = entries[rank + (int) (i * places / found)] >>> LENGTH_BITS;
+      lengths[i] = CONTEXT - missing;
     }
     return found;
   }

@@ -4,7 +4,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -218,7 +217,6 @@ public final class TextLines {
     private long number;
     private long record;
     private boolean hasText;
-    private boolean hasWarned;
 
     Cutter(Consumer<Line> lines) {
       this.lines = lines;
@@ -261,11 +259,7 @@ public final class TextLines {
       if (text.isEmpty()) {
         return;
       }
-      if (!hasWarned) {
-        Optional<String> doubt = doubtOfLineEnds((text + end).getBytes(StandardCharsets.UTF_8));
-        doubt.ifPresent(doubts);
-        hasWarned = doubt.isPresent();
-      }
+
       emit(text + end);
     }
 

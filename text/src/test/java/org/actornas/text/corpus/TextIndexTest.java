@@ -108,4 +108,29 @@ class TextIndexTest {
         .isEqualTo(TextIndex.ELSEWHERE);
     assertThat(corpus.index().text()).isEqualTo(corpus.tokens(Split.TRAIN));
   }
+
+  @Test
+  void the_beginning_of_an_excerpt_gets_an_even_sample_of_its_matches() {
+    // A tenth of the tokens 5 follow the lowest token, and only those go on with 1.
+    int[] text =
+        IntStream.range(0, 1000)
+            .flatMap(line -> line % 10 == 0 ? IntStream.of(0, 5, 1) : IntStream.of(3, 5, 2))
+            .toArray();
+    TextIndex sorted = new TextIndex(text, 6, TextIndex.MOST_TOKENS);
+    TextIndex restored = new TextIndex(sorted.text(), sorted.order(), 6);
+    int[] context =
+        IntStream.range(0, TextIndex.CONTEXT)
+            .map(at -> at == TextIndex.CONTEXT - 1 ? 5 : -1)
+            .toArray();
+    int[] after = new int[10];
+    int found =
+        restored.match(
+            context,
+            context.length - 1,
+            restored.ranks(context)[0],
+            TextIndex.EXCERPT,
+            after,
+            new int[10]);
+    assertThat(after).hasSize(found).containsExactly(1, 2, 2, 2, 2, 2, 2, 2, 2, 2);
+  }
 }

@@ -143,7 +143,7 @@ class TextLinesTest {
   void plain_text_keeps_the_numbers_and_ends_of_its_lines() {
     assertThat(texts(reader(PROSE, PIPE, false), "\uFEFF\n  a\r\n<|endoftext|>\n\r\nb"))
         .containsExactly("\n", "  a\r\n", "\n", "\r\n", "b");
-    assertThat(doubts).singleElement().asString().contains("has the line ends CR LF");
+    assertThat(doubts).isEmpty();
   }
 
   @Test
