@@ -27,10 +27,13 @@ public final class InferenceGraph {
   @SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies
   public record Predicted(float[] logProbabilities, float[] carry) {}
 
+  /** The tensors to fetch. */
+  private record Fetched(Operand<TFloat32> logProbabilities, Operand<TFloat32> carry) {}
+
   private final TextInput text;
-  private final Operand<TFloat32> ofTargets;
-  private final Operand<TFloat32> ofVocabulary;
-  private final Operand<TFloat32> carry;
+  private final Fetched ofTargets;
+  private final Fetched ofVocabulary;
+  private final Fetched ofSingleStep;
 
   public InferenceGraph(
       GraphScope scope,
@@ -39,11 +42,20 @@ public final class InferenceGraph {
       CellWeights weights,
       Wiring wiring) {
     this.text = TextInput.create(scope.tf(), shape);
-    Prediction prediction =
-        new LanguageModel(scope, shape, maxHiddenNorm, weights, wiring).predict(text);
-    this.ofTargets = prediction.logLikelihoods();
-    this.ofVocabulary = prediction.logProbabilities();
-    this.carry = prediction.carry();
+    LanguageModel model = new LanguageModel(scope, shape, maxHiddenNorm, weights, wiring);
+    Prediction any = model.predict(text);
+    Prediction single =
+        model.predict(
+            new TextInput(
+                shape,
+                TimeLoop.singleStep(scope.tf()),
+                text.tokens(),
+                text.targets(),
+                text.carry(),
+                text.parts()));
+    this.ofTargets = new Fetched(any.logLikelihoods(), any.carry());
+    this.ofVocabulary = new Fetched(any.logProbabilities(), ofTargets.carry());
+    this.ofSingleStep = new Fetched(single.logProbabilities(), single.carry());
   }
 
   /**
@@ -52,11 +64,12 @@ public final class InferenceGraph {
    * @param state the hidden state before it, [B, H]
    */
   public Predicted run(Session session, Minibatch minibatch, float[] state, Scores scores) {
+    Fetched fetched =
+        scores == Scores.TARGETS ? ofTargets : minibatch.steps() == 1 ? ofSingleStep : ofVocabulary;
     try (Feeds run = new Feeds(session)) {
       Shard whole = new Shard(0, minibatch.batch(), minibatch.batch());
       text.feed(run, whole, minibatch, state, text.shape().parts());
-      try (Result result =
-          run.fetch(scores == Scores.TARGETS ? ofTargets : ofVocabulary).fetch(carry).run()) {
+      try (Result result = run.fetch(fetched.logProbabilities()).fetch(fetched.carry()).run()) {
         return new Predicted(Feeds.array(result, 0), Feeds.array(result, 1));
       }
     }

@@ -5,6 +5,7 @@ import static org.actornas.recurrent.cell.Copying.RECENT;
 
 import java.nio.IntBuffer;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.text.corpus.Minibatch;
 
@@ -76,7 +77,12 @@ final class Matches {
     Finder(Minibatch minibatch, int window, int vocabulary) {
       this.minibatch = minibatch;
       this.window = window;
-      this.text = new int[before(window) + minibatch.steps()];
+      int longest =
+          IntStream.range(0, minibatch.batch())
+              .map(stream -> minibatch.history().window(stream).limit())
+              .max()
+              .orElse(0);
+      this.text = new int[before(Math.min(window, longest + 1)) + minibatch.steps()];
       this.earlier = new int[text.length];
       this.latest = new int[vocabulary + 1];
     }
@@ -88,7 +94,7 @@ final class Matches {
       System.arraycopy(text, text.length - length, recent, row * length, length);
       boolean hasWindow = !minibatch.withoutWindow().get(stream);
       for (int step = 0; hasWindow && step < steps; step++) {
-        match(before(window) + step, (row * steps + step) * MATCHES);
+        match(text.length - steps + step, (row * steps + step) * MATCHES);
       }
     }
 
@@ -112,7 +118,7 @@ final class Matches {
 
     /** Writes the matches of the input at a place of the text. */
     private void match(int now, int first) {
-      int oldest = now - window;
+      int oldest = Math.max(1, now - window);
       found = 0;
       for (int at = earlier[now]; at >= oldest; at = earlier[at]) {
         offer(now, at);

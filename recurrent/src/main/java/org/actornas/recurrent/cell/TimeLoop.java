@@ -3,6 +3,8 @@ package org.actornas.recurrent.cell;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.actornas.tensorflow.BackEdges;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Operand;
@@ -29,14 +31,24 @@ final class TimeLoop {
   /** Each time step needs the result of the one before, so overlapping them gains nothing. */
   private static final Enter.Options ONE_AT_A_TIME = Enter.parallelIterations(1L);
 
+  private static final String SINGLE_STEP = "single_step";
+
   private final GraphScope scope;
   private final String frame;
   private final Operand<TInt32> steps;
   private final boolean backward;
+  private final boolean isSingle;
   private final Map<Output<?>, Operand<?>> invariants = new HashMap<>();
-  private final Operand<TBool> running;
+  private final @Nullable Operand<TBool> running; // null for a single step
   private final Ops body;
   private final Operand<TInt32> time;
+
+  /**
+   * Returns T = 1 as a constant. With it, a loop is only its body, which saves the control flow.
+   */
+  static Operand<TInt32> singleStep(Ops tf) {
+    return tf.withName(SINGLE_STEP).constant(1);
+  }
 
   /** Creates a loop from time step 0 to T-1. The scalar {@code steps} is T. */
   static TimeLoop forward(GraphScope scope, Operand<TInt32> steps) {
@@ -55,6 +67,13 @@ final class TimeLoop {
     this.steps = steps;
     this.backward = backward;
     Operand<TInt32> zero = tf.constant(0);
+    this.isSingle = steps.op().name().endsWith(SINGLE_STEP);
+    if (isSingle) {
+      this.running = null;
+      this.time = zero;
+      this.body = tf;
+      return;
+    }
     Operand<TInt32> stride = tf.constant(backward ? -1 : 1);
     Merge<TInt32> counter = enter(backward ? tf.math.add(steps, stride) : zero);
     this.running =
@@ -62,7 +81,7 @@ final class TimeLoop {
             backward
                 ? tf.math.greaterEqual(counter.output(), invariant(zero))
                 : tf.math.less(counter.output(), invariant(steps)));
-    LoopVariable<TInt32> step = new LoopVariable<>(counter);
+    LoopVariable<TInt32> step = looping(counter);
     this.time = step.value();
     // This dependency puts operations without inputs into the loop, and stops them at its end.
     this.body = tf.withControlDependencies(tf.identity(time));
@@ -77,6 +96,9 @@ final class TimeLoop {
   /** Makes a tensor from outside the loop available in each iteration. */
   @SuppressWarnings("unchecked") // a tensor keeps its type in the loop
   <T extends TType> Operand<T> invariant(Operand<T> tensor) {
+    if (isSingle) {
+      return tensor;
+    }
     return (Operand<T>)
         invariants.computeIfAbsent(
             tensor.asOutput(),
@@ -103,7 +125,17 @@ final class TimeLoop {
 
   /** Adds a loop variable. The caller must {@linkplain LoopVariable#update update} it once. */
   <T extends TType> LoopVariable<T> variable(Operand<T> initial) {
-    return new LoopVariable<>(enter(initial));
+    return isSingle ? new LoopVariable<>(initial, next -> next) : looping(enter(initial));
+  }
+
+  private <T extends TType> LoopVariable<T> looping(Merge<T> merge) {
+    SwitchCond<T> branches = scope.tf().switchCond(merge.output(), Objects.requireNonNull(running));
+    return new LoopVariable<>(
+        branches.outputTrue(),
+        next -> {
+          BackEdges.connect(scope.graph(), body.nextIteration(next), merge);
+          return scope.tf().exit(branches.outputFalse());
+        });
   }
 
   private <T extends TType> Merge<T> enter(Operand<T> initial) {
@@ -143,25 +175,15 @@ final class TimeLoop {
     }
   }
 
-  /** A tensor that each iteration passes to the next one. */
-  final class LoopVariable<T extends TType> {
-    private final Merge<T> merge;
-    private final SwitchCond<T> branches;
-
-    private LoopVariable(Merge<T> merge) {
-      this.merge = merge;
-      this.branches = scope.tf().switchCond(merge.output(), running);
-    }
-
-    /** Returns the value at the start of an iteration. */
-    Operand<T> value() {
-      return branches.outputTrue();
-    }
-
+  /**
+   * A tensor that each iteration passes to the next one.
+   *
+   * @param value that at the start of an iteration
+   */
+  record LoopVariable<T extends TType>(Operand<T> value, UnaryOperator<Operand<T>> passing) {
     /** Sets the value for the next iteration, and returns the value after the loop. */
     Operand<T> update(Operand<T> next) {
-      BackEdges.connect(scope.graph(), body.nextIteration(next), merge);
-      return scope.tf().exit(branches.outputFalse());
+      return passing.apply(next);
     }
   }
 }

@@ -61,7 +61,7 @@ public final class ExportedModel implements AutoCloseable {
   public record Defaults(double temperature) {}
 
   /** The number of log probabilities to compute at once. It affects only speed and memory. */
-  private static final int VALUES = 1 << 20;
+  private static final int VALUES = 1 << 21;
 
   private final Lexicon lexicon;
   private final Accents accents;
@@ -242,9 +242,13 @@ public final class ExportedModel implements AutoCloseable {
   }
 
   private static int[] last(int[] earlier, int[] later, int most) {
-    int[] all = Arrays.copyOf(earlier, earlier.length + later.length);
-    System.arraycopy(later, 0, all, earlier.length, later.length);
-    return Arrays.copyOfRange(all, Math.max(0, all.length - most), all.length);
+    int from = Math.max(0, earlier.length + later.length - most);
+    if (from >= earlier.length) {
+      return Arrays.copyOfRange(later, from - earlier.length, later.length);
+    }
+    int[] all = Arrays.copyOfRange(earlier, from, earlier.length + later.length);
+    System.arraycopy(later, 0, all, earlier.length - from, later.length);
+    return all;
   }
 
   /** Adds this model's index to the texts before some streams. */

@@ -25,8 +25,17 @@ record ScoringBatches(ExportedModel model, ExportedModel.State start) {
   /** The tokens between two places at which states are compared. */
   private static final int STRIDE = 64;
 
-  /** The tokens of a section of a long text. A model forgets its first state in a part of them. */
+  /**
+   * The fewest tokens of a section of a long text. A model forgets its first state in a part of
+   * them.
+   */
   private static final int SECTION = 32 * STRIDE;
+
+  /** More sections need more corrections, and fewer ones make a slow batch. */
+  private static final int SECTIONS = 16;
+
+  /** If a model remembers more tokens, the rest of the text runs as one stream. */
+  private static final int MOST_CORRECTED = 256 * STRIDE;
 
   /** States agree if they differ by less. Rounding alone causes about a tenth of that. */
   private static final float TOLERANCE = 1e-5f;
@@ -106,12 +115,9 @@ record ScoringBatches(ExportedModel model, ExportedModel.State start) {
    */
   float[] scores(int[] ids) {
     Cursor exact = cursor(ids, 0);
-    boolean forgets = true;
-    while (forgets && exact.scores.length - exact.at >= 2 * SECTION) {
-      int sections = Math.min(BATCH, (exact.scores.length - exact.at) / SECTION);
-      int end = exact.at + sections * SECTION;
-      exact = inSections(exact, sections);
-      forgets = exact.at == end;
+    int sections = Math.min(SECTIONS, exact.scores.length / SECTION);
+    if (sections > 1) {
+      exact = inSections(exact, sections, exact.scores.length / sections / STRIDE * STRIDE);
     }
     exact.end = exact.scores.length;
     advance(List.of(exact));
@@ -119,19 +125,21 @@ record ScoringBatches(ExportedModel model, ExportedModel.State start) {
   }
 
   /** Returns the cursor up to which the scores are exact. */
-  private Cursor inSections(Cursor first, int sections) {
+  private Cursor inSections(Cursor first, int sections, int length) {
     List<Cursor> cursors = new ArrayList<>(List.of(first));
     for (int section = 1; section < sections; section++) {
-      cursors.add(
-          new Cursor(first.ids, first.scores, start.carry(), first.at + section * SECTION, 0));
+      cursors.add(new Cursor(first.ids, first.scores, start.carry(), section * length, 0));
     }
     Map<Integer, float[]> states = new HashMap<>();
-    for (int done = 0; done < SECTION; done += STRIDE) {
+    int corrected = Math.min(length, MOST_CORRECTED);
+    for (int done = 0; done < length; done += STRIDE) {
       stride(cursors);
-      cursors.forEach(one -> states.put(one.at, one.carry));
+      if (done < corrected) {
+        cursors.forEach(one -> states.put(one.at, one.carry));
+      }
     }
     Cursor last = cursors.remove(sections - 1);
-    for (int done = 0; done < SECTION; done += STRIDE) {
+    for (int done = 0; done < corrected; done += STRIDE) {
       stride(cursors);
       cursors.removeIf(one -> agree(one.carry, Objects.requireNonNull(states.get(one.at))));
     }
