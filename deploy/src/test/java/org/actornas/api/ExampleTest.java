@@ -34,7 +34,10 @@ class ExampleTest {
 
   @Test
   void the_documentation_quotes_the_example() throws IOException {
-    String example = unindented(Files.readString(SOURCE));
+    String example =
+        unindented(
+            Files.readString(SOURCE)
+                + Files.readString(SOURCE.resolveSibling("Autocomplete.java")));
     List<MatchResult> blocks =
         BLOCK.matcher(Files.readString(Path.of("..", "docs", "java.md"))).results().toList();
 
