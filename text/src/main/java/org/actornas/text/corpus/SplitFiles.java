@@ -82,8 +82,15 @@ final class SplitFiles {
         .findFirst()
         .map(
             set ->
-                "folder %s has %s, but they are read as one text and split anew, so the model trains on all of them. To keep your splits, make them train.txt, valid.txt and test.txt."
-                    .formatted(folder, shown(namesOf(set).toList(), ", ")));
+                "folder %s has %s, but they are read as one text and split anew, so the model trains on all of them. To keep your splits, %s."
+                    .formatted(
+                        folder,
+                        shown(namesOf(set).toList(), ", "),
+                        namesOf(set).allMatch(Table::isNamed)
+                            ? "give all three, and name their column with "
+                                + Text.FIELD_OPTION
+                                + "=NAME"
+                            : "make them train.txt, valid.txt and test.txt"));
   }
 
   /** Warns of numbered files, such as train2.txt, that lie beside the files of the splits. */

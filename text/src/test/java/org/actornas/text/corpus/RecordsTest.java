@@ -87,6 +87,7 @@ class RecordsTest {
         .contains("a")
         .doesNotContain("id,text");
     assertThat(RawText.files(folder, STORED)).containsExactly(test, train, valid);
+    assertThat(SplitFiles.joinedSplits(folder).orElseThrow()).endsWith("corpus.text-field=NAME.");
   }
 
   @ParameterizedTest
