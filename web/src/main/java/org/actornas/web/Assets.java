@@ -10,6 +10,10 @@ import java.util.Properties;
 
 /** Finds the files of the web page on the class path. */
 public final class Assets {
+  /**
+   * The content security policy. A browser runs only scripts from the page's own files, and loads
+   * nothing from other machines.
+   */
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self'"
           + " data: blob:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors"

@@ -40,10 +40,6 @@ import org.actornas.web.Requests.MissingException;
  * endpoint changes a search. docs/openapi.yaml describes the requests.
  */
 public final class RunPages extends AllDirectives {
-  /**
-   * The content security policy. A browser runs only scripts from the page's own files, and loads
-   * nothing from other machines.
-   */
 
   /** The form of an architecture that is its drawing. */
   static final String DRAWING = "svg";

@@ -64,9 +64,8 @@ final class ServedModel {
     String text = body.text("text");
     boolean perToken = body.flag("per_token");
     boolean perLine = body.flag("per_line");
-    long entries =
-        (perLine ? LineScores.split(text).size() : 0L)
-            + (perToken ? model.lexicon().promptTokens(text).size() : 0);
+    List<String> lines = perLine ? LineScores.split(text) : List.of();
+    long entries = (long) lines.size() + (perToken ? model.lexicon().promptTokens(text).size() : 0);
     if (entries > maxTokens) {
       throw new RequestException(
           "text",
@@ -74,12 +73,11 @@ final class ServedModel {
               .formatted(entries, maxTokens));
     }
     return perLine
-        ? new Job(false, out -> out.accept(lines(text, perToken)))
+        ? new Job(false, out -> out.accept(lines(lines, perToken)))
         : new Job(false, out -> out.accept(ScoredText.of(model, text).json("summary", perToken)));
   }
 
-  private ObjectNode lines(String text, boolean perToken) {
-    List<String> lines = LineScores.split(text);
+  private ObjectNode lines(List<String> lines, boolean perToken) {
     List<ScoredText> scores = LineScores.of(model, lines);
     ObjectNode summary =
         scores.stream()
@@ -88,12 +86,7 @@ final class ServedModel {
             .json("summary");
     ArrayNode list = summary.putArray("lines");
     for (int i = 0; i < lines.size(); i++) {
-      list.add(
-          scores
-              .get(i)
-              .json("line", perToken)
-              .put("line", i + 1)
-              .put("text", LineScores.shown(model.lexicon(), lines.get(i))));
+      list.add(scores.get(i).lineJson(i + 1, lines.get(i), perToken));
     }
     return summary;
   }

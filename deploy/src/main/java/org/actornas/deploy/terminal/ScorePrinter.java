@@ -72,9 +72,9 @@ public final class ScorePrinter {
   }
 
   private void line(Line line, ScoredText scored) {
-    String text = LineScores.shown(lexicon, line.text());
+
     if (json) {
-      ObjectNode keys = scored.json("line", perToken).put("line", line.number()).put("text", text);
+      ObjectNode keys = scored.lineJson(line.number(), line.text(), perToken);
       console.print((line.record() == 0 ? keys : keys.put("record", line.record())) + "\n");
       return;
     }
@@ -96,7 +96,7 @@ public final class ScorePrinter {
                   score.logProbability(),
                   score.tokens(),
                   score.unknownWords(),
-                  text.replace('\t', ' ').replace('\r', ' ')));
+                  LineScores.shown(lexicon, line.text()).replace('\t', ' ').replace('\r', ' ')));
     }
   }
 

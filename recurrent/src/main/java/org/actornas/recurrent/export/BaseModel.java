@@ -115,7 +115,7 @@ public record BaseModel(Lexicon lexicon, WeightSet weights) {
     if (lexicon.hasDocuments() || !text.hasDocuments()) {
       return weights;
     }
-    int lineEnd = lexicon.idsAfterLineEnd(List.of())[0];
+    int lineEnd = lexicon.startId();
     Map<String, FloatArray> arrays = new LinkedHashMap<>(weights.arrays());
     for (String name : List.of(CellShape.EMBEDDING, CellShape.DECODER, CellShape.SOFTMAX_BIAS)) {
       arrays.computeIfPresent(

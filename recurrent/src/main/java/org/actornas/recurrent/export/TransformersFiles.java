@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.actornas.recurrent.inference.Accents;
 import org.actornas.text.corpus.Conversation;
@@ -45,13 +44,9 @@ final class TransformersFiles {
     Files.writeString(file, content.toPrettyString() + "\n");
   }
 
-  private static int start(Lexicon lexicon) {
-    return lexicon.idsAfterLineEnd(List.of())[0];
-  }
-
   private static ObjectNode specialIds(Lexicon lexicon) {
     return JSON.createObjectNode()
-        .put("bos_token_id", start(lexicon))
+        .put("bos_token_id", lexicon.startId())
         .put("pad_token_id", PADDING)
         .put("eos_token_id", lexicon.hasDocuments() ? Integer.valueOf(Subwords.END) : null);
   }
@@ -86,7 +81,7 @@ final class TransformersFiles {
     ObjectNode config =
         JSON.createObjectNode()
             .put("tokenizer_class", "PreTrainedTokenizerFast")
-            .put("start_id", start(lexicon))
+            .put("start_id", lexicon.startId())
             .put("pad_token", lexicon.vocabulary().word(PADDING))
             .put(
                 "accents",

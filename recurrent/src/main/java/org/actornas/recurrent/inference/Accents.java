@@ -3,10 +3,8 @@ package org.actornas.recurrent.inference;
 import java.text.Normalizer;
 import java.text.Normalizer.Form;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.actornas.text.corpus.Lexicon;
 import org.actornas.text.corpus.TextDecoder;
-import org.actornas.text.subword.Subwords;
 
 /** The form in which a model knows accents. Both forms look the same, but have other bytes. */
 public enum Accents {
@@ -31,12 +29,7 @@ public enum Accents {
     if (!lexicon.reading().isRaw()) {
       return ANY;
     }
-    String tokens =
-        new TextDecoder(lexicon)
-            .text(
-                IntStream.range(Subwords.BYTES, lexicon.vocabulary().size())
-                    .flatMap(id -> IntStream.of(id, ' '))
-                    .toArray());
+    String tokens = new TextDecoder(lexicon).text(lexicon.subwords().orElseThrow().learnedTokens());
     if (Normalizer.isNormalized(tokens, Form.NFC) && !MARK.matcher(tokens).find()) {
       return COMPOSED;
     }

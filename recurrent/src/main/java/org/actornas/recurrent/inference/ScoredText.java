@@ -91,6 +91,11 @@ public final class ScoredText {
     return json;
   }
 
+  /** Returns the JSON of the line that has this score. */
+  public ObjectNode lineJson(long number, String line, boolean perToken) {
+    return json("line", perToken).put("line", number).put("text", LineScores.shown(lexicon, line));
+  }
+
   /**
    * Scores a text, and finds the most probable tokens at each place. That takes several times as
    * long.

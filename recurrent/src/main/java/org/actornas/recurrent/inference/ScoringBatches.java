@@ -16,9 +16,7 @@ import org.actornas.recurrent.cell.InferenceGraph.Predicted;
 import org.actornas.recurrent.cell.InferenceGraph.Scores;
 import org.actornas.text.corpus.Minibatch;
 
-/**
- * Scores texts side by side, because a time step of one stream takes almost as long as one of many.
- */
+/** Scores texts side by side, because each time step has a fixed cost that its streams share. */
 record ScoringBatches(ExportedModel model, ExportedModel.State start) {
   private static final int BATCH = 32;
 
@@ -37,7 +35,7 @@ record ScoringBatches(ExportedModel model, ExportedModel.State start) {
   /** If a model remembers more tokens, the rest of the text runs as one stream. */
   private static final int MOST_CORRECTED = 256 * STRIDE;
 
-  /** States agree if they differ by less. Rounding alone causes about a tenth of that. */
+  /** States agree if they differ by less. */
   private static final float TOLERANCE = 1e-5f;
 
   /** A place in a text, and the model's state there. */

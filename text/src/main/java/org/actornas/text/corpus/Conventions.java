@@ -40,12 +40,9 @@ public record Conventions(List<String> lineEnds, String start, boolean conversat
 
   /** For a model that has recorded none, its learned tokens stand in for the text. */
   static Conventions of(Subwords subwords) {
-    int[] tokens =
-        IntStream.range(Subwords.BYTES, subwords.names().size())
-            .flatMap(token -> IntStream.of(token, ' '))
-            .toArray();
+
     return new Conventions(
-        usual(countEnds(subwords.decode(tokens))),
+        usual(countEnds(subwords.decode(subwords.learnedTokens()))),
         new String(subwords.decode(subwords.lineEnd()), StandardCharsets.US_ASCII),
         false);
   }

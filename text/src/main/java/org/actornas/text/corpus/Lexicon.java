@@ -264,14 +264,18 @@ public record Lexicon(
   public int[] idsAfterLineEnd(List<String> tokens) {
     int[] ids = ids(tokens);
     int[] all = new int[ids.length + 1];
-    // a training text without line ends has no <eos>, so its most frequent token stands in
-    all[0] =
-        subwords
-            .map(pieces -> pieces.encode(bytes(conventions.start())))
-            .map(start -> start[start.length - 1])
-            .orElseGet(() -> vocabulary.id(Vocabulary.END_OF_SENTENCE).orElse(0));
+    all[0] = startId();
     System.arraycopy(ids, 0, all, 1, ids.length);
     return all;
+  }
+
+  /** The token that a model reads before a text. */
+  public int startId() {
+    // a training text without line ends has no <eos>, so its most frequent token stands in
+    return subwords
+        .map(pieces -> pieces.encode(bytes(conventions.start())))
+        .map(start -> start[start.length - 1])
+        .orElseGet(() -> vocabulary.id(Vocabulary.END_OF_SENTENCE).orElse(0));
   }
 
   private OptionalInt id(String token) {

@@ -201,6 +201,13 @@ public final class Subwords {
     return covers;
   }
 
+  /** Returns the learned tokens, each with a space after it, which can stand in for their text. */
+  public int[] learnedTokens() {
+    return IntStream.range(BYTES, spellings.size())
+        .flatMap(token -> IntStream.of(token, ' '))
+        .toArray();
+  }
+
   /** Returns the tokens that begin with the bytes of a token, including that one. */
   public int[] extensions(int token) {
     return beginningWith(spellings.get(token));
