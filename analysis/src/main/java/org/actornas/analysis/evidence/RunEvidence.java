@@ -111,6 +111,11 @@ public record RunEvidence(
         + search.variant().suffix();
   }
 
+  /** The label for pictures and sentences. It leaves out the usual weight of the loss. */
+  public String plainLabel() {
+    return label().replaceFirst(" x 1\\.0\\)", ")");
+  }
+
   /** Whether a policy network has chosen the architectures. */
   public boolean hasPolicy() {
     return strategy().startsWith("enas");

@@ -48,6 +48,11 @@ public record StrategyRuns(String label, List<RunEvidence> runs) {
         .toList();
   }
 
+  /** See {@link RunEvidence#plainLabel}. */
+  public String plainLabel() {
+    return runs.get(0).plainLabel();
+  }
+
   public SearchTerms terms() {
     return runs.get(0).terms();
   }
