@@ -69,10 +69,21 @@ public record Note(String kind, String text) {
     } else {
       trend.ifPresent(notes::add);
     }
+    unusedMemory(record).ifPresent(notes::add);
     record.problem().code().doubt(all).ifPresent(text -> notes.add(bad(text)));
     raised(all).forEach(text -> notes.add(new Note("bad", text)));
     notes.addAll(record.ranksAllTrials() ? aboutTrials(record) : aboutCandidates(record));
     return record.presentation().notes(record, notes);
+  }
+
+  private static Optional<Note> unusedMemory(RunSnapshot record) {
+    boolean isUnused =
+        record.state() == RunState.FINISHED
+            && record.plan().strategy().usesMemory()
+            && hasChoice(record)
+            && !record.epochs().isEmpty()
+            && record.epochs().size() < record.problem().schedule().memory().reconstructFromEpoch();
+    return isUnused ? Optional.of(bad(Doubts.UNUSED_MEMORY)) : Optional.empty();
   }
 
   private static boolean hasChoice(RunSnapshot record) {

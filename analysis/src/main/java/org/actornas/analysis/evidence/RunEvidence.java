@@ -45,7 +45,8 @@ public record RunEvidence(
       Optional<String> reconstruction,
       long seed,
       Provenance provenance,
-      RunVariant variant) {
+      RunVariant variant,
+      Allowance allowance) {
     /** A search that is compared with no other. */
     public Search(
         String id,
@@ -53,7 +54,7 @@ public record RunEvidence(
         Optional<String> reconstruction,
         long seed,
         Provenance provenance) {
-      this(id, strategy, reconstruction, seed, provenance, RunVariant.NONE);
+      this(id, strategy, reconstruction, seed, provenance, RunVariant.NONE, Allowance.NONE);
     }
   }
 
@@ -133,15 +134,29 @@ public record RunEvidence(
   /** A copy with the names that it has among the runs of one report. */
   public RunEvidence named(String id, String strategy, RunVariant variant) {
     Search named =
-        new Search(id, strategy, search.reconstruction(), seed(), search.provenance(), variant);
+        new Search(
+            id,
+            strategy,
+            search.reconstruction(),
+            seed(),
+            search.provenance(),
+            variant,
+            search.allowance());
     return new RunEvidence(named, terms, trials, epochs, decisions, traces, additions);
   }
 
-  /** Of other runs with this seed, the first one whose settings differ least from this one's. */
-  public Optional<RunEvidence> closest(List<RunEvidence> others) {
-    return others.stream()
-        .filter(other -> other.seed() == seed())
-        .min(Comparator.comparingLong(other -> search.variant().distance(other.search.variant())));
+  /** A copy that says what the search could use. */
+  public RunEvidence within(Allowance allowance) {
+    Search limited =
+        new Search(
+            id(),
+            strategy(),
+            search.reconstruction(),
+            seed(),
+            search.provenance(),
+            search.variant(),
+            allowance);
+    return new RunEvidence(limited, terms, trials, epochs, decisions, traces, additions);
   }
 
   /** A copy with other objectives. */
@@ -217,6 +232,18 @@ public record RunEvidence(
   /** The value of the best candidate after its retraining; NaN if it was not retrained. */
   public double retrainedValue() {
     return bestCandidate()
+        .map(best -> first(retrained(), trial -> trial.architecture().equals(best.architecture())))
+        .orElse(Double.NaN);
+  }
+
+  /**
+   * The retrained value of the candidate that the shared weights rank first, whatever won the
+   * finals. It is NaN if that candidate misses a constraint or was not retrained.
+   */
+  public double retrainedBest() {
+    return ranking()
+        .best()
+        .filter(best -> terms.objectives().violation(best.report()) == 0)
         .map(best -> first(retrained(), trial -> trial.architecture().equals(best.architecture())))
         .orElse(Double.NaN);
   }

@@ -2,6 +2,7 @@ package org.actornas.analysis.evidence;
 
 import static java.util.stream.Collectors.joining;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 
@@ -24,12 +25,27 @@ public record RunVariant(Map<String, String> settings, List<String> naming) {
             .collect(joining("; ", " [", "]"));
   }
 
-  /** The number of keys that both variants have, but with different values. */
-  long distance(RunVariant other) {
-    return settings.entrySet().stream()
+  /** The keys that both variants have, but with different values. */
+  public List<String> differences(RunVariant other) {
+    return settings.keySet().stream()
         .filter(
-            one ->
-                !one.getValue().equals(other.settings.getOrDefault(one.getKey(), one.getValue())))
-        .count();
+            key ->
+                other.settings.containsKey(key)
+                    && !other.settings.get(key).equals(settings.get(key)))
+        .toList();
+  }
+
+  /** Whether a text such as {@code policy.temperature=5} gives one of the {@link #settings}. */
+  boolean has(String assignment) {
+    String[] sides = assignment.split("=", 2);
+    String value = settings.get(sides[0].strip().replaceFirst("^nas\\.", ""));
+    if (value == null || sides.length < 2) {
+      return false;
+    }
+    try {
+      return new BigDecimal(value).compareTo(new BigDecimal(sides[1].strip())) == 0;
+    } catch (NumberFormatException e) {
+      return value.equals(sides[1].strip());
+    }
   }
 }

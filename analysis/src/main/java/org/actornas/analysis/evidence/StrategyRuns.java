@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -37,15 +38,34 @@ public record StrategyRuns(String label, List<RunEvidence> runs) {
         .toList();
   }
 
+  /** Whether a user means these runs by a strategy, a label, or a variant's {@code key=value}. */
+  public boolean isCalled(String name) {
+    return List.of(strategy(), label, plainLabel()).contains(name) || variant().has(name);
+  }
+
   /**
-   * Returns the runs that used random search. If several of one variant have the same seed, only
-   * the first is included.
+   * Of other groups with a seed in common, the first one that is most like this one: it has the
+   * same strategy if possible, and then the fewest different settings.
    */
-  public static List<RunEvidence> random(List<StrategyRuns> strategies) {
-    return strategies.stream()
-        .filter(StrategyRuns::isRandom)
-        .flatMap(strategy -> strategy.seeds().stream())
-        .toList();
+  public Optional<StrategyRuns> closest(List<StrategyRuns> others) {
+    return others.stream()
+        .filter(other -> runs.stream().anyMatch(run -> other.withSeed(run.seed()).isPresent()))
+        .min(
+            comparing((StrategyRuns other) -> !other.strategy().equals(strategy()))
+                .thenComparingInt(other -> variant().differences(other.variant()).size()));
+  }
+
+  /** The run that counts for a seed. */
+  public Optional<RunEvidence> withSeed(long seed) {
+    return runs.stream().filter(run -> run.seed() == seed).findFirst();
+  }
+
+  public RunVariant variant() {
+    return runs.get(0).search().variant();
+  }
+
+  private String strategy() {
+    return runs.get(0).strategy();
   }
 
   /** See {@link RunEvidence#plainLabel}. */

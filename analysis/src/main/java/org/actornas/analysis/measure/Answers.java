@@ -1,14 +1,11 @@
 package org.actornas.analysis.measure;
 
-import static java.util.stream.Collectors.joining;
-
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.analysis.evidence.StrategyRuns;
-import org.actornas.analysis.measure.BeatsRandom.Subject;
 import org.actornas.analysis.measure.ControllerState.Conditioning;
 
 /**
@@ -32,7 +29,8 @@ public record Answers(String summary, List<OfStrategy> strategies) {
    *
    * @param seeds the number of different seeds
    * @param betterShared whether the strategy's architectures are better than random ones, under
-   *     shared weights
+   *     shared weights. A strategy can achieve that by repeating itself, so a yes needs one from
+   *     scratch too
    * @param betterFromScratch whether the strategy's architectures are better than random ones,
    *     after training from scratch
    * @param remembers whether the controller's decisions depend on its earlier choices
@@ -41,29 +39,33 @@ public record Answers(String summary, List<OfStrategy> strategies) {
       String label, int seeds, Answer betterShared, Answer betterFromScratch, Answer remembers) {}
 
   static Answers of(
-      List<StrategyRuns> strategies, Function<RunEvidence, ControllerState> finalState) {
-    List<RunEvidence> random = StrategyRuns.random(strategies);
-    List<OfStrategy> answers =
-        strategies.stream()
-            .filter(strategy -> !strategy.isRandom())
-            .map(
-                strategy ->
-                    new OfStrategy(
-                        strategy.label(),
-                        strategy.seeds().size(),
-                        better(Subject.SHARED_WEIGHTS, strategy, random),
-                        better(Subject.FROM_SCRATCH, strategy, random),
-                        remembers(strategy, finalState)))
-            .toList();
-    return new Answers(summary(strategies.get(0).terms(), answers, random.isEmpty()), answers);
+      List<StrategyRuns> strategies,
+      List<Comparison> comparisons,
+      Function<RunEvidence, ControllerState> finalState) {
+    List<OfStrategy> answers = new ArrayList<>();
+    List<String> winners = new ArrayList<>();
+    for (StrategyRuns strategy : strategies.stream().filter(one -> !one.isRandom()).toList()) {
+      Answer shared = better(comparisons, strategy, Criterion.Kind.SHARED_WEIGHTS);
+      Answer fromScratch = better(comparisons, strategy, Criterion.Kind.RETRAINED);
+      answers.add(
+          new OfStrategy(
+              strategy.label(),
+              strategy.seeds().size(),
+              shared == Answer.YES && fromScratch != Answer.YES ? Answer.UNKNOWN : shared,
+              fromScratch,
+              remembers(strategy, finalState)));
+      if (fromScratch == Answer.YES) {
+        winners.add(strategy.plainLabel());
+      }
+    }
+    return new Answers(summary(strategies, winners), List.copyOf(answers));
   }
 
-  private static Answer better(Subject subject, StrategyRuns strategy, List<RunEvidence> random) {
-    BeatsRandom comparison = BeatsRandom.of(subject, strategy, random);
-    if (comparison.seeds().isEmpty() || isNearlyUntrained(strategy)) {
-      return Answer.UNKNOWN;
-    }
-    return switch (comparison.outcome()) {
+  private static Answer better(
+      List<Comparison> comparisons, StrategyRuns strategy, Criterion.Kind kind) {
+    return switch (Comparison.withRandom(comparisons, strategy.label(), kind)
+        .map(Comparison::outcome)
+        .orElse(Comparison.Outcome.NOT_SHOWN)) {
       case BETTER -> Answer.YES;
       case WORSE -> Answer.NO;
       case NOT_SHOWN -> Answer.UNKNOWN;
@@ -94,31 +96,19 @@ public record Answers(String summary, List<OfStrategy> strategies) {
     return strategy.seeds().stream().anyMatch(Doubts::isNearlyUntrained);
   }
 
-  private static String summary(SearchTerms terms, List<OfStrategy> answers, boolean noRandom) {
-    if (answers.isEmpty()) {
+  private static String summary(List<StrategyRuns> strategies, List<String> winners) {
+    SearchTerms terms = strategies.get(0).terms();
+    if (strategies.stream().allMatch(StrategyRuns::isRandom)) {
       return terms.say("All runs sampled {nouns} at random, so there is no controller to judge.");
     }
-    if (noRandom) {
+    if (strategies.stream().noneMatch(StrategyRuns::isRandom)) {
       return terms.say(
-          "Whether the controller finds better {nouns} than random sampling is unknown, because there is no random run to compare with.");
+          "Whether the search finds better {nouns} than random sampling is unknown, because there is no random run to compare with.");
     }
-    String fromScratch = labels(answers, answer -> answer.betterFromScratch() == Answer.YES);
-    String doubt =
-        answers.stream().allMatch(answer -> answer.seeds() == 1)
-            ? " One seed does not show that another run would give the same result."
-            : "";
-    if (!fromScratch.isEmpty()) {
-      return terms.say("{Nouns} of %s are better than random ones.%s", fromScratch, doubt);
-    }
-    String shared = labels(answers, answer -> answer.betterShared() == Answer.YES);
-    return shared.isEmpty()
-        ? terms.say("No controller is shown to find better {nouns} than random sampling.")
+    return winners.isEmpty()
+        ? terms.say("No strategy is shown to find better {nouns} than random search.")
         : terms.say(
-            "{Nouns} of %s are better than random ones under the weights of their own search, but this is not shown after {training}.%s",
-            shared, doubt);
-  }
-
-  private static String labels(List<OfStrategy> answers, Predicate<OfStrategy> condition) {
-    return answers.stream().filter(condition).map(OfStrategy::label).collect(joining(" and "));
+            "The chosen {nouns} of %s are better than those of random search, after {training}.",
+            String.join(" and ", winners));
   }
 }

@@ -3,6 +3,7 @@ package org.actornas.analysis.measure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.ReportAdditions.Passage;
 import org.actornas.analysis.evidence.RunEvidence;
@@ -17,6 +18,10 @@ import org.actornas.protocol.trial.Phase;
  * random.
  */
 public final class Doubts {
+  /** The warning about a search of enas-memory that was too short for its loss. */
+  public static final String UNUSED_MEMORY =
+      "the search never used its reconstruction loss, so it was plain enas. Search longer, or set memory-buffer.first-epoch = 0 and memory-buffer.reconstruct-from-epoch = 1.";
+
   /**
    * A controller is nearly untrained if its entropy exceeds this fraction of the maximum entropy.
    */
@@ -36,20 +41,48 @@ public final class Doubts {
         .flatMap(run -> Stream.ofNullable(run.additions().texts().get(Passage.DATA_DOUBT)))
         .distinct()
         .forEach(sentences::add);
-    for (RunEvidence run : runs) {
-      Stream.of(
-              quality(run),
-              repetition(
-                      run.trials(Phase.DERIVATION).size(),
-                      run.candidates().size(),
-                      run.terms().noun())
-                  .filter(any -> run.terms().space().maxEntropy() > 0),
-              training(run))
-          .flatMap(Optional::stream)
-          .map(doubt -> "%s, seed %s: %s".formatted(run.label(), run.seed(), doubt))
-          .forEach(sentences::add);
+    List<Function<RunEvidence, Optional<String>>> checks =
+        List.of(Doubts::memory, Doubts::quality, Doubts::duplicates, Doubts::training);
+    for (StrategyRuns strategy : strategies) {
+      checks.forEach(check -> once(strategy, check).ifPresent(sentences::add));
     }
     return sentences;
+  }
+
+  /** Gives the warning of the first seed that has one, and counts the other seeds. */
+  private static Optional<String> once(
+      StrategyRuns strategy, Function<RunEvidence, Optional<String>> check) {
+    List<RunEvidence> doubted =
+        strategy.seeds().stream().filter(run -> check.apply(run).isPresent()).toList();
+    String others = doubted.size() > 1 ? " (and %d more)".formatted(doubted.size() - 1) : "";
+    return doubted.stream()
+        .findFirst()
+        .map(
+            run ->
+                "%s, seed %s%s: %s"
+                    .formatted(
+                        strategy.plainLabel(), run.seed(), others, check.apply(run).orElseThrow()));
+  }
+
+  /** Whether the shared weights of all seeds have learned enough to judge architectures. */
+  static boolean canJudge(StrategyRuns strategy) {
+    return strategy.seeds().stream().allMatch(run -> quality(run).isEmpty());
+  }
+
+  private static Optional<String> memory(RunEvidence run) {
+    boolean isUnused =
+        run.search().reconstruction().isPresent()
+            && !run.epochs().isEmpty()
+            && run.terms().space().maxEntropy() > 0
+            && run.epochs().stream()
+                .allMatch(epoch -> Double.isNaN(epoch.losses().reconstruction()));
+    return isUnused ? Optional.of(UNUSED_MEMORY) : Optional.empty();
+  }
+
+  private static Optional<String> duplicates(RunEvidence run) {
+    return repetition(
+            run.trials(Phase.DERIVATION).size(), run.candidates().size(), run.terms().noun())
+        .filter(any -> run.terms().space().maxEntropy() > 0);
   }
 
   private static Optional<String> quality(RunEvidence run) {

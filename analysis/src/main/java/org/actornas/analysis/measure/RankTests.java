@@ -6,9 +6,7 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
 import org.actornas.analysis.evidence.SearchTerms;
 import org.hipparchus.distribution.continuous.NormalDistribution;
-import org.hipparchus.distribution.discrete.BinomialDistribution;
 import org.hipparchus.stat.correlation.KendallsCorrelation;
-import org.hipparchus.stat.inference.MannWhitneyUTest;
 
 /**
  * Rank-based statistical tests, which are robust to the long tail of bad results. NaN counts as
@@ -19,33 +17,6 @@ final class RankTests {
   private static final int EXACT_TAU = 50;
 
   private RankTests() {}
-
-  /**
-   * The Mann-Whitney test.
-   *
-   * @param pValue the two-sided p-value. It is exact if there are no ties and at most 50 values in
-   *     total. Otherwise it uses the normal approximation with corrections for ties and continuity
-   * @param cliffsDelta the effect size, -1 to 1. Each value of the first set is paired with each
-   *     value of the second. The effect size is the fraction of pairs in which the first value is
-   *     lower, minus the fraction in which it is higher
-   */
-  record MannWhitney(double pValue, double cliffsDelta) {}
-
-  /** Compares two non-empty sets of costs. */
-  static MannWhitney mannWhitney(double[] first, double[] second) {
-    double[] ours = numbers(first);
-    double[] theirs = numbers(second);
-    double u = 0; // counts the pairs whose first value is lower; a tie counts as half
-    for (double our : ours) {
-      for (double their : theirs) {
-        u += our < their ? 1 : our == their ? 0.5 : 0;
-      }
-    }
-    double delta = 2 * u / ((double) ours.length * theirs.length) - 1;
-    // where delta is 0, Hipparchus's exact test gives the smallest p instead of 1
-    double p = delta == 0 ? 1 : new MannWhitneyUTest().mannWhitneyUTest(ours, theirs);
-    return new MannWhitney(p, delta);
-  }
 
   /**
    * Kendall's tau-b between two lists of values for the same architectures. The two-sided p is
@@ -108,19 +79,6 @@ final class RankTests {
             / (9 * n * (n - 1) * (n - 2));
     double z = s / Math.sqrt((v0 - vx - vy) / 18 + v1 + v2);
     return Math.min(1, 2 * new NormalDistribution().cumulativeProbability(-Math.abs(z)));
-  }
-
-  /**
-   * Returns the two-sided p-value of the sign test, or NaN if there are no trials. This method
-   * avoids the two-sided binomial test of the Hipparchus library. For 2 successes in 3 trials, that
-   * test returns 0.625 instead of 1.
-   */
-  static double signTest(int trials, int successes) {
-    if (trials == 0) {
-      return Double.NaN;
-    }
-    int fewer = Math.min(successes, trials - successes);
-    return Math.min(1, 2 * new BinomialDistribution(trials, 0.5).cumulativeProbability(fewer));
   }
 
   /**

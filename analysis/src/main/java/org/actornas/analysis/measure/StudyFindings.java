@@ -22,6 +22,7 @@ import org.actornas.analysis.evidence.StrategyRuns;
  *     strategy are pooled. Empty if no value is finite
  * @param answers the comparison by final candidates, as yes or no
  * @param bestSoFar the comparison by best trials
+ * @param comparisons the tests of the rows against random search and against each other
  * @param summary the overall conclusion
  * @param verdict the conclusions as sentences, in order of importance
  */
@@ -30,6 +31,7 @@ public record StudyFindings(
     Optional<Histogram> figure2,
     Optional<Answers> answers,
     Optional<BestSoFar> bestSoFar,
+    List<Comparison> comparisons,
     String summary,
     List<String> verdict) {
 
@@ -46,18 +48,37 @@ public record StudyFindings(
             "Two runs have the id " + run.id() + ". Each run needs its own.");
       }
     }
-    SearchTerms terms = runs.get(0).terms();
-    if (terms.objectives().comparesAllTrials()) {
-      BestSoFar best = BestSoFar.of(runs);
-      return new StudyFindings(
-          findings,
-          Optional.empty(),
-          Optional.empty(),
-          Optional.of(best),
-          best.summary(),
-          best.verdict());
-    }
     List<StrategyRuns> strategies = StrategyRuns.of(runs);
+    return runs.get(0).terms().objectives().comparesAllTrials()
+        ? byBestTrials(findings, strategies, BestSoFar.of(runs), settings.against())
+        : byCandidates(findings, strategies, settings.against());
+  }
+
+  private static StudyFindings byBestTrials(
+      Map<String, RunFindings> findings,
+      List<StrategyRuns> strategies,
+      BestSoFar best,
+      List<String> against) {
+    List<Comparison> comparisons =
+        best.criterion().map(trial -> Comparison.of(strategies, against, trial)).orElse(List.of());
+    List<String> verdict = new ArrayList<>(Doubts.of(strategies));
+    if (best.criterion().isPresent()) {
+      verdict.addAll(Verdict.of(strategies, comparisons));
+    }
+    verdict.addAll(best.verdict());
+    return new StudyFindings(
+        findings,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(best),
+        comparisons,
+        best.summary(),
+        verdict);
+  }
+
+  private static StudyFindings byCandidates(
+      Map<String, RunFindings> findings, List<StrategyRuns> strategies, List<String> against) {
+    SearchTerms terms = strategies.get(0).terms();
     Map<String, double[]> sampled = new LinkedHashMap<>();
     for (StrategyRuns strategy : strategies) {
       sampled.put(
@@ -69,13 +90,20 @@ public record StudyFindings(
     Function<RunEvidence, ControllerState> finalState =
         run -> requireNonNull(findings.get(run.id())).trained();
     List<String> verdict = new ArrayList<>(Doubts.of(strategies));
-    verdict.addAll(Verdict.of(strategies, finalState));
-    Answers answers = Answers.of(strategies, finalState);
+    List<Comparison> comparisons =
+        new ArrayList<>(Comparison.of(strategies, against, Criterion.RETRAINED));
+    Comparison.of(strategies, against, Criterion.SHARED_WEIGHTS).stream()
+        .filter(one -> Doubts.canJudge(one.row()) && Doubts.canJudge(one.against()))
+        .forEach(comparisons::add);
+    verdict.addAll(Verdict.of(strategies, comparisons));
+    verdict.addAll(Verdict.ofControllers(strategies, finalState));
+    Answers answers = Answers.of(strategies, comparisons, finalState);
     return new StudyFindings(
         findings,
         Histogram.of(terms, sampled),
         Optional.of(answers),
         Optional.empty(),
+        comparisons,
         answers.summary(),
         verdict);
   }

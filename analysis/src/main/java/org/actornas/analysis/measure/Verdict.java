@@ -1,161 +1,194 @@
 package org.actornas.analysis.measure;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.DoubleFunction;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.RunEvidence;
+import org.actornas.analysis.evidence.RunVariant;
 import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.analysis.evidence.StrategyRuns;
-import org.actornas.analysis.measure.BeatsRandom.Outcome;
-import org.actornas.analysis.measure.BeatsRandom.Seed;
-import org.actornas.analysis.measure.BeatsRandom.Subject;
 import org.actornas.analysis.measure.ControllerState.Conditioning;
 
-/** States in plain sentences whether the controllers learned anything, with supporting numbers. */
+/** States the results of a study in plain sentences, with supporting numbers. */
 final class Verdict {
   private Verdict() {}
 
+  /** Returns the conclusions from the comparisons, in order of importance. */
+  static List<String> of(List<StrategyRuns> strategies, List<Comparison> comparisons) {
+    SearchTerms terms = strategies.get(0).terms();
+    List<String> sentences = new ArrayList<>();
+    List<Comparison> deciding =
+        comparisons.stream().filter(one -> one.criterion().decides()).toList();
+    deciding.forEach(comparison -> sentences.add(sentence(comparison)));
+    tooFewSeeds(deciding).ifPresent(sentences::add);
+    sentences.addAll(missing(strategies, deciding));
+    List<Comparison> shared =
+        comparisons.stream().filter(one -> !one.criterion().decides()).toList();
+    shared.forEach(comparison -> sentences.add(sentence(comparison)));
+    if (!shared.isEmpty()) {
+      sentences.add(
+          terms.say(
+              "Shared weights favour the {nouns} that their search has repeated, good or not. So only {training} decides whether a strategy is better."));
+    }
+    comparisons.stream().flatMap(one -> caveat(one).stream()).distinct().forEach(sentences::add);
+    strategies.forEach(strategy -> sentences.addAll(repeatedSeeds(strategy)));
+    return sentences;
+  }
+
   /**
-   * Returns the conclusions about all strategies, in order of importance.
+   * Says of each trained controller whether it remembers its choices.
    *
    * @param finalState a function that returns the measures of a run's final controller
    */
-  static List<String> of(
+  static List<String> ofControllers(
       List<StrategyRuns> strategies, Function<RunEvidence, ControllerState> finalState) {
-    List<StrategyRuns> trained =
-        strategies.stream().filter(strategy -> !strategy.isRandom()).toList();
-    List<RunEvidence> random = StrategyRuns.random(strategies);
-    List<BeatsRandom> comparisons =
-        Stream.of(Subject.values())
-            .flatMap(subject -> trained.stream().map(s -> BeatsRandom.of(subject, s, random)))
-            .toList();
-    SearchTerms terms = strategies.get(0).terms();
     List<String> sentences = new ArrayList<>();
-    comparisons.forEach(comparison -> sentences.add(sentence(comparison)));
-    if (comparisons.stream()
-        .anyMatch(c -> c.subject() == Subject.SHARED_WEIGHTS && !c.seeds().isEmpty())) {
-      sentences.add(
-          terms.say(
-              "{Objective} under shared weights judges a controller together with the weights that it"
-                  + " trained. Only {training} judges the {nouns} alone."));
-    }
-    if (trained.isEmpty()) {
-      sentences.add("There is no run of a strategy that learns to compare with random.");
-    }
-    strategies.forEach(strategy -> sentences.addAll(repeatedSeeds(strategy)));
-    for (StrategyRuns strategy : trained.stream().filter(StrategyRuns::hasPolicy).toList()) {
+    for (StrategyRuns strategy : strategies.stream().filter(StrategyRuns::hasPolicy).toList()) {
       List<ControllerState> states =
           strategy.seeds().stream()
               .filter(run -> !Doubts.isNearlyUntrained(run))
               .map(finalState)
               .toList();
       if (!states.isEmpty()) {
-        sentences.add(conditioning(terms, strategy.label(), states));
+        sentences.add(conditioning(strategy.terms(), strategy.plainLabel(), states));
       }
     }
     return sentences;
   }
 
-  static String sentence(BeatsRandom comparison) {
-    List<Seed> seeds = comparison.seeds();
-    if (seeds.isEmpty()) {
-      return "It is not known whether %s beats random %s: %s."
-          .formatted(comparison.label(), comparison.subjectWords(), comparison.missing());
+  private static String sentence(Comparison comparison) {
+    SearchTerms terms = comparison.row().terms();
+    String subject =
+        "%s, %s"
+            .formatted(
+                SearchTerms.capitalized(comparison.criterion().occasion(terms)),
+                comparison.criterion().number(terms, comparison.row().plainLabel()));
+    String value = number(terms, comparison.median(Comparison.Seed::value));
+    String other = number(terms, comparison.median(Comparison.Seed::other));
+    if (comparison.seeds().size() == 1) {
+      return "%s was %s, and that of %s %s."
+          .formatted(subject, value, name(comparison.against()), other);
     }
-    return (seeds.size() == 1 ? oneSeed(comparison, seeds.get(0)) : severalSeeds(comparison))
-        + (comparison.equalBudget()
+    return terms.say(
+        "%s was {better} than that of %s in %d of %d seeds, equal in %d, and {worse} in %d (medians %s and %s%s).%s",
+        subject,
+        name(comparison.against()),
+        comparison.better(),
+        comparison.seeds().size(),
+        comparison.equal(),
+        comparison.worse(),
+        value,
+        other,
+        test(comparison),
+        conclusion(comparison));
+  }
+
+  private static String number(SearchTerms terms, double value) {
+    return Double.isFinite(value) ? terms.objective().text(value) : "not finite";
+  }
+
+  private static String name(StrategyRuns row) {
+    return row.label().equals("random") ? "random search" : row.plainLabel();
+  }
+
+  private static String test(Comparison comparison) {
+    if (Double.isNaN(comparison.pValue()) || !comparison.criterion().decides()) {
+      return "";
+    }
+    return "; Wilcoxon test "
+        + pValue(comparison.pValue())
+        + (comparison.family() == 1
             ? ""
-            : " The budgets were not equal: the runs differ in their number of epochs.");
+            : ", corrected for %d comparisons".formatted(comparison.family()));
   }
 
-  private static String claim(BeatsRandom comparison) {
-    String claim =
-        switch (comparison.outcome()) {
-          case BETTER -> "{nouns} of %s have a {better} {objective} than random {nouns} %s";
-          case WORSE -> "{nouns} of %s have a {worse} {objective} than random {nouns} %s";
-          case NOT_SHOWN -> "no difference is shown between {nouns} of %s and random {nouns} %s";
-        };
-    return comparison.terms().say(claim, comparison.label(), comparison.subjectWords());
-  }
-
-  private static String oneSeed(BeatsRandom comparison, Seed seed) {
-    SearchTerms terms = comparison.terms();
-    Distribution trained = seed.trained();
-    Distribution random = seed.random();
-    boolean allEqual =
-        trained.notFinite() + random.notFinite() == 0
-            && Math.min(trained.min(), random.min()) == Math.max(trained.max(), random.max());
-    String result =
-        allEqual
-            ? terms.say(
-                "all {nouns} of %s and all random {nouns} have the {objective} %s %s",
-                comparison.label(),
-                terms.objective().text(trained.min()),
-                comparison.subjectWords())
-            : "%s (medians %s and %s, sample sizes %s and %s, Mann-Whitney %s, Cliff's delta %s)"
-                .formatted(
-                    claim(comparison),
-                    terms.objective().text(trained.medianOfAll()),
-                    terms.objective().text(random.medianOfAll()),
-                    trained.count(),
-                    random.count(),
-                    pValue(seed.test().pValue()),
-                    twoDecimals(seed.test().cliffsDelta()));
-    return terms.say(
-        "Seed %s: %s. One seed does not show that another run would give the same result, because the {nouns} of a run share a controller and its weights.",
-        seed.seed(), result);
-  }
-
-  private static String severalSeeds(BeatsRandom comparison) {
-    List<Seed> seeds = comparison.seeds();
-    SearchTerms terms = comparison.terms();
-    String claim = claim(comparison);
-    String agreement =
-        comparison.outcome() == Outcome.NOT_SHOWN
-            ? ": better in %d, worse in %d, neither in %d of %d seeds"
-                .formatted(
-                    count(seeds, seed -> seed.outcome() == Outcome.BETTER),
-                    count(seeds, seed -> seed.outcome() == Outcome.WORSE),
-                    count(seeds, seed -> seed.outcome() == Outcome.NOT_SHOWN),
-                    seeds.size())
-            : " in each of %d seeds".formatted(seeds.size());
-    List<Distribution> sides =
-        seeds.stream().flatMap(seed -> Stream.of(seed.trained(), seed.random())).toList();
-    int notFinite = sides.stream().mapToInt(Distribution::notFinite).sum();
-    return terms.say(
-        "%s%s (medians, averaged over seeds, %s and %s; largest Mann-Whitney %s; Cliff's delta %s; %s {nouns} per seed and strategy%s). %s",
-        claim.substring(0, 1).toUpperCase(Locale.ROOT) + claim.substring(1),
-        agreement,
-        terms.objective().text(mean(seeds, seed -> seed.trained().medianOfAll())),
-        terms.objective().text(mean(seeds, seed -> seed.random().medianOfAll())),
-        pValue(seeds.stream().mapToDouble(seed -> seed.test().pValue()).max().orElseThrow()),
-        range(seeds, seed -> seed.test().cliffsDelta(), Verdict::twoDecimals),
-        range(sides, Distribution::n, n -> Integer.toString((int) n)),
-        notFinite == 0 ? "" : terms.say("; %d {nouns} are infinite and rank last", notFinite),
-        signTest(terms, seeds));
-  }
-
-  private static String signTest(SearchTerms terms, List<Seed> seeds) {
-    int different = (int) count(seeds, seed -> !seed.hasEqualMedians());
-    int better = (int) count(seeds, seed -> seed.hasBetterMedian(terms));
-    if (different == 0) {
-      return "The medians are equal in all seeds.";
+  private static String conclusion(Comparison comparison) {
+    if (!comparison.criterion().decides()
+        || comparison.unfair().isPresent()
+        || lacksSeeds(comparison)) {
+      return "";
     }
-    double smallest = RankTests.signTest(different, different);
-    return terms.say(
-        "The median is {better} in %d of %d independent seeds (sign test %s).%s",
-        better,
-        different,
-        pValue(RankTests.signTest(different, better)),
-        smallest > BeatsRandom.SIGNIFICANT
-            ? " With so few seeds the test gives %s at best, so it cannot show a difference."
-                .formatted(pValue(smallest))
-            : "");
+    return switch (comparison.outcome()) {
+      case BETTER -> " So it is better.";
+      case WORSE -> " So it is worse.";
+      case NOT_SHOWN -> " That shows no difference.";
+    };
+  }
+
+  private static boolean lacksSeeds(Comparison comparison) {
+    return comparison.outcome() == Comparison.Outcome.NOT_SHOWN
+        && comparison.seeds().size() < comparison.seedsNeeded();
+  }
+
+  private static Optional<String> tooFewSeeds(List<Comparison> comparisons) {
+    return comparisons.stream()
+        .filter(Verdict::lacksSeeds)
+        .max(Comparator.comparingInt(Comparison::seedsNeeded))
+        .map(
+            one ->
+                "%s cannot show a difference. A verdict needs at least %d; add them with nas study --seeds."
+                    .formatted(
+                        one.seeds().size() == 1 ? "One seed" : one.seeds().size() + " seeds",
+                        one.seedsNeeded()));
+  }
+
+  /** Says which rows have no deciding comparison with random search, and why. */
+  private static List<String> missing(List<StrategyRuns> strategies, List<Comparison> deciding) {
+    List<StrategyRuns> random = strategies.stream().filter(StrategyRuns::isRandom).toList();
+    Map<String, List<String>> byReason = new LinkedHashMap<>();
+    for (StrategyRuns row : strategies) {
+      if (!row.isRandom()
+          && deciding.stream()
+              .noneMatch(
+                  one -> one.row().label().equals(row.label()) && one.against().isRandom())) {
+        String reason =
+            row.closest(random).isEmpty()
+                ? "no random run has the same seed. nas study makes such runs"
+                : "the searches have not both retrained their chosen {noun}. nas study does so, unless study.retrained-cells is 0";
+        byReason.computeIfAbsent(reason, any -> new ArrayList<>()).add(row.plainLabel());
+      }
+    }
+    SearchTerms terms = strategies.get(0).terms();
+    return byReason.entrySet().stream()
+        .map(
+            same ->
+                terms.say(
+                    "It is not known whether %s finds better {nouns} than random search, because %s.",
+                    String.join(" or ", same.getValue()), terms.say(same.getKey())))
+        .toList();
+  }
+
+  /** Names what else than the strategy or its variant may explain a difference. */
+  private static Optional<String> caveat(Comparison comparison) {
+    String both = comparison.row().plainLabel() + " and " + name(comparison.against());
+    if (comparison.unfair().isPresent()) {
+      return Optional.of(
+          "There is no verdict on %s, because they differ in %s."
+              .formatted(both, comparison.unfair().get()));
+    }
+    RunVariant one = comparison.row().variant();
+    RunVariant other = comparison.against().variant();
+    List<String> keys = one.differences(other);
+    boolean isInLabels =
+        keys.stream()
+            .anyMatch(
+                key ->
+                    one.naming().contains(key)
+                        || other.naming().contains(key)
+                        || key.startsWith("reconstruction."));
+    return keys.isEmpty() || isInLabels
+        ? Optional.empty()
+        : Optional.of(
+            "%s also differ in %s, so a difference need not come from the strategy."
+                .formatted(both, String.join(", ", keys)));
   }
 
   private static List<String> repeatedSeeds(StrategyRuns strategy) {
@@ -167,7 +200,7 @@ final class Verdict {
                   ? Stream.of()
                   : Stream.of(
                       "%s has %d runs with seed %d, which are not independent. Only the first, %s, counts in means, spreads and tests."
-                          .formatted(strategy.label(), runs, first.seed(), first.id()));
+                          .formatted(strategy.plainLabel(), runs, first.seed(), first.id()));
             })
         .toList();
   }
@@ -213,23 +246,12 @@ final class Verdict {
         .orElse(Double.NaN);
   }
 
-  private static <T> String range(
-      List<T> items, ToDoubleFunction<T> value, DoubleFunction<String> form) {
-    String lowest = form.apply(items.stream().mapToDouble(value).min().orElseThrow());
-    String highest = form.apply(items.stream().mapToDouble(value).max().orElseThrow());
-    return lowest.equals(highest) ? lowest : lowest + " to " + highest;
-  }
-
   private static String small(double value) {
     if (Double.isNaN(value)) {
       return "unknown";
     }
     boolean tooSmall = value != 0 && Math.abs(value) < 5e-5;
     return String.format(Locale.ROOT, tooSmall ? "%.1e" : "%.4f", value);
-  }
-
-  private static String twoDecimals(double value) {
-    return String.format(Locale.ROOT, "%.2f", value);
   }
 
   static String pValue(double p) {

@@ -11,6 +11,8 @@ import org.actornas.analysis.evidence.ReportAdditions.Passage;
 import org.actornas.analysis.measure.Answers;
 import org.actornas.analysis.measure.Answers.Answer;
 import org.actornas.analysis.measure.BestSoFar;
+import org.actornas.analysis.measure.Comparison;
+import org.actornas.analysis.measure.Criterion;
 import org.actornas.analysis.measure.Distribution;
 import org.actornas.analysis.measure.RunFindings;
 import org.actornas.analysis.measure.StudyFindings;
@@ -18,9 +20,12 @@ import org.actornas.analysis.report.Section.Absent;
 import org.actornas.analysis.report.Section.Markup;
 import org.actornas.analysis.report.Section.Part;
 import org.actornas.analysis.report.Section.Table;
+import org.actornas.protocol.log.Labelled;
 
 /** States whether the controller learned anything, with the main numbers of each strategy. */
 final class VerdictSection {
+  private static final int TEST_COLUMN = 5;
+
   private VerdictSection() {}
 
   static Section of(Study study) {
@@ -39,6 +44,9 @@ final class VerdictSection {
                 .collect(joining("", "<ul class=\"verdict\">\n", "</ul>\n"))));
     findings.answers().ifPresent(answers -> parts.addAll(candidates(study)));
     findings.bestSoFar().ifPresent(best -> parts.add(table(study, best)));
+    if (!findings.comparisons().isEmpty()) {
+      parts.add(comparisons(study));
+    }
     return new Section("verdict", "Verdict", parts);
   }
 
@@ -63,11 +71,7 @@ final class VerdictSection {
               study.say(
                   "All runs draw their {nouns} at random, so there is no trained controller to judge. Run `nas study`, or `nas compare` with a run of strategy `enas` or `enas-memory`.")));
     }
-    if (!study.hasSeveralSeeds()) {
-      parts.add(
-          new Absent(
-              "Each strategy has one seed, so the report cannot show how much results vary from run to run. Run `nas study --seeds 1,2,3`."));
-    }
+
     parts.add(table(study));
     return parts;
   }
@@ -75,7 +79,8 @@ final class VerdictSection {
   private static Table answers(Study study, Answers answers) {
     return new Table(
         "answers",
-        "Yes or no: all seeds agree. Unknown: they do not, the runs show no difference, or the comparison was not made. The sentences below have the numbers.",
+        study.say(
+            "Better than random: by a test over the seeds, at the level of 5 %%. A lead under shared weights counts only if {training} confirms it. Remembers: all seeds agree. Unknown: the runs do not show it. The sentences below have the numbers."),
         List.of(
             "Strategy",
             "Seeds",
@@ -92,6 +97,48 @@ final class VerdictSection {
                         text(strategy.betterFromScratch()),
                         text(strategy.remembers())))
             .toList());
+  }
+
+  private static Table comparisons(Study study) {
+    return new Table(
+        "comparisons",
+        "Each search counts as one number, and searches with the same seed form a pair. The medians are over the seeds. p: two-sided Wilcoxon signed-rank test, corrected by Holm's method for all rows with the same reference. Effect size: matched-pairs rank-biserial correlation. The option --against adds a reference.",
+        List.of(
+            "Strategy",
+            "Against",
+            "Measured",
+            "Median",
+            "Median against",
+            "Seeds better",
+            "Seeds equal",
+            "Seeds worse",
+            "p",
+            "Effect size",
+            "Verdict"),
+        study.findings().comparisons().stream().map(one -> row(study, one)).toList());
+  }
+
+  private static List<String> row(Study study, Comparison one) {
+    return List.of(
+        one.row().label(),
+        one.against().label(),
+        one.criterion().occasion(study.terms()),
+        study.text(one.median(Comparison.Seed::value)),
+        study.text(one.median(Comparison.Seed::other)),
+        Integer.toString(one.better()),
+        Integer.toString(one.equal()),
+        Integer.toString(one.worse()),
+        PageNumbers.probability(one.pValue()),
+        effect(one),
+        one.criterion().decides() && one.unfair().isEmpty()
+            ? Labelled.labelOf(one.outcome()).replace('-', ' ')
+            : PageNumbers.NONE);
+  }
+
+  private static String effect(Comparison comparison) {
+    return comparison.seeds().size() < 2
+        ? PageNumbers.NONE
+        : PageNumbers.correlation(comparison.effect());
   }
 
   private static String text(Answer answer) {
@@ -116,36 +163,51 @@ final class VerdictSection {
     for (int budget : best.budgets()) {
       row.add(group.mean(run -> BestSoFar.bestOf(run.evidence(), budget), study::text));
     }
-    BestSoFar.Comparison random = best.comparisons().get(group.label());
-    row.add(random == null ? PageNumbers.NONE : PageNumbers.probability(random.pValue()));
-    row.add(random == null ? PageNumbers.NONE : PageNumbers.correlation(random.effect()));
+    Optional<Comparison> random =
+        Comparison.withRandom(
+            study.findings().comparisons(), group.label(), Criterion.Kind.BEST_TRIAL);
+    row.add(random.map(one -> PageNumbers.probability(one.pValue())).orElse(PageNumbers.NONE));
+    row.add(random.map(VerdictSection::effect).orElse(PageNumbers.NONE));
     return row;
   }
 
   private static Table table(Study study) {
     boolean hasTest =
         study.runs().anyMatch(run -> run.evidence().additions().fullTraining().isPresent());
-    int columns = hasTest ? 6 : 5;
+
     return new Table(
         "summary",
         study.first().text(Passage.SCALE, study.say("A {better} {objective} is better."))
             + study.say(
-                " {Nouns}: sampled at the end of the search and scored on the validation split under the run's own shared weights. Retrained: some of these {nouns}, after {training} on a short equal budget.")
+                " {Nouns}: sampled at the end of the search and scored on the validation split under the run's own shared weights. One outlier can dominate their mean, but not their median. Retrained: some of these {nouns}, after {training} on a short equal budget. The chosen one was the best under the shared weights.")
             + (hasTest
                 ? study.say(
                     " Test: the best {noun}, after {training} %s, scored on the test split. Compare it only with numbers of the same budget.",
                     study.first().text(Passage.TRAINED_FOR, "for the number of epochs in brackets"))
                 : "")
             + (study.hasSeveralSeeds() ? " Mean ± standard deviation over seeds." : ""),
-        List.of(
+        withoutTestUnless(
+            hasTest,
+            List.of(
                 "Strategy",
                 "Seeds",
                 study.say("{Nouns}, mean"),
                 study.say("{Nouns}, best"),
                 "Retrained, median",
-                "Test")
-            .subList(0, columns),
-        study.strategies().stream().map(group -> row(study, group).subList(0, columns)).toList());
+                "Test",
+                study.say("{Nouns}, median"),
+                "Retrained, chosen")),
+        study.strategies().stream()
+            .map(group -> withoutTestUnless(hasTest, row(study, group)))
+            .toList());
+  }
+
+  private static List<String> withoutTestUnless(boolean hasTest, List<String> row) {
+    List<String> shown = new ArrayList<>(row);
+    if (!hasTest) {
+      shown.remove(TEST_COLUMN);
+    }
+    return shown;
   }
 
   /** Formats the numbers of epochs of the full trainings, which can differ between seeds. */
@@ -172,7 +234,9 @@ final class VerdictSection {
         mean.apply(run -> run.sampled().map(values -> values.best(study.terms()))),
         mean.apply(run -> run.retrained().map(Distribution::medianOfAll)),
         group.mean(run -> Study.fullTraining(run.evidence()).test(), study::text)
-            + trainingEpochs(group));
+            + trainingEpochs(group),
+        mean.apply(run -> run.sampled().map(Distribution::medianOfAll)),
+        group.mean(run -> run.evidence().retrainedBest(), study::text));
   }
 
   private static String leftOut(ReportedStrategy group) {

@@ -186,7 +186,14 @@ public final class MadeUpRun {
 
   private RunEvidence run(List<Trial> trials, RunEvidence.Traces traces, Provenance provenance) {
     return new RunEvidence(
-        new RunEvidence.Search(strategy + "-" + seed, strategy, reconstruction, seed, provenance),
+        new RunEvidence.Search(
+            strategy + "-" + seed,
+            strategy,
+            reconstruction,
+            seed,
+            provenance,
+            RunVariant.NONE,
+            new Allowance(100L * epochs, candidates * times, false, Math.min(1, retrained))),
         terms,
         trials,
         IntStream.rangeClosed(1, epochs).mapToObj(this::epoch).toList(),

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -86,12 +87,16 @@ class RunEvidenceTest {
   }
 
   @Test
-  void a_run_is_paired_with_the_run_of_its_seed_that_has_the_closest_settings() {
-    List<RunEvidence> random =
-        List.of(sized("random", 2, "16"), sized("random", 1, "8"), sized("random", 1, "16"));
+  void a_row_is_paired_with_the_closest_row_that_has_its_seed() {
+    List<StrategyRuns> random =
+        StrategyRuns.of(
+            List.of(sized("random", 1, "8"), sized("random", 1, "16"), sized("random", 2, "8")));
+    IntFunction<StrategyRuns> enas =
+        seed -> StrategyRuns.of(List.of(sized("enas", seed, "16"))).get(0);
 
-    assertThat(sized("enas", 1, "16").closest(random)).containsSame(random.get(2));
-    assertThat(sized("enas", 3, "16").closest(random)).isEmpty();
+    assertThat(enas.apply(1).closest(random)).containsSame(random.get(1));
+    assertThat(enas.apply(2).closest(random)).containsSame(random.get(0));
+    assertThat(enas.apply(3).closest(random)).isEmpty();
   }
 
   private static RunEvidence sized(String strategy, int seed, String size) {

@@ -33,34 +33,6 @@ class AnswersTest {
   }
 
   @Test
-  void better_cells_under_shared_weights_alone_are_not_called_better() {
-    Answers answers =
-        answers(
-            new MadeUpRun("random", 1).lowest(90).build(),
-            new MadeUpRun("enas", 1).lowest(30).memory(0).retrained(0).build());
-
-    assertThat(answers.summary())
-        .startsWith(
-            "Cells of enas are better than random ones under the weights of their own search, but"
-                + " this is not shown after training from scratch.");
-    assertThat(answers.strategies())
-        .containsExactly(new Answers.OfStrategy("enas", 1, Answer.YES, Answer.UNKNOWN, Answer.NO));
-  }
-
-  @Test
-  void better_cells_are_not_the_merit_of_a_nearly_untrained_controller() {
-    Answers answers =
-        answers(
-            new MadeUpRun("random", 1).lowest(90).build(),
-            // an entropy of 10 nats is close to the maximum of 10.1
-            new MadeUpRun("enas", 1).lowest(30).entropy(10).build());
-
-    assertThat(answers.summary())
-        .isEqualTo("No controller is shown to find better cells than random sampling.");
-    assertThat(answers.strategies().get(0).betterShared()).isEqualTo(Answer.UNKNOWN);
-  }
-
-  @Test
   void seeds_that_disagree_answer_nothing() {
     Answers answers =
         answers(
@@ -70,7 +42,7 @@ class AnswersTest {
             new MadeUpRun("enas", 2).lowest(90).build());
 
     assertThat(answers.summary())
-        .isEqualTo("No controller is shown to find better cells than random sampling.");
+        .isEqualTo("No strategy is shown to find better cells than random search.");
     assertThat(answers.strategies().get(0).betterShared()).isEqualTo(Answer.UNKNOWN);
   }
 }

@@ -21,7 +21,7 @@ class DoubtsTest {
         .isEqualTo(StudyFindings.of(runs, QUICK).verdict().stream().distinct().toList())
         .first()
         .asString()
-        .startsWith("Seed 1: ");
+        .startsWith("After training from scratch");
   }
 
   @Test

@@ -139,7 +139,7 @@ class ReportFilesTest {
             "Trained to the end. Under the shared weights of its search, it was 100.00.",
             "<figure>drawn</figure>");
     assertThat(Files.readAllLines(study.resolve("figures/summary.csv")).get(3))
-        .endsWith("30.88, 1 of 2 seeds (24 epochs)\"");
+        .endsWith("30.88, 1 of 2 seeds (24 epochs)\",110.00 ± 0.71,50.25 ± 0.35");
   }
 
   @Test
@@ -156,8 +156,8 @@ class ReportFilesTest {
     assertThat(texts(document, "h2")).hasSize(10);
     assertThat(texts(document, "main").get(0))
         .contains(
-            "Architectures of enas are better than random ones.",
-            "architectures of enas have a higher accuracy than random architectures under",
+            "No strategy is shown to find better architectures than random search.",
+            "the accuracy of the chosen architecture of enas was",
             "The validation accuracy is 89.0 under the shared weights",
             "Each point is an architecture.",
             "the two accuracies")
@@ -202,7 +202,6 @@ class ReportFilesTest {
 
     assertThat(absent(Files.readString(ReportFiles.write(folder, findings(one)))))
         .anySatisfy(text -> assertThat(text).contains("no random run", "nas study"))
-        .anySatisfy(text -> assertThat(text).contains("one seed", "--seeds 1,2,3"))
         .anySatisfy(text -> assertThat(text).contains("reconstruction loss", "enas-memory"));
   }
 

@@ -161,8 +161,9 @@ class TrialSectionsTest {
 
     assertThat(report(runs))
         .contains(
-            "After 9 evaluations, the best reward of enas was higher than that of random search in 2 of 3 seeds, equal in 0, and lower in 1 (Wilcoxon test p = 0.500).",
-            "With so few seeds");
+            "After 9 evaluations, the best reward of enas was higher than that of random search in 2 of 3 seeds, equal in 0, and lower in 1 (medians",
+            "; Wilcoxon test p = 0.500).",
+            "3 seeds cannot show a difference");
     assertThat(folder.resolve("figures/summary.csv"))
         .content()
         .contains(

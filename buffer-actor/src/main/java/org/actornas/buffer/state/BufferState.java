@@ -74,7 +74,7 @@ public final class BufferState {
    * epoch changes nothing.
    */
   public BufferState store(int epoch, List<Architecture> architectures) {
-    if (epoch <= lastEpoch) {
+    if (epoch <= lastEpoch && size() > 0) { // an empty buffer also takes those of epoch 0
       return this;
     }
     int room = Math.min(capacity - size(), architectures.size());

@@ -353,7 +353,7 @@ public final class ControllerCore<W> {
             entropies.stream().mapToDouble(Double::doubleValue).average().orElseThrow());
         happened(new SearchEvent.CandidatesSampled(policyVersion, cells, entropies));
       }
-      case MEMORY -> actions.add(requests.store(asked, schedule.epoch(), cells));
+      case MEMORY -> actions.add(requests.store(asked, schedule.progress().epochOfMemory(), cells));
     }
     proceed();
   }

@@ -93,7 +93,7 @@ public final class SearchLog {
         positive(search.mostEpochs() == search.epochs() ? search.epochs() : 0),
         positive(search.shared().minibatches()),
         search.controller().steps(),
-        positive(settings.usesMemory() ? search.memory().firstEpoch() : 0),
+        Optional.of(search.memory().firstEpoch()).filter(any -> settings.usesMemory()),
         positive(search.candidates().count()),
         finals.map(FinalsPlan::finalists),
         finals.map(plan -> plan.halvings() + 1),

@@ -149,12 +149,26 @@ public final class SearchProgress {
 
   // ---- the memory buffer
 
+  /** Whether the buffer must be filled before the first epoch begins. */
+  boolean awaitsFirstMemory() {
+    return usesMemory && settings.memory().firstEpoch() == 0 && bufferSize == 0;
+  }
+
   /** Asks the policy for the architectures that the buffer stores at the end of this epoch. */
   Next sampleForMemory() {
     return sample(Next.Purpose.MEMORY, settings.memory().wanted(epoch, bufferSize));
   }
 
+  /** The epoch after which the next architectures are stored; 0 before the first one. */
+  public int epochOfMemory() {
+    return awaitsFirstMemory() ? 0 : epoch;
+  }
+
   Effects finishMemory(SearchEvent.MemoryStored event) {
+    if (awaitsFirstMemory()) {
+      bufferSize = event.size();
+      return Effects.NONE;
+    }
     require(phase == Phase.MEMORY, event);
     nextArchitecture += event.sampled();
     bufferSize = event.size();

@@ -100,6 +100,9 @@ public final class SharedWeightsSchedule implements SearchSchedule {
 
   @Override
   public Next next(BooleanSupplier lacksTasks) {
+    if (progress.awaitsFirstMemory()) {
+      return progress.sampleForMemory();
+    }
     return switch (phase()) {
       case SHARED -> trainingIsDue() ? sampleTraining() : new Next.Wait();
       case CONTROLLER -> nextControllerStep();

@@ -81,6 +81,9 @@ public final class TrialSchedule implements SearchSchedule {
 
   @Override
   public Next next(BooleanSupplier lacksTasks) {
+    if (progress.awaitsFirstMemory()) {
+      return progress.sampleForMemory();
+    }
     return switch (phase()) {
       case CONTROLLER ->
           progress

@@ -25,6 +25,7 @@ final class PopulationStrategy implements SearchStrategy {
   private final CounterRandom random;
   private final Explorer explorer;
   private long version;
+  private boolean endsWithProposals;
   private List<Member> population = List.of();
   private ChoiceShares shares;
   private Function<RandomGenerator, Architecture> next;
@@ -60,6 +61,9 @@ final class PopulationStrategy implements SearchStrategy {
    */
   @Override
   public List<SampledArchitecture> best(long firstCounter, int count) {
+    if (endsWithProposals) {
+      return propose(firstCounter, count);
+    }
     List<Member> members = population;
     if (objectives.comparesAllTrials()) {
       // Equal results are those of one model with several names, which would crowd out the others.
@@ -75,6 +79,11 @@ final class PopulationStrategy implements SearchStrategy {
         new ArrayList<>(Member.best(members, count).stream().map(shares::describe).toList());
     described.addAll(propose(firstCounter, count - described.size()));
     return List.copyOf(described);
+  }
+
+  @Override
+  public void endWithProposals() {
+    endsWithProposals = true;
   }
 
   @Override

@@ -112,6 +112,9 @@ public interface SearchStrategy extends AutoCloseable {
    */
   default void prepare(List<Architecture> remembered) {}
 
+  /** Makes the {@link #best} architectures new proposals, if they would be earlier results. */
+  default void endWithProposals() {}
+
   /** Lets an untrained policy prefer these first choices. Other strategies ignore them. */
   default void favour(Architecture choices) {}
 

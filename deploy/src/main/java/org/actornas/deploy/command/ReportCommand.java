@@ -51,6 +51,13 @@ final class ReportCommand implements Callable<Integer> {
       description = "Permutations of each Mantel test (${DEFAULT-VALUE}).")
   private int permutations = MeasureSettings.DEFAULT.permutations();
 
+  @Option(
+      names = "--against",
+      paramLabel = "ROW",
+      description =
+          "Also compare with this strategy, or with the variant KEY=VALUE; may be repeated.")
+  private List<String> against = new ArrayList<>();
+
   @Mixin private ClusterOptions cluster = new ClusterOptions();
 
   @Override
@@ -99,7 +106,7 @@ final class ReportCommand implements Callable<Integer> {
               directory,
               runs,
               Runs.PLANS,
-              new MeasureSettings(permutations, MeasureSettings.DEFAULT.seed()),
+              new MeasureSettings(permutations, MeasureSettings.DEFAULT.seed(), against),
               warning -> {
                 err.println("nas: " + remote.named(warning));
                 err.flush();

@@ -58,6 +58,10 @@ public record StudyRun(Method method, Map<String, String> variant, long seed) {
     settings.put("run.seed", Long.toString(seed));
     // do not drop bad candidates early, because the report needs full scores for all of them
     settings.put("search.race-size", "1");
+    if (method.name.hasPopulation()) {
+      // the best of many results would beat the fresh draws of random, whatever proposed them
+      settings.put("search.final-selection", "proposals");
+    }
     settings.put("search.retrained-cells", Integer.toString(study.retrainedCells()));
     settings.put("finals.budget", "0"); // a study trains only the best cell of all its searches
     // the config.conf of this search repeats only this search

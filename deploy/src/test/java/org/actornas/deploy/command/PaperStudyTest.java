@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PaperStudyTest {
   @ParameterizedTest
   @ValueSource(strings = {"laptop", "gpu"})
-  void table_1_has_the_four_controllers_beside_the_papers(String file, @TempDir Path folder)
+  void table_1_has_the_five_controllers_beside_the_papers(String file, @TempDir Path folder)
       throws IOException {
     Ended ended =
         SmallSearch.nas(
@@ -35,6 +35,7 @@ class PaperStudyTest {
             "Controller",
             "random",
             "enas",
+            "enas-memory (softmax-ce x 1.0)",
             "enas-memory (nll x 1.0)",
             "enas-memory (recall x 1.0)",
             "PTB: random",

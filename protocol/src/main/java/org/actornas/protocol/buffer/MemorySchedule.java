@@ -4,7 +4,8 @@ package org.actornas.protocol.buffer;
  * The schedule for filling and reading the memory buffer. Epochs count from 1. The values in
  * parentheses come from section 3 of the paper (Adam and Lorraine, 2019).
  *
- * @param firstEpoch the first epoch after which architectures are stored (5)
+ * @param firstEpoch the first epoch after which architectures are stored (5). With 0, the untrained
+ *     policy fills the buffer before the first epoch
  * @param samplesPerEpoch how many architectures are stored at the end of each epoch until the
  *     buffer is full (1,000)
  * @param capacity the largest number of entries (10,000)

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.actornas.protocol.buffer.MemorySchedule;
+import org.actornas.protocol.log.Labelled;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Work;
@@ -159,7 +160,8 @@ public record SearchSettings(
 
   /** Returns the settings for an engine that scores each candidate on all validation data. */
   public SearchSettings withoutRaces() {
-    Candidates single = new Candidates(candidates.count(), 1, candidates.retrained());
+    Candidates single =
+        new Candidates(candidates.count(), 1, candidates.retrained(), candidates.selection());
     return new SearchSettings(epochs, shared, controller, asynchrony, memory, single, budget);
   }
 
@@ -174,6 +176,12 @@ public record SearchSettings(
     return shared.minibatches() > 0 || shared.pretrained();
   }
 
+  /** Where a strategy with a population takes its candidates from. */
+  public enum FinalSelection implements Labelled {
+    BEST,
+    PROPOSALS
+  }
+
   /**
    * The settings for the candidates, which are the cells sampled at the end of a search. The best
    * one on the whole validation split is the result.
@@ -184,7 +192,11 @@ public record SearchSettings(
    *     the whole split
    * @param retrained how many of the candidates are then trained from scratch
    */
-  public record Candidates(int count, int raceSize, int retrained) {
+  public record Candidates(int count, int raceSize, int retrained, FinalSelection selection) {
+    public Candidates(int count, int raceSize, int retrained) {
+      this(count, raceSize, retrained, FinalSelection.BEST);
+    }
+
     /**
      * Estimates the number of passes over the validation split needed to score all candidates. A
      * race scores two candidates completely, and the others on about a sixth of the split.

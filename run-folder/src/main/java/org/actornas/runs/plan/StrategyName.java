@@ -64,6 +64,11 @@ public enum StrategyName implements Labelled {
     return hasPolicy() || this == NAO || this == NAO_LSTM || this == PNAS;
   }
 
+  /** Whether the strategy keeps results, from which it can select its final samples. */
+  public boolean hasPopulation() {
+    return !hasPolicy() && !learnsFromGradients() && this != RANDOM;
+  }
+
   /** Whether the strategy has a policy network. */
   public boolean hasPolicy() {
     return this == ENAS || this == ENAS_MEMORY || this == ENAS_MULTITASK;

@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigValueFactory;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ProblemKind.Keys;
@@ -29,6 +30,8 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
   private static final String EPOCHS = "nas.search.epochs";
   private static final String SAMPLES = "nas.search.final-samples";
   private static final String TIME_WEIGHT = "nas.search.time-weight";
+  private static final String STORES_FROM = "nas.memory-buffer.first-epoch";
+  private static final String RECONSTRUCTS_FROM = "nas.memory-buffer.reconstruct-from-epoch";
 
   /** One percent more minibatches lower the perplexity by about this many percent. */
   private static final double WORTH_OF_TIME = 0.1;
@@ -97,8 +100,16 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
             : merged;
     config = isTuning ? withTimeout(config) : config;
     return budget.parts().stream().anyMatch(this::replacesEpochs)
-        ? with(config, EPOCHS, Key.AUTO)
+        ? withEarlyMemory(with(config, EPOCHS, Key.AUTO))
         : config;
+  }
+
+  /** A budget often ends a search in its first epoch, so enas-memory cannot wait for the second. */
+  private Config withEarlyMemory(Config config) {
+    return Stream.of(STORES_FROM, RECONSTRUCTS_FROM, "nas.search.controller-steps")
+            .anyMatch(key -> isGiven(key) || sets(stored, key))
+        ? config
+        : with(with(config, STORES_FROM, 0), RECONSTRUCTS_FROM, 1);
   }
 
   /** The user's own timeout limits a whole trial. The default of a new search does not. */

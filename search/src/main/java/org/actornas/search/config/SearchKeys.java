@@ -184,7 +184,7 @@ final class SearchKeys {
   private static final Setting<MemorySchedule> MEMORY =
       record(
           MemorySchedule.class,
-          whole("memory-buffer.first-epoch", 1),
+          whole("memory-buffer.first-epoch", 0),
           whole("memory-buffer.samples-per-epoch", 1),
           whole("memory-buffer.capacity", 1, 100_000_000),
           whole("memory-buffer.replacements-per-epoch", 0),
@@ -234,7 +234,8 @@ final class SearchKeys {
               SearchSettings.Candidates.class,
               whole("search.final-samples", 1),
               whole("search.race-size", 1),
-              whole("search.retrained-cells", 0)),
+              whole("search.retrained-cells", 0),
+              choice("search.final-selection", SearchSettings.FinalSelection.class)),
           BudgetKeys.BUDGET);
 
   private static final Setting<PolicySettings> POLICY =

@@ -11,14 +11,17 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.actornas.analysis.evidence.Allowance;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.evidence.RunVariant;
+import org.actornas.analysis.evidence.StrategyRuns;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.Plan;
 import org.actornas.runs.Run;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.UnreadableRunException;
+import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.ShownObjectives;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
@@ -92,8 +95,42 @@ final class ComparedRuns {
                 named
                     .get(i)
                     .named(names.get(i), named.get(i).strategy(), variants.get(i))
+                    .within(allowance(configs.get(i), named.get(i).epochs().size()))
                     .judgedBy(shown))
         .toList();
+  }
+
+  private static Allowance allowance(SearchConfig config, int epochs) {
+    SearchSettings schedule = config.problem().schedule();
+    SearchSettings.Candidates candidates = schedule.candidates();
+    long retraining =
+        config.text().isPresent()
+            ? config.study().retrainEpochs()
+            : config.study().retrainMinibatches();
+    return new Allowance(
+        Math.min(schedule.mostTrials(), epochs * schedule.trialsPerEpoch()),
+        candidates.count(),
+        config.run().strategy().hasPopulation()
+            && candidates.selection() == SearchSettings.FinalSelection.BEST,
+        candidates.retrained() > 0 ? retraining : 0);
+  }
+
+  /**
+   * Checks the names of the rows that a report compares with.
+   *
+   * @throws IncomparableRunsException if a name means no row
+   */
+  static void requireRows(List<RunEvidence> runs, List<String> names)
+      throws IncomparableRunsException {
+    List<StrategyRuns> rows = StrategyRuns.of(runs);
+    for (String name : names) {
+      if (rows.stream().noneMatch(row -> row.isCalled(name))) {
+        throw new IncomparableRunsException(
+            "--against %s: the report has no such row. Expected a strategy, KEY=VALUE of a variant, or one of: %s"
+                .formatted(
+                    name, String.join(", ", rows.stream().map(StrategyRuns::plainLabel).toList())));
+      }
+    }
   }
 
   private static SearchConfig config(Path run) throws UnreadableRunException {

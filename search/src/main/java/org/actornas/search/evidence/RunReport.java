@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.actornas.analysis.evidence.ReportAdditions;
+import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.analysis.measure.StudyFindings;
 import org.actornas.analysis.report.ReportFiles;
@@ -26,7 +27,7 @@ public record RunReport(Path page, String summary, List<String> verdict) {
    * Writes the report into a folder.
    *
    * @param given folders of runs or studies
-   * @param settings the permutation test settings
+   * @param settings the settings of the tests
    * @param warnings a function that receives a sentence about each non-fatal problem
    * @throws IOException if a file of the report can't be written
    */
@@ -45,8 +46,9 @@ public record RunReport(Path page, String summary, List<String> verdict) {
         || given.stream().anyMatch(one -> all.contains(one) && !runs.contains(one))) {
       return ModelsReport.write(directory, all, plans);
     }
-    StudyFindings findings =
-        StudyFindings.of(ComparedRuns.read(runs, plans, new EvidenceReader(warnings)), settings);
+    List<RunEvidence> evidence = ComparedRuns.read(runs, plans, new EvidenceReader(warnings));
+    ComparedRuns.requireRows(evidence, settings.against());
+    StudyFindings findings = StudyFindings.of(evidence, settings);
     List<String> sentences = new ArrayList<>();
     if (runs.size() == 1) {
       findings

@@ -45,6 +45,7 @@ public final class SettingNotes {
       evaluation.split-streams policy.max-lag policy.max-staleness policy.steps-per-update
       policy.fewest-updates workers.max-lease-growth search.schedule finals
       search.shared-minibatches search.minibatches-per-lease search.learning-rate
+      search.final-selection
       search.reward-scale search.final-samples search.race-size search.retrained-cells\
       """;
   private static final String CELLS =
@@ -263,6 +264,9 @@ public final class SettingNotes {
     if (!strategy.usesMemory()) {
       groups.addAll(List.of(MEMORY.split(" ")));
     }
+    if (!strategy.hasPopulation()) {
+      groups.add("search.final-selection");
+    }
     if (strategy.auxiliaryTask() == AuxiliaryTask.NONE) {
       groups.add("reconstruction");
     }
@@ -280,6 +284,16 @@ public final class SettingNotes {
         networkKeys(strategy),
         withStrategy + ", which has no policy network");
     idle(!strategy.usesMemory(), MEMORY, withStrategy + ", but only with enas-memory");
+    int epochs = config.search().epochs();
+    int reconstructsFrom = config.search().memory().reconstructFromEpoch();
+    // a search of one epoch is short, and its summary has the warning
+    if (strategy.usesMemory() && epochs > 1 && epochs < reconstructsFrom) {
+      notes.add(
+          new SettingNote(
+              "memory-buffer.reconstruct-from-epoch",
+              "the reconstruction loss begins in epoch %d, so a search of %d epochs is plain enas"
+                  .formatted(reconstructsFrom, epochs)));
+    }
     if (strategy.mixesCells()) {
       notes.add(
           new SettingNote(

@@ -33,6 +33,7 @@ import org.actornas.protocol.work.Work;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.plan.EntropyUse;
 import org.actornas.runs.plan.FinalStageRules;
+import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.runs.plan.Variants;
 import org.actornas.search.config.SearchConfig;
@@ -317,6 +318,9 @@ public final class SearchParts {
                         problem.revisitsArchitectures(),
                         random(),
                         config.session(Device.CPU)));
+    if (problem.schedule().candidates().selection() == SearchSettings.FinalSelection.PROPOSALS) {
+      strategy.endWithProposals();
+    }
     try {
       saved.ifPresentOrElse(strategy::restore, () -> problem.prior().ifPresent(strategy::favour));
       return strategy;
