@@ -26,8 +26,13 @@ import org.actornas.text.corpus.Quality;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Judges the best cell of a search by its text, and puts the result into words and JSON. */
-record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, Wording wording) {
+/**
+ * Judges the best cell of a search by its text, and puts the result into words and JSON.
+ *
+ * @param split the words for the validation text
+ */
+record CellResult(
+    Recipe recipe, Optional<Trial> best, CorpusFacts text, Wording wording, String split) {
   static final String TOKENS = "tokens";
   private static final String FROM_SCRATCH = "from scratch";
 
@@ -50,23 +55,29 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, Wording
       double medianValidPerplexity,
       @Nullable FinalsResult finals) {}
 
-  static CellResult of(Recipe recipe, Summary summary) {
+  static CellResult of(Recipe recipe, String split, Summary summary) {
     CorpusFacts text = summary.result().corpus().orElseThrow();
     return new CellResult(
         recipe,
         summary.best(),
         text,
-        recipe.wording(summary.result().problem().finals(text).isPresent()));
+        recipe.wording(summary.result().problem().finals(text).isPresent()),
+        split);
   }
 
-  static String measuredOn(Trial trial, Wording wording) {
+  static String measuredOn(Trial trial, Wording wording, String split) {
     if (RunSnapshot.isInterim(trial)) {
       return "an interim test";
     }
     if (trial.stage() == Phase.DERIVATION) {
-      return wording.samples().scoredOn();
+      return wording.samples().scoredOn(split);
     }
-    return isOnMinibatch(trial) ? "one minibatch" : "the whole validation split";
+    return isOnMinibatch(trial) ? "one minibatch" : split;
+  }
+
+  /** Shortens the words for the validation text, for a place with little room. */
+  static String brief(String split) {
+    return split.replace("validation ", "");
   }
 
   /** A score on a single minibatch may be optimistic. */
@@ -114,7 +125,7 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, Wording
         .formatted(
             notation(cell),
             PERPLEXITY.text(perplexity()),
-            measuredOn(cell, wording),
+            measuredOn(cell, wording, split),
             doubt().map(doubt -> "; " + doubt).orElse(""));
   }
 
@@ -163,14 +174,14 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, Wording
         new ValueTable.Row(
             text.rawText().isEmpty() ? "word frequencies only" : "subword frequencies",
             text.unigramPerplexity(),
-            isEarly ? "on the whole split" : ""));
+            isEarly ? "on " + brief(split) : ""));
     if (isUnfinished) {
       return new ValueTable(
           "Perplexity",
           rows,
           List.of(
               "The leading model's value is from an interim test. The samples were scored on %s."
-                  .formatted(wording.samples().scoredOn())));
+                  .formatted(wording.samples().scoredOn(split))));
     }
     Optional<String> note = wording.samples().summaryNote();
     if (note.isPresent()) {
@@ -180,7 +191,7 @@ record CellResult(Recipe recipe, Optional<Trial> best, CorpusFacts text, Wording
         summary.result().problem().schedule().candidates().areEstimated()
             && summary.samples().distinct() > Work.Score.FINALISTS;
     return new ValueTable(
-        isEarly ? "Validation perplexity" : "Perplexity of the whole validation split",
+        isEarly ? "Validation perplexity" : "Perplexity of " + split,
         rows,
         isEstimated ? List.of("Cells that could not win have estimated perplexities.") : List.of());
   }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -52,9 +53,16 @@ final class LanguageModelPresentation extends CellPresentation {
   private final boolean hasFinals;
   private final Wording wording;
 
-  LanguageModelPresentation(Recipe recipe, boolean hasFinals) {
+  /** The words for the validation text. */
+  private final String split;
+
+  LanguageModelPresentation(Recipe recipe, boolean hasFinals, int maxScored) {
     super(recipe.cells(), Optional.empty());
     this.wording = recipe.wording(hasFinals);
+    this.split =
+        maxScored == 0
+            ? Wording.WHOLE_SPLIT
+            : String.format(Locale.ROOT, "up to about %,d validation tokens", maxScored);
     this.recipe = recipe;
     this.hasFinals = hasFinals;
   }
@@ -128,20 +136,22 @@ final class LanguageModelPresentation extends CellPresentation {
   public Map<String, String> words() {
     Map<String, String> words = new HashMap<>(super.words());
     words.put("best", "best ppl");
-    words.put("best_in_finals", " on the whole split");
+    words.put("best_in_finals", " on " + CellResult.brief(split));
     words.put(
         "interim_note",
-        "Interim tests may read only a part of the text, so they can differ from the last test on the whole split.");
+        "Interim tests may read only a part of the text, so they can differ from the last test on "
+            + CellResult.brief(split)
+            + ".");
     words.put("in_controller", " on one minibatch");
     words.put("in_finals", " in the finals");
-    String scored = " on " + wording.samples().scoredOn();
+    String scored = " on " + wording.samples().scoredOn(split);
     words.put("in_derivation", scored);
     words.put("best_in_derivation", scored);
     words.put("trained", wording.training().pageLabel());
     words.put(
         "list_note",
         "mean ppl: mean perplexity of the last epoch's cells, each on one minibatch. best ppl: the"
-            + " winner of the finals on the whole validation split, or else the leading model or the best candidate.");
+            + " winner of the finals on the validation split, or else the leading model or the best candidate.");
     words.put(
         "curves_note",
         "Perplexity of the cells of each epoch, each on one minibatch. Lower is better.");
@@ -194,7 +204,7 @@ final class LanguageModelPresentation extends CellPresentation {
 
   @Override
   public Optional<String> measuredOn(Trial trial) {
-    return Optional.of(CellResult.measuredOn(trial, wording));
+    return Optional.of(CellResult.measuredOn(trial, wording, split));
   }
 
   @Override
@@ -212,7 +222,7 @@ final class LanguageModelPresentation extends CellPresentation {
         .or(() -> missingWinner(run))
         .ifPresent(notes::add);
     run.corpus()
-        .flatMap(text -> new CellResult(recipe, run.best(), text, wording).note())
+        .flatMap(text -> new CellResult(recipe, run.best(), text, wording, split).note())
         .ifPresent(notes::add);
     run.corpus()
         .flatMap(CorpusFacts::repetition)
@@ -225,7 +235,7 @@ final class LanguageModelPresentation extends CellPresentation {
       notes.add(
           new Note(
               "info",
-              "Only a comparison with random search shows whether the controller finds better cells. Run nas study."));
+              "Only a comparison with random search shows whether the strategy finds better cells. Run nas study."));
     }
     return notes;
   }
@@ -337,17 +347,17 @@ final class LanguageModelPresentation extends CellPresentation {
 
   @Override
   public ValueTable table(Summary summary) {
-    return CellResult.of(recipe, summary).table(summary);
+    return CellResult.of(recipe, split, summary).table(summary);
   }
 
   @Override
   public Optional<Record> json(Summary summary) {
-    return Optional.of(CellResult.of(recipe, summary).json(summary));
+    return Optional.of(CellResult.of(recipe, split, summary).json(summary));
   }
 
   @Override
   public String sentence(Summary summary, Trial best) {
-    String result = CellResult.of(recipe, summary).sentence(best);
+    String result = CellResult.of(recipe, split, summary).sentence(best);
     return result
         + summary
             .result()
@@ -360,7 +370,7 @@ final class LanguageModelPresentation extends CellPresentation {
 
   @Override
   public void warn(Summary summary, Logger log) {
-    CellResult.of(recipe, summary).warn(log);
+    CellResult.of(recipe, split, summary).warn(log);
   }
 
   @Override

@@ -259,6 +259,6 @@ public record RecurrentProblem(
 
   @Override
   public Presentation presentation() {
-    return new LanguageModelPresentation(recipe, hasFinals());
+    return new LanguageModelPresentation(recipe, hasFinals(), corpus.maxScored());
   }
 }

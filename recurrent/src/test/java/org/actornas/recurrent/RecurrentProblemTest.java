@@ -159,6 +159,11 @@ class RecurrentProblemTest {
     assertThat(shown.table(summary).toString()).contains(label);
     assertThat(shown.measuredOn(result.candidates().findFirst().orElseThrow())).contains(scoredOn);
     assertThat(shown.words()).containsEntry("in_derivation", " on " + scoredOn);
+    Presentation cut = new LanguageModelPresentation(problem.recipe(), true, 8000);
+    assertThat(
+            cut.table(summary) + cut.sentence(summary, summary.best().orElseThrow()) + cut.words())
+        .contains("on up to about 8,000 validation tokens")
+        .doesNotContain("whole");
     assertThat(shown.notes(result, List.of()).toString()).contains("hardly trained", effort);
     assertThat(shown.sentence(summary, summary.best().orElseThrow()))
         .contains("lstm + gate", "bits per byte");

@@ -8,6 +8,8 @@ import java.util.Optional;
  * @param extension what a user should know before extending a finished search, after a space
  */
 public record Wording(Training training, Samples samples, String extension) {
+  public static final String WHOLE_SPLIT = "the whole validation split";
+
   /** The words for a model that trains from scratch. */
   public static final Wording FROM_SCRATCH =
       new Wording(
@@ -18,7 +20,7 @@ public record Wording(Training training, Samples samples, String extension) {
               "trained from scratch",
               "training from scratch",
               ""),
-          new Samples("the whole validation split", Optional.empty(), Optional.empty()),
+          new Samples(WHOLE_SPLIT, Optional.empty(), Optional.empty()),
           "");
 
   /**
@@ -47,7 +49,13 @@ public record Wording(Training training, Samples samples, String extension) {
    * @param reportNote says so in the report
    */
   public record Samples(
-      String scoredOn, Optional<String> summaryNote, Optional<String> reportNote) {}
+      String scoredOn, Optional<String> summaryNote, Optional<String> reportNote) {
+
+    /** The text on which they were compared, if {@code split} is all that a run scores. */
+    public String scoredOn(String split) {
+      return scoredOn.equals(WHOLE_SPLIT) ? split : scoredOn;
+    }
+  }
 
   /** Returns these words with a {@linkplain Training#finalistsNote note on the finalists}. */
   public Wording noting(String note) {

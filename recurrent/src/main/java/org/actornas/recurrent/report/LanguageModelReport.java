@@ -84,7 +84,7 @@ public final class LanguageModelReport extends CellReport {
         Passage.LEARNING,
         "Perplexity per "
             + corpus.unit()
-            + "; lower is better. Shared weights: during training, with dropout, each minibatch with a newly drawn cell. Cells: the mean over the cells that the controller was rewarded for, each scored on one validation minibatch. "
+            + "; lower is better. Shared weights: during training, with dropout, each minibatch with a newly drawn cell. Cells: the mean over the cells that were drawn in the epoch, each scored on one validation minibatch. "
             + SearchTerms.capitalized(corpus.unit())
             + " frequencies: a model that ignores the context. A search whose cells stay above this line has learned nothing about sentences.");
     texts.put(

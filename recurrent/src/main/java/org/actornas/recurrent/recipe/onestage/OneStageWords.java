@@ -31,7 +31,7 @@ final class OneStageWords {
               "a part of the validation split",
               Optional.of("The samples were compared on a part of the split."),
               Optional.of(
-                  "measured or estimated on a part of the validation split; nas study scores all of it")),
+                  "measured or estimated on a part of the validation split; nas study scores all of it, within corpus.max-scored-tokens")),
           " That begins the winner's training again. To train the present model further, use nas train.");
 
   private OneStageWords() {}
