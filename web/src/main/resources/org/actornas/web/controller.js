@@ -11,6 +11,7 @@ const GROUP_LOOKS = [{ colour: 'blue' }, { colour: 'orange', symbol: 'rect' }, {
 export function Controller({ run, detail }) {
   const { answer, error } = useAnswer('api/controller?run=' + encodeURIComponent(run), { run });
   if (!answer) return html`<${Waiting} error=${error} />`;
+  if (!detail.has_controller) return html`<${Empty}>The strategy ${detail.strategy} has no controller.<//>`;
   if (answer.epochs.length === 0) {
     return html`<${Empty}>These charts appear when the controller has sampled its first architectures.<//>`;
   }

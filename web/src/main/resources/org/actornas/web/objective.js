@@ -75,7 +75,7 @@ export function words(run) {
       order_note: `Values are comparable only within a stage and an epoch, so the final candidates rank first,
         and then the ${noun}s of each epoch, the latest first.`,
       effects_note: `${capital(noun)}s with this choice, compared with the mean of their epoch`,
-      in_controller: ' in a controller step',
+      in_controller: ' in a step of the search',
       in_derivation: ' as a final candidate',
       drift_note: `Mean of its evaluations in each epoch. It ${improves} as the shared weights improve.`
     }

@@ -71,7 +71,7 @@ function goalFacts({ objectives, constraints }) {
 
 function Progress({ run }) {
   const phase = { derivation: 'Candidate', retraining: 'Training from scratch' }[run.phase]
-    ?? `Epoch ${run.epochs + 1} of ${run.epochs_planned}, ${{ shared: 'minibatch', controller: 'controller step' }[run.phase] ?? 'step'}`;
+    ?? `Epoch ${run.epochs + 1} of ${run.epochs_planned}, ${{ shared: 'minibatch', controller: run.has_controller ? 'controller step' : 'step' }[run.phase] ?? 'step'}`;
   const inFinals = run.phase === 'finals';
   const steps = run.by_program ? `${counted(run.trials, 'evaluation')} done`
     : inFinals ? `Finals, ${run.done} % done`
