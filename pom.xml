@@ -67,7 +67,7 @@
     <htm.version>3.1.1</htm.version>
     <jsvg.version>2.2.0</jsvg.version>
     <fastcsv.version>4.4.0</fastcsv.version>
-    <xchart.version>4.0.3</xchart.version>
+    <pdfbox.version>3.0.8</pdfbox.version>
     <hipparchus.version>4.0.3</hipparchus.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
@@ -400,16 +400,21 @@
         <version>${fastcsv.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.knowm.xchart</groupId>
-        <artifactId>xchart</artifactId>
-        <version>${xchart.version}</version>
+        <groupId>org.apache.pdfbox</groupId>
+        <artifactId>pdfbox</artifactId>
+        <version>${pdfbox.version}</version>
         <exclusions>
-          <!-- these artifacts draw formulas and write vector graphics, PDF and GIF, which the program does not need -->
+          <!-- jcl-over-slf4j takes its place -->
           <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
+            <groupId>commons-logging</groupId>
+            <artifactId>commons-logging</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>jcl-over-slf4j</artifactId>
+        <version>${slf4j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

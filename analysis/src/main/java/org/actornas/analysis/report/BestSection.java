@@ -86,7 +86,7 @@ final class BestSection {
                 : "%s Under the shared weights of its search, it was %s."
                     .formatted(trained, shared),
             run.text(Passage.REFERENCES, ""),
-            run.label(),
+            run.plainLabel(),
             run.seed(),
             run.id());
   }

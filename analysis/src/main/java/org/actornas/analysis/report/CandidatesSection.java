@@ -35,30 +35,35 @@ final class CandidatesSection {
 
   static Section of(Study study) {
     Optional<Histogram> histogram = study.findings().figure2();
+    List<Section.Part> parts = new ArrayList<>();
+    if (study.hasController()) {
+      parts.add(
+          Gallery.of(
+              "Figure 1: how sure the controller is",
+              study.say(
+                      "Probability of the most likely choice for each %s, mean over the sampled {nouns}.%s Untrained: the controller before the search. Uniform: all choices are equally likely.",
+                      DecisionChart.unit(study.first()), study.first().text(Passage.CHOICES, ""))
+                  + study.bandCaption()
+                  + " The paper's Figure 1.",
+              figure1(study),
+              "No run has a trace of its controller, so Figure 1 cannot be drawn. `nas report` reads the trace from the policy's checkpoint in the run's folder."));
+    }
+    parts.add(
+        Gallery.of(
+            study.say("Figure 2: how good the sampled {nouns} are"),
+            study.say(
+                    "Share of the sampled {nouns} in each bin of {objective}, on the validation split under the run's own shared weights; {better} is better. All panels have the same axes. All seeds of a strategy count together.")
+                + histogram.map(counts -> beyond(study, counts)).orElse("")
+                + " The paper's Figure 2.",
+            histogram.map(counts -> figure2(study, counts)).orElse(List.of()),
+            study.say(
+                "No run has sampled {nouns} with a finite {objective}, so Figure 2 cannot be drawn. Let a search finish: `nas run` samples and scores {nouns} at its end.")));
+    parts.add(table(study));
     return new Section(
         // links to the report on cells use this name. A user's text must not become an id
         study.terms().objective().name().equals("perplexity") ? "perplexity" : "candidates",
-        study.say("The {nouns} that the controller draws"),
-        List.of(
-            Gallery.of(
-                "Figure 1: how sure the controller is",
-                study.say(
-                        "Probability of the most likely choice for each %s, mean over the sampled {nouns}.%s The dashed line is a controller whose choices are equally likely.",
-                        DecisionChart.unit(study.first()), study.first().text(Passage.CHOICES, ""))
-                    + study.bandCaption()
-                    + " The paper's Figure 1.",
-                figure1(study),
-                "No run has a trace of its controller, so Figure 1 cannot be drawn. `nas report` reads the trace from the policy's checkpoint in the run's folder."),
-            Gallery.of(
-                study.say("Figure 2: how good the sampled {nouns} are"),
-                study.say(
-                        "Share of the sampled {nouns} in each bin of {objective}, on the validation split under the run's own shared weights; {better} is better. All panels have the same axes. All seeds of a strategy count together.")
-                    + histogram.map(counts -> beyond(study, counts)).orElse("")
-                    + " The paper's Figure 2.",
-                histogram.map(counts -> figure2(study, counts)).orElse(List.of()),
-                study.say(
-                    "No run has sampled {nouns} with a finite {objective}, so Figure 2 cannot be drawn. Let a search finish: `nas run` samples and scores {nouns} at its end.")),
-            table(study)));
+        study.say("The sampled {nouns}"),
+        parts);
   }
 
   private static List<Figure> figure1(Study study) {
@@ -79,17 +84,18 @@ final class CandidatesSection {
                 "untrained",
                 Look.solid("#222222", Look.Marker.DIAMOND),
                 chart,
-                study.strategies().get(0),
+                study.controllers().get(0),
                 RunFindings::untrained),
             chart.uniform());
     Stream<Series> trained =
         study.controllers().stream()
             .map(
                 group ->
-                    probabilities(group.label(), group.look(), chart, group, RunFindings::trained));
+                    probabilities(group.label(), group.look(), chart, group, RunFindings::trained)
+                        .named(group.plainLabel()));
     return chart.figure(
         "figure1",
-        "Figure 1: ",
+        "Most likely choice",
         "Mean probability of the most likely choice for each %s, untrained and for each trained strategy: %s."
             .formatted(chart.kind().unit(), chart.kind().label()),
         Stream.concat(untrained, trained));
@@ -116,7 +122,9 @@ final class CandidatesSection {
     List<Series> outlines =
         IntStream.range(0, histogram.series().size())
             .mapToObj(
-                i -> outline(study.strategies().get(i).look(), histogram.series().get(i), edges))
+                i ->
+                    outline(study.strategies().get(i).look(), histogram.series().get(i), edges)
+                        .named(study.strategies().get(i).plainLabel()))
             .toList();
     double top =
         outlines.stream()
@@ -137,10 +145,10 @@ final class CandidatesSection {
       figures.add(
           new XyFigure(
               "figure2-" + study.strategies().get(i).key(),
-              "Figure 2: " + counted.label(),
+              study.strategies().get(i).plainLabel(),
               study.say(
                   "Histogram of the validation {objective} of sampled {nouns}, %s.",
-                  counted.label()),
+                  study.strategies().get(i).plainLabel()),
               Axis.logarithmic(study.say("validation {objective}")).covering(low, high),
               Axis.linear(study.say("%% of {nouns}")).covering(0, top),
               lines));
@@ -179,7 +187,7 @@ final class CandidatesSection {
                 study.say(
                     " %s {nouns} of %s %s.",
                     series.beyond(),
-                    series.label(),
+                    study.strategies().get(histogram.series().indexOf(series)).plainLabel(),
                     study.terms().objective().goal() == Objective.Goal.MIN
                         ? "are beyond the right end"
                         : "have no finite value"))

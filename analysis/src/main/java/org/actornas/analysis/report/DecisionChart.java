@@ -52,7 +52,7 @@ record DecisionChart(DecisionKind kind, SearchSpace space) {
   Figure figure(String name, String title, String alternative, Stream<Series> lines) {
     return new XyFigure(
         name + "-" + kind.label(),
-        title + kind.label(),
+        title + ": " + kind.label(),
         alternative,
         Axis.of(kind.unit(), kind.names()),
         Axis.linear("probability").covering(0, 1),

@@ -4,6 +4,7 @@ import static java.util.Comparator.comparingDouble;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.EpochPoint;
@@ -37,14 +38,14 @@ final class EpochSections {
     Stream<Figure> drawn =
         figure(
             study.say("learning-{nouns}"),
-            study.say("{Nouns} that the controller draws"),
+            study.say("{Nouns} drawn during the search"),
             study.say(
                 "Mean validation {objective} of the {nouns} drawn in each epoch, a line for each strategy."),
             Axis.logarithmic(study.say("validation {objective}, mean of {nouns}")),
             Stream.concat(lines(study.strategies(), EpochPoint::meanValue), references(study)));
     String caption =
         study.say(
-            "Shared weights: the loss during training, each minibatch with a newly drawn {noun}. {Nouns}: the mean {objective} of those that the controller learned from, each scored on one validation minibatch; {better} is better.");
+            "Shared weights: the loss during training, each minibatch with a newly drawn {noun}. {Nouns}: the mean {objective} of those drawn in the epoch, each scored on one validation minibatch; {better} is better.");
     Part gallery =
         Gallery.of(
             "",
@@ -67,11 +68,37 @@ final class EpochSections {
                     Stream.of(1, epochs).map(epoch -> Point.at(epoch, reference.getValue()))));
   }
 
-  static Section health(Study study) {
+  /** Without a controller, only the rewards are left. */
+  static Optional<Section> health(Study study) {
+    if (study.hasController()) {
+      return Optional.of(controllerHealth(study));
+    }
+    String caption =
+        study.say("The mean reward of the {nouns} of each epoch.") + study.bandCaption();
+    return reward(study)
+        .filter(any -> !study.first().additions().learnsFromRanks())
+        .findAny()
+        .map(
+            figure ->
+                new Section(
+                    "health", "Rewards", List.of(new Gallery("", caption, List.of(figure)))));
+  }
+
+  /** The mean reward over the epochs, without a baseline. */
+  static Stream<Figure> reward(Study study) {
+    return figure(
+        "health-reward",
+        "Reward",
+        "Mean reward per epoch, a line for each strategy.",
+        Axis.linear("mean reward"),
+        lines(study.strategies(), EpochPoint::meanReward));
+  }
+
+  private static Section controllerHealth(Study study) {
     List<ReportedStrategy> trained = study.controllers();
     Stream<Figure> entropy = entropy(study);
     Stream<Series> baselines =
-        study.strategies().stream()
+        trained.stream()
             .map(
                 strategy ->
                     strategy
@@ -79,13 +106,14 @@ final class EpochSections {
                             strategy.label() + ", baseline",
                             strategy.look().dashes(),
                             EpochPoint::baseline)
+                        .named(strategy.plainLabel() + ", baseline")
                         .unlisted());
     Stream<Figure> reward =
         study.first().additions().learnsFromRanks()
             ? Stream.of()
             : figure(
                 "health-reward",
-                "Reward, and dashed its baseline",
+                "Reward and baseline (dashed)",
                 "Mean reward per epoch and the moving average that it is compared with.",
                 Axis.linear("reward"),
                 Stream.concat(lines(study.strategies(), EpochPoint::meanReward), baselines));
@@ -94,14 +122,14 @@ final class EpochSections {
             "health-policy-loss",
             "Policy loss",
             "Mean policy-gradient loss per epoch, a line for each trained strategy.",
-            Axis.linear("L_PG"),
+            Axis.linear("policy-gradient loss"),
             lines(trained, epoch -> epoch.losses().policy()));
     List<Figure> reconstructionLoss =
         figure(
                 "health-reconstruction-loss",
                 "Reconstruction loss",
                 "Mean reconstruction loss per epoch, a line for each strategy that has one.",
-                Axis.linear("L_Sup, nats per decision"),
+                Axis.linear("nats per decision"),
                 lines(trained, epoch -> epoch.losses().reconstruction()))
             .toList();
     List<Figure> figures =
@@ -151,15 +179,19 @@ final class EpochSections {
     return figure(
         "health-entropy",
         "Entropy",
-        "Mean entropy of the policy in each epoch, a line for each strategy.",
+        "Mean entropy of the policy in each epoch, a line for each controller.",
         Axis.linear(study.say("nats per {noun}")),
-        lines(study.strategies(), EpochPoint::meanEntropy));
+        lines(study.controllersAndRandom(), EpochPoint::meanEntropy));
   }
 
   static Stream<Series> lines(
       List<ReportedStrategy> strategies, ToDoubleFunction<EpochPoint> value) {
     return strategies.stream()
-        .map(strategy -> strategy.line(strategy.label(), strategy.look(), value));
+        .map(
+            strategy ->
+                strategy
+                    .line(strategy.label(), strategy.look(), value)
+                    .named(strategy.plainLabel()));
   }
 
   /** Plots the non-empty lines. Returns no figure if all lines are empty. */

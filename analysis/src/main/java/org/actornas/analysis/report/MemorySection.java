@@ -26,8 +26,7 @@ final class MemorySection {
   static Section of(Study study) {
     String title = "What the controller remembers";
     List<ReportedStrategy> shown =
-        (study.controllers().isEmpty() ? study.strategies() : study.controllers())
-            .stream().filter(group -> trace(group).size() > 0).toList();
+        study.controllers().stream().filter(group -> trace(group).size() > 0).toList();
     if (shown.isEmpty()) {
       return new Section(
           "memory",
@@ -41,7 +40,6 @@ final class MemorySection {
         "memory",
         title,
         List.of(
-            table(study),
             new Gallery(
                 "Figure 3: the final hidden state",
                 study.say(
@@ -61,7 +59,8 @@ final class MemorySection {
                         group ->
                             DecisionChart.of(group.first().evidence())
                                 .map(chart -> figure4(group, chart)))
-                    .toList())));
+                    .toList()),
+            table(study)));
   }
 
   private static ControllerTrace trace(ReportedStrategy group) {
@@ -85,10 +84,12 @@ final class MemorySection {
     SearchTerms terms = group.first().evidence().terms();
     return new HeatMapFigure(
         "figure3-" + group.key(),
-        "Figure 3: " + group.label(),
+        group.plainLabel(),
         terms.say(
             "Heat map of the final hidden states of %s {nouns}, %s: index %s.",
-            trace(group).size(), group.label(), PageNumbers.small(group.first().trained().index())),
+            trace(group).size(),
+            group.plainLabel(),
+            PageNumbers.small(group.first().trained().index())),
         "neuron",
         terms.noun(),
         trace(group).finalHidden(),
@@ -119,12 +120,12 @@ final class MemorySection {
                         chart.points(probabilities[i].length, step -> probabilities[i][step])));
     return chart.figure(
         "figure4-" + group.key(),
-        "Figure 4: %s, ".formatted(group.label()),
+        group.plainLabel(),
         terms.say(
             "Probability of the most likely choice for each %s, a line for each of %s {nouns}, %s: dependence %s.",
             chart.kind().unit(),
             probabilities.length,
-            group.label(),
+            group.plainLabel(),
             PageNumbers.small(group.first().trained().dependence())),
         Stream.concat(lines, Stream.of(chart.uniform())));
   }
@@ -133,7 +134,8 @@ final class MemorySection {
     return new Table(
         "collapse",
         study.say(
-            "Before training → at the end. Collapse index: the standard deviation of the final hidden state over {nouns}, mean over neurons. If it is 0, all states are the same. Effective rank: the number of directions in which the states differ, however little, from 1 to the number of neurons. Dependence: the standard deviation over {nouns} of the probability of the most likely choice, mean over decisions. If it is 0, no choice depends on earlier ones."),
+                "Before training → at the end. Collapse index: the standard deviation of the final hidden state over {nouns}, mean over neurons. If it is 0, all states are the same. Effective rank: the number of directions in which the states differ, however little, from 1 to the number of neurons. Dependence: the standard deviation over {nouns} of the probability of the most likely choice, mean over decisions. If it is 0, no choice depends on earlier ones.")
+            + study.untrainedCaption(),
         List.of("Controller", "Seed", "Collapse index", "Effective rank", "Dependence"),
         study.traced().map(MemorySection::row).toList());
   }

@@ -1,6 +1,7 @@
 package org.actornas.analysis.report;
 
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toMap;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.MapperFeature;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.measure.RunFindings;
 import org.actornas.analysis.report.Section.Absent;
@@ -42,8 +44,12 @@ final class Page {
 
   private final Map<String, byte[]> pictures;
 
-  private Page(Map<String, byte[]> pictures) {
+  /** The plain label of each strategy, by its label. */
+  private final Map<String, String> names;
+
+  private Page(Map<String, byte[]> pictures, Map<String, String> names) {
     this.pictures = pictures;
+    this.names = names;
   }
 
   /**
@@ -100,7 +106,11 @@ final class Page {
               .formatted(section.id(), Markup.escape(section.title())));
     }
     html.append("</ol></nav>\n</header>\n<main>\n");
-    Page page = new Page(pictures);
+    Page page =
+        new Page(
+            pictures,
+            study.strategies().stream()
+                .collect(toMap(ReportedStrategy::label, ReportedStrategy::plainLabel)));
     for (Section section : sections) {
       html.append(
           "<section aria-labelledby=\"%s\">\n<h2 id=\"%s\">%s</h2>\n"
@@ -113,7 +123,7 @@ final class Page {
     html.append(
         """
         </main>
-        <footer><p>The folder <code>figures/</code> beside this page has all figures as PNG and \
+        <footer><p>The folder <code>figures/</code> beside this page has all figures as PNG, SVG, PDF and \
         CSV, and all tables as CSV. The strategies and measures follow Adam and Lorraine, “Understanding Neural \
         Architecture Search Techniques”, arXiv 1904.00438. Charts: Apache ECharts (Apache-2.0).</p>\
         </footer>
@@ -142,7 +152,10 @@ final class Page {
         <body><header><h1>%1$s</h1></header><main>%3$s</main></body>
         </html>
         """
-        .formatted(Markup.escape(title), resource("report.css"), table(table));
+        .formatted(
+            Markup.escape(title),
+            resource("report.css"),
+            new Page(Map.of(), Map.of()).table(table));
   }
 
   /** The length of each search, such as "6 epochs" or "1 to 6 epochs". */
@@ -174,7 +187,7 @@ final class Page {
     return "<li><span class=\"swatch\" style=\"background-color:%s\"></span>%s <span class=\"soft\">%s%s %s</span></li>\n"
         .formatted(
             strategy.look().colour(),
-            Markup.escape(strategy.label()),
+            Markup.escape(strategy.plainLabel()),
             inPaper,
             strategy.seeds().size() == 1 ? "seed" : "seeds",
             strategy.seeds().stream()
@@ -190,13 +203,16 @@ final class Page {
       return "<p class=\"absent\">" + text + "</p>\n";
     } else if (part instanceof Table table) {
       return table(table);
+    } else if (part instanceof Section.TableLink link) {
+      return "<p class=\"absent\">%s %s</p>\n"
+          .formatted(Markup.escape(link.reason()), files(link.table().name(), "csv"));
     } else if (part instanceof Gallery gallery) {
       return gallery(gallery);
     }
     return ((Markup) part).html();
   }
 
-  private static String table(Table table) {
+  private String table(Table table) {
     return """
         <figure class="table">
         <div class="scroll" tabindex="0" role="region" aria-label="Table: %s and more">
@@ -206,23 +222,37 @@ final class Page {
         %s</tbody>
         </table>
         </div>
-        <figcaption>%s <span class="files">figures/%s.csv</span></figcaption>
+        <figcaption>%s %s</figcaption>
         </figure>
         """
         .formatted(
             Markup.escape(table.head().get(0)),
             elements("th scope=\"col\"", table.head()),
-            table.rows().stream().map(Page::row).collect(joining()),
+            table.rows().stream().map(this::row).collect(joining()),
             Markup.escape(table.caption()),
-            table.name());
+            files(table.name(), "csv"));
   }
 
-  private static String row(List<String> row) {
+  private String row(List<String> row) {
     return "<tr%s>%s%s</tr>\n"
         .formatted(
             row.get(0).startsWith("paper,") ? " class=\"paper\"" : "",
-            elements("th scope=\"row\"", row.subList(0, 1)),
+            elements("th scope=\"row\"", List.of(plain(row.get(0)))),
             elements("td", row.subList(1, row.size())));
+  }
+
+  /** Names the strategy in the heading of a row as the figures do. */
+  private String plain(String heading) {
+    String label = heading.replaceFirst(", seed -?\\d+$", "");
+    return names.getOrDefault(label, label) + heading.substring(label.length());
+  }
+
+  /** Links to the files of a figure or a table. {@link StaleFigures} reads these links. */
+  private static String files(String name, String... extensions) {
+    String path = "figures/" + Markup.escape(name);
+    return Stream.of(extensions)
+        .map(extension -> "<a href=\"%s.%s\">.%2$s</a>".formatted(path, extension))
+        .collect(joining(", ", "<span class=\"files\">" + path, "</span>"));
   }
 
   private static String elements(String tag, List<String> texts) {
@@ -241,7 +271,7 @@ final class Page {
         <figure class="gallery">
         %s<div class="charts%s">
         %s</div>
-        <figcaption>%s <span class="files">%s</span></figcaption>
+        <figcaption>%s</figcaption>
         </figure>
         """
         .formatted(
@@ -250,10 +280,7 @@ final class Page {
                 : "<h3>" + Markup.escape(gallery.heading()) + "</h3>\n",
             gallery.figures().size() == 1 ? " one" : "",
             charts,
-            Markup.escape(gallery.caption()),
-            gallery.figures().stream()
-                .map(figure -> "figures/" + figure.name() + ".png, .csv")
-                .collect(joining("; ")));
+            Markup.escape(gallery.caption()));
   }
 
   private String figure(Figure figure) throws JsonProcessingException {
@@ -270,6 +297,7 @@ final class Page {
         <img alt="%s" src="data:image/png;base64,%s"/>
         <div class="drawn" role="img" aria-label="%s" hidden="hidden"></div>
         <script type="application/json">%s</script>
+    %s
         </div>
         """
         .formatted(
@@ -278,7 +306,8 @@ final class Page {
             alternative,
             Base64.getEncoder().encodeToString(pictures.get(figure.name())),
             alternative,
-            json);
+            json,
+            files(figure.name(), "pdf", "svg", "png", "csv"));
   }
 
   /** Loads the Apache ECharts script and checks that it is safe to inline. */

@@ -34,7 +34,7 @@ final class RankingSection {
                 new Absent(
                     study.say(
                         "Only the best {noun} was retrained, if any, so the report cannot show whether shared weights rank {nouns} correctly. Run `nas study`, which trains some {nouns} of each strategy on a short equal budget.")))
-            : List.of(figure(study, series), table(study));
+            : List.of(figure(study, series), tests(study));
     return new Section("ranking", study.say("Do shared weights rank {nouns} correctly?"), parts);
   }
 
@@ -61,12 +61,21 @@ final class RankingSection {
             .flatMap(run -> run.retrained().stream().map(trial -> point(run, trial)))
             .filter(point -> Double.isFinite(point.x()) && Double.isFinite(point.y()))
             .toList();
-    return new Series(group.label(), group.look(), Form.POINTS, true, points);
+    return new Series(group.label(), group.plainLabel(), group.look(), Form.POINTS, true, points);
   }
 
   private static Point point(RunEvidence run, Trial retrained) {
     return Point.at(
         run.sharedValue(retrained), run.value(retrained), run.note(retrained.architecture()));
+  }
+
+  private static Part tests(Study study) {
+    return study.runs().anyMatch(run -> run.ranking().n() >= 3)
+        ? table(study)
+        : new Section.TableLink(
+            study.say(
+                "No run has retrained three {nouns}, so no ranking can be tested. The key study.retrained-cells sets their number in a study."),
+            table(study));
   }
 
   private static Table table(Study study) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.DoubleStream;
@@ -38,7 +39,14 @@ final class RawData {
             .max()
             .orElse(0);
     List<String> traced = List.of("controller", "architecture");
+    boolean hasLeaders = study.findings().bestSoFar().isPresent();
+    List<String> further = hasLeaders ? FurtherNumbers.names(study) : List.of();
     return Map.of(
+        "best-so-far",
+        csv(
+            study,
+            joined(List.of("evaluations", "architecture", objective), further.stream()),
+            run -> hasLeaders ? leaders(run.evidence(), further) : Stream.of()),
         "epochs",
         csv(
             study,
@@ -99,6 +107,23 @@ final class RawData {
 
   private static Stream<String> numbers(double... values) {
     return Arrays.stream(values).mapToObj(Csv::number);
+  }
+
+  private static Stream<List<String>> leaders(RunEvidence run, List<String> further) {
+    List<Optional<Trial>> leaders = FurtherNumbers.leaders(run);
+    return IntStream.range(0, leaders.size())
+        .boxed()
+        .flatMap(
+            i ->
+                leaders.get(i).stream()
+                    .map(
+                        best ->
+                            joined(
+                                List.of(
+                                    Integer.toString(i + 1),
+                                    best.architecture().text(),
+                                    number(run.value(best))),
+                                further.stream().map(name -> number(best.result().number(name))))));
   }
 
   private static Stream<List<String>> epochs(RunFindings run) {

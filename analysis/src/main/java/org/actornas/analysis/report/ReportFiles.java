@@ -13,21 +13,21 @@ import org.actornas.analysis.measure.StudyFindings;
 import org.actornas.analysis.report.Section.Gallery;
 import org.actornas.analysis.report.Section.Part;
 import org.actornas.analysis.report.Section.Table;
+import org.actornas.analysis.report.figure.Drawing;
 import org.actornas.analysis.report.figure.Figure;
 import org.actornas.checkpoint.FileChanges;
 
 /**
  * Writes the report files. The page {@code report.html} is self-contained and works offline. The
- * folder {@code figures/} has all figures and tables as PNG and CSV, and {@code figures/data/} has
- * the numbers of each run behind them. On one machine, the output is deterministic. On another
- * machine the pictures can differ, because they depend on the fonts.
+ * folder {@code figures/} has all figures as PNG, SVG, PDF and CSV and all tables as CSV, and
+ * {@code figures/data/} has the numbers of each run behind them. The output is deterministic.
  */
 public final class ReportFiles {
   private ReportFiles() {}
 
   /**
    * Writes the report into a folder and creates the folder if necessary. The files of an earlier
-   * report are replaced atomically. The page is written last.
+   * report are replaced atomically, or deleted if this report lacks them. The page is written last.
    *
    * @param findings the findings of at least one run
    * @return the path of the page
@@ -41,11 +41,16 @@ public final class ReportFiles {
       for (Part part : section.parts()) {
         if (part instanceof Table table) {
           write(folder.resolve(table.name() + ".csv"), table.csv());
+        } else if (part instanceof Section.TableLink link) {
+          write(folder.resolve(link.table().name() + ".csv"), link.table().csv());
         } else if (part instanceof Gallery gallery) {
           for (Figure figure : gallery.figures()) {
-            byte[] png = figure.png();
+            Drawing drawing = figure.drawing();
+            byte[] png = drawing.png();
             pictures.put(figure.name(), png);
             FileChanges.unfenced().write(folder.resolve(figure.name() + ".png"), png);
+            FileChanges.unfenced().write(folder.resolve(figure.name() + ".pdf"), drawing.pdf());
+            write(folder.resolve(figure.name() + ".svg"), drawing.svg());
             write(folder.resolve(figure.name() + ".csv"), figure.csv());
           }
         }
@@ -55,9 +60,7 @@ public final class ReportFiles {
     for (Map.Entry<String, String> file : RawData.of(study).entrySet()) {
       write(data.resolve(file.getKey() + ".csv"), file.getValue());
     }
-    Path page = directory.resolve("report.html");
-    write(page, Page.of(study, sections, pictures));
-    return page;
+    return writePage(directory, Page.of(study, sections, pictures));
   }
 
   /** Writes a report that has only one table, and returns the path of the page. */
@@ -66,8 +69,13 @@ public final class ReportFiles {
     write(
         Files.createDirectories(directory.resolve("figures")).resolve(only.name() + ".csv"),
         table.csv());
+    return writePage(directory, Page.of(only.title(), table));
+  }
+
+  private static Path writePage(Path directory, String html) throws IOException {
     Path page = directory.resolve("report.html");
-    write(page, Page.of(only.title(), table));
+    StaleFigures.delete(page, html);
+    write(page, html);
     return page;
   }
 
@@ -92,20 +100,22 @@ public final class ReportFiles {
     if (study.findings().bestSoFar().isPresent()) {
       sections.addAll(TrialSections.of(study));
     }
+    List<Section> ofPaper = new ArrayList<>();
     if (hasCandidates) {
-      sections.addAll(
-          List.of(
-              EpochSections.learning(study),
-              CandidatesSection.of(study),
-              ImportanceSection.of(study)));
+      ofPaper.add(CandidatesSection.of(study));
     }
-
-    if (hasCandidates || study.traced().findAny().isPresent()) {
-      sections.addAll(List.of(MemorySection.of(study), Table1Section.of(study)));
+    if (hasCandidates ? study.hasController() : study.traced().findAny().isPresent()) {
+      ofPaper.addAll(List.of(MemorySection.of(study), Table1Section.of(study)));
     }
-
     if (hasCandidates) {
-      sections.addAll(List.of(EpochSections.health(study), RankingSection.of(study)));
+      sections.add(EpochSections.learning(study));
+      // in a study, the paper's figures follow the verdict
+      sections.addAll(study.runs().count() > 1 ? 1 : sections.size(), ofPaper);
+      sections.add(ImportanceSection.of(study));
+      EpochSections.health(study).ifPresent(sections::add);
+      sections.add(RankingSection.of(study));
+    } else {
+      sections.addAll(ofPaper);
     }
     sections.add(ProvenanceSection.of(study));
     sections.addAll(

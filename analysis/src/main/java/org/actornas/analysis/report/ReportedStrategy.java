@@ -27,8 +27,8 @@ import org.hipparchus.stat.StatUtils;
  */
 record ReportedStrategy(String label, Look look, List<RunFindings> runs, List<RunFindings> seeds) {
   /**
-   * Fallback colours and markers for strategies without a fixed colour. The colours come from the
-   * colour-blind-safe Okabe-Ito palette, darkened for a white background.
+   * Fallback colours and markers for strategies without a fixed colour. The first colours come from
+   * the colour-blind-safe Okabe-Ito palette, darkened for a white background.
    */
   private static final List<Look> FURTHER =
       List.of(
@@ -36,7 +36,11 @@ record ReportedStrategy(String label, Look look, List<RunFindings> runs, List<Ru
           Look.solid("#a8457f", Marker.SQUARE),
           Look.solid("#8a6d00", Marker.TRIANGLE),
           Look.solid("#6a51a3", Marker.DIAMOND),
-          Look.solid("#000000", Marker.CIRCLE));
+          Look.solid("#3aa6d9", Marker.TRIANGLE),
+          Look.solid("#e69f00", Marker.CIRCLE),
+          Look.solid("#7f1d1d", Marker.CIRCLE),
+          Look.solid("#6aa819", Marker.SQUARE),
+          Look.solid("#1b2a6b", Marker.TRIANGLE));
 
   static List<ReportedStrategy> of(StudyFindings findings) {
     Function<List<RunEvidence>, List<RunFindings>> findingsOf =
@@ -88,14 +92,25 @@ record ReportedStrategy(String label, Look look, List<RunFindings> runs, List<Ru
     return runs.get(0);
   }
 
+  String plainLabel() {
+    return first().evidence().plainLabel();
+  }
+
+  boolean hasPolicy() {
+    return first().evidence().hasPolicy();
+  }
+
   boolean isRandom() {
     return first().evidence().isRandom();
   }
 
   /** Returns the label in a form that is safe for file names. */
   String key() {
-    return label
-        .toLowerCase(Locale.ROOT)
+    return key(label);
+  }
+
+  static String key(String text) {
+    return text.toLowerCase(Locale.ROOT)
         .replaceAll("[^a-z0-9.]+", "-")
         .replace('.', '_')
         .replaceAll("^-|-$", "");

@@ -12,7 +12,7 @@ import org.actornas.analysis.report.figure.Figure;
  */
 record Section(String id, String title, List<Part> parts) {
 
-  sealed interface Part permits Paragraph, Absent, Gallery, Table, Markup {}
+  sealed interface Part permits Paragraph, Absent, Gallery, Table, TableLink, Markup {}
 
   record Paragraph(String text) implements Part {}
 
@@ -34,6 +34,9 @@ record Section(String id, String title, List<Part> parts) {
       return figures.isEmpty() ? new Absent(absent) : new Gallery(heading, caption, figures);
     }
   }
+
+  /** A table that has nothing to show. The page says why, and links to its file. */
+  record TableLink(String reason, Table table) implements Part {}
 
   /** Raw HTML. The caller must escape any text in it. */
   record Markup(String html) implements Part {

@@ -90,9 +90,26 @@ record Study(List<ReportedStrategy> strategies, StudyFindings findings) {
         .map(number -> text(number, number.of(entry.report())));
   }
 
-  /** The runs in which the controller's states were traced. */
+  /**
+   * The runs with a trace of their controller. Beside those, random search stands for an untrained
+   * controller, as in the paper.
+   */
   Stream<RunFindings> traced() {
-    return runs().filter(run -> run.evidence().traces().trained().size() > 0);
+    List<RunFindings> traced =
+        controllersAndRandom().stream()
+            .flatMap(strategy -> strategy.runs().stream())
+            .filter(run -> run.evidence().traces().trained().size() > 0)
+            .toList();
+    return traced.stream().anyMatch(run -> run.evidence().hasPolicy())
+        ? traced.stream()
+        : Stream.of();
+  }
+
+  /** Returns the caption text that explains random search among the {@link #traced} runs. */
+  String untrainedCaption() {
+    return traced().anyMatch(run -> run.evidence().isRandom())
+        ? " Random search has no controller. As in the paper, it is measured with an untrained network."
+        : "";
   }
 
   boolean hasTrained() {
@@ -101,7 +118,18 @@ record Study(List<ReportedStrategy> strategies, StudyFindings findings) {
 
   /** The strategies that train a policy network. */
   List<ReportedStrategy> controllers() {
-    return strategies.stream().filter(strategy -> strategy.first().evidence().hasPolicy()).toList();
+    return strategies.stream().filter(ReportedStrategy::hasPolicy).toList();
+  }
+
+  boolean hasController() {
+    return !controllers().isEmpty();
+  }
+
+  /** The {@link #controllers}, with random search as their reference; empty if there are none. */
+  List<ReportedStrategy> controllersAndRandom() {
+    return strategies.stream()
+        .filter(one -> one.hasPolicy() || (one.isRandom() && hasController()))
+        .toList();
   }
 
   boolean hasRandom() {

@@ -26,9 +26,7 @@ final class Table1Section {
             study.say(
                     "Spearman's rank correlation over all pairs of sampled {nouns}. It compares the distance (L2) of the controller's final hidden states with what the two {nouns} have in common, or with how much they differ. If the controller remembers its choices, correlations are clearly negative for common parts and positive for distances. They are blind to scale, so read them with the collapse index.")
                 + (study.hasSeveralSeeds() ? " Mean ± standard deviation over seeds." : "")
-                + (study.traced().allMatch(run -> run.evidence().hasPolicy())
-                    ? ""
-                    : " A strategy without a policy network is measured with an untrained one.")
+                + study.untrainedCaption()
                 + published.remark(),
             row(study, "Controller", column -> column),
             Stream.concat(means, published.rows().stream()).toList());
@@ -36,7 +34,8 @@ final class Table1Section {
         new Table(
             "table1-runs",
             study.say(
-                "Table 1 run by run, with the two-sided p-value of a Mantel permutation test in brackets. The usual p-value would be too small, because pairs share {nouns} and are not independent."),
+                    "Table 1 run by run, with the two-sided p-value of a Mantel permutation test in brackets. The usual p-value would be too small, because pairs share {nouns} and are not independent.")
+                + study.untrainedCaption(),
             row(study, "Run", column -> column),
             study.traced().map(run -> row(study, run)).toList());
     return new Section(

@@ -1,11 +1,14 @@
 package org.actornas.analysis.report;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.actornas.analysis.evidence.EpochPoint;
+import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.evidence.RunEvidence.EpochDecisions;
 import org.actornas.analysis.evidence.TradeOffs;
 import org.actornas.analysis.measure.ChoiceEffect;
@@ -16,7 +19,6 @@ import org.actornas.analysis.report.Section.Part;
 import org.actornas.analysis.report.Section.Table;
 import org.actornas.analysis.report.figure.Axis;
 import org.actornas.analysis.report.figure.Figure;
-import org.actornas.analysis.report.figure.Look;
 import org.actornas.analysis.report.figure.Series;
 import org.actornas.analysis.report.figure.Series.Point;
 import org.actornas.analysis.report.figure.XyFigure;
@@ -33,6 +35,9 @@ final class TrialSections {
   private static final int MOST_BANDS = 3;
 
   private static final int LISTED = 10;
+
+  /** The most further numbers that get a figure. */
+  private static final int MOST_NUMBERS = 12;
 
   private final Study study;
   private final SearchSpace space;
@@ -55,45 +60,83 @@ final class TrialSections {
   }
 
   private Section bestSoFar() {
+    List<Figure> figures =
+        overEvaluations(
+                "best-so-far",
+                study.say("Best {objective} so far"),
+                study.say("{best} {objective}"),
+                RunEvidence::bestSoFar)
+            .stream()
+            .toList();
+    List<Part> parts = new ArrayList<>();
+    parts.add(
+        Gallery.of(
+            "",
+            study.say(
+                "The {best} {objective} so far. The figure leaves out the first tenth of the evaluations, in which {objectives} differ most. With several seeds, lines are means. Bands reach from the lowest to the highest seed, if there are at most %d strategies.",
+                MOST_BANDS),
+            figures,
+            hasConstraints()
+                ? "No evaluation has succeeded within the constraints."
+                : "No evaluation has succeeded."));
+    List<Figure> further = furtherNumbers();
+    if (!further.isEmpty()) {
+      parts.add(
+          new Gallery(
+              study.say("Further numbers of the best {noun} so far"),
+              study.say(
+                  "After each evaluation, the {objective} chooses the best {noun}. The figures show the other numbers of this {noun}, so a line can also get worse. At most %d numbers are drawn, and figures/data/best-so-far.csv has all of them for each run.",
+                  MOST_NUMBERS),
+              further));
+    }
+    return new Section("best-so-far", "How fast the search improved", parts);
+  }
+
+  private List<Figure> furtherNumbers() {
+    List<Figure> figures = new ArrayList<>();
+    Set<String> files = new HashSet<>();
+    for (String number : FurtherNumbers.names(study).stream().limit(MOST_NUMBERS).toList()) {
+      String file = "best-so-far-%.80s".formatted(ReportedStrategy.key(number));
+      while (!files.add(file)) { // test/acc and test_acc have the same key
+        file += "-" + files.size();
+      }
+      overEvaluations(
+              file,
+              study.say("%s of the {noun} with the best {objective} so far", number),
+              number,
+              run -> FurtherNumbers.values(run, number))
+          .ifPresent(figures::add);
+    }
+    return figures;
+  }
+
+  /** Plots a value after each evaluation; empty if no run has one. */
+  private Optional<Figure> overEvaluations(
+      String name, String title, String unit, Function<RunEvidence, double[]> values) {
     List<Series> lines =
         study.strategies().stream()
-            .map(TrialSections::bestSoFar)
+            .map(group -> line(group, values).named(group.plainLabel()))
             .filter(line -> !line.points().isEmpty())
             .map(line -> study.strategies().size() > MOST_BANDS ? line.withoutBand() : line)
             .toList();
-    List<Figure> figures =
-        lines.isEmpty()
-            ? List.of()
-            : List.of(
-                new XyFigure(
-                    "best-so-far",
-                    study.say("Best {objective} so far"),
-                    study.say(
-                        "The {best} {objective} so far after each evaluation, a line for each strategy."),
-                    Axis.linear("evaluations"),
-                    Axis.linear(study.say("{best} {objective}")),
-                    lines));
-    return new Section(
-        "best-so-far",
-        "How fast the search improved",
-        List.of(
-            Gallery.of(
-                "",
-                study.say(
-                    "The {best} {objective} so far. The figure leaves out the first tenth of the evaluations, in which {objectives} differ most. With several seeds, lines are means. Bands reach from the lowest to the highest seed, if there are at most %d strategies.",
-                    MOST_BANDS),
-                figures,
-                hasConstraints()
-                    ? "No evaluation has succeeded within the constraints."
-                    : "No evaluation has succeeded.")));
+    return lines.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new XyFigure(
+                name,
+                title,
+                title + ", after each evaluation, with a line for each strategy.",
+                Axis.linear("evaluations"),
+                Axis.linear(unit),
+                lines));
   }
 
-  private static Series bestSoFar(ReportedStrategy group) {
+  private static Series line(ReportedStrategy group, Function<RunEvidence, double[]> values) {
     return Series.mean(
         group.label(),
         group.look(),
         group.seeds().stream()
-            .map(run -> run.evidence().bestSoFar())
+            .map(run -> values.apply(run.evidence()))
             .flatMap(
                 best ->
                     IntStream.range(best.length / 10, best.length)
@@ -188,18 +231,12 @@ final class TrialSections {
     parts.add(
         Gallery.of(
             "",
-            study.say(
-                "Entropy: how undecided the policy was. Random choices have %s nats. Reward: the mean over the {nouns} of an epoch.",
-                PageNumbers.small(space.maxEntropy())),
-            Stream.concat(
-                    EpochSections.entropy(study),
-                    EpochSections.figure(
-                        "health-reward",
-                        "Reward",
-                        "Mean reward per epoch, a line for each strategy.",
-                        Axis.linear("mean reward"),
-                        EpochSections.lines(study.strategies(), EpochPoint::meanReward)))
-                .toList(),
+            (study.hasController()
+                    ? "Entropy: how undecided the policy was. Random choices have %s nats. "
+                        .formatted(PageNumbers.small(space.maxEntropy()))
+                    : "")
+                + study.say("Reward: the mean over the {nouns} of an epoch."),
+            Stream.concat(EpochSections.entropy(study), EpochSections.reward(study)).toList(),
             "No run has a finished epoch."));
     for (ReportedStrategy group : study.strategies()) {
       List<Figure> figures =
@@ -220,18 +257,13 @@ final class TrialSections {
       if (!figures.isEmpty()) {
         parts.add(
             new Gallery(
-                "Decisions of " + group.label(),
+                "Decisions of " + group.plainLabel(),
                 study.say(
-                    "Estimated from the {nouns} of each epoch. A share of 1 and an entropy of 0 mean that the controller always makes the same choice."),
+                    "Estimated from the {nouns} of each epoch. A share of 1 and an entropy of 0 mean that the strategy always makes the same choice."),
                 figures));
       }
     }
-    return new Section("controller", "How the controller decides", parts);
-  }
-
-  private static Look look(int decision) {
-    Look look = ReportedStrategy.further(decision);
-    return decision / 4 % 2 == 0 ? look : look.dashes();
+    return new Section("controller", "How the search decides", parts);
   }
 
   /** A figure with a line for each decision that has several choices. */
@@ -244,7 +276,7 @@ final class TrialSections {
     return EpochSections.figure(
         name,
         title,
-        "%s over the epochs, a line for each decision: %s.".formatted(title, group.label()),
+        "%s over the epochs, a line for each decision: %s.".formatted(title, group.plainLabel()),
         Axis.linear(unit).covering(0, 1),
         IntStream.range(0, space.size())
             .filter(step -> space.choices(step) > 1)
@@ -252,7 +284,7 @@ final class TrialSections {
                 step ->
                     Series.mean(
                         space.label(step),
-                        look(step),
+                        ReportedStrategy.further(step),
                         group.seeds().stream()
                             .flatMap(run -> run.evidence().decisions().stream())
                             .map(

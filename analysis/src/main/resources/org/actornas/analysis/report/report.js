@@ -67,7 +67,7 @@
     const look = series.look;
     return {
       type: 'line',
-      name: series.label,
+      name: series.name,
       symbol: look.marker,
       symbolSize: 6,
       showSymbol: series.listed && series.form === 'LINE' && series.points.length <= 30,
@@ -88,7 +88,7 @@
   function scatter(series) {
     return {
       type: 'scatter',
-      name: series.label,
+      name: series.name,
       symbol: series.look.marker,
       symbolSize: 10,
       color: colour(series.look),
@@ -104,7 +104,7 @@
     });
     return {
       type: 'custom',
-      name: series.label,
+      name: series.name,
       color: colour(series.look),
       silent: true,
       clip: true,
@@ -170,21 +170,16 @@
     const kind = figure.series[0].form;
     const formatTip = listed.length === 0 ? crowdTip : forms[kind].tip;
     const hovering = figure.series.filter(function (s) { return s.form === kind; })
-      .map(function (s) { return s.label; });
+      .map(function (s) { return s.name; });
     const series = [];
     figure.series.forEach(function (s) {
-      series.push(forms[s.form].series(s)); // before its band, because the legend takes the first of a name
+      series.push(forms[s.form].series(s));
       if (s.points.some(function (p) { return p.length === 4; })) series.push(band(s));
     });
     return {
       animation: false,
-      legend: {
-        show: listed.length > 0, type: 'scroll', top: 0, left: 0, itemGap: 16,
-        textStyle: { color: theme('ink') }, pageTextStyle: { color: theme('soft') },
-        inactiveColor: theme('rule'), pageIconColor: theme('ink'), pageIconInactiveColor: theme('rule'),
-        data: listed.map(function (s) { return s.label; })
-      },
-      grid: { left: 12, right: 32, top: listed.length > 0 ? 62 : 34, bottom: 34, containLabel: true },
+      legend: { show: false }, // the buttons of legend() take its place
+      grid: { left: 12, right: 32, top: 34, bottom: 34, containLabel: true },
       tooltip: {
         trigger: kind === 'POINTS' ? 'item' : 'axis',
         confine: true,
@@ -210,7 +205,7 @@
     function positions(title, count, horizontal) {
       const names = Array.from({ length: count }, function (_, i) { return String(i + 1); });
       const result = axis({ title: title, categories: names }, null, horizontal);
-      result.axisLabel.interval = 9;
+      result.axisLabel.interval = function (i) { return (i + 1) % figure.steps[horizontal ? 0 : 1] === 0; };
       return Object.assign(result, {
         boundaryGap: true,
         inverse: !horizontal, // the first row at the top
@@ -245,6 +240,33 @@
     };
   }
 
+  /* A button for each series, which hides or shows it. Unlike the legend of ECharts, the buttons take
+     as many lines as they need. */
+  function legend(figure, chart) {
+    const symbols = { circle: '●', triangle: '▲', rect: '■', diamond: '◆' };
+    const selected = chart.getOption().legend[0].selected;
+    return figure.series.filter(function (s) { return s.listed; }).map(function (series) {
+      const button = document.createElement('button');
+      const sample = document.createElement('span');
+      const stroke = series.form === 'POINTS' ? '' : series.look.dashed ? '--' : '—';
+      sample.textContent = stroke + symbols[series.look.marker] + stroke;
+      sample.style.color = colour(series.look);
+      sample.setAttribute('aria-hidden', 'true');
+      button.append(sample, series.name);
+      button.setAttribute('aria-pressed', selected[series.name] !== false);
+      button.addEventListener('click', function () {
+        chart.dispatchAction({ type: 'legendToggleSelect', name: series.name });
+        button.setAttribute('aria-pressed', chart.getOption().legend[0].selected[series.name]);
+      });
+      return button;
+    });
+  }
+
+  // nas web serves the page without its files
+  if (location.pathname.endsWith('/api/report')) {
+    document.querySelectorAll('.files').forEach(function (links) { links.remove(); });
+  }
+
   let drawn = 0;
   document.querySelectorAll('.chart').forEach(function (element) {
     const figure = JSON.parse(element.querySelector('script').textContent);
@@ -254,6 +276,9 @@
     place.hidden = false;
     const large = figure.matrix || figure.series.every(function (s) { return !s.listed; });
     const chart = echarts.init(place, null, { renderer: large ? 'canvas' : 'svg' });
+    const buttons = document.createElement('div');
+    buttons.className = 'legend';
+    place.after(buttons);
     function draw() {
       const option = figure.matrix ? heatMapOption(figure) : xyOption(figure);
       Object.assign(option.tooltip, { backgroundColor: theme('paper'), borderColor: theme('rule') });
@@ -264,6 +289,7 @@
         option.grid.bottom = 8;
       }
       chart.setOption(option);
+      if (!figure.matrix) buttons.replaceChildren(...legend(figure, chart));
     }
     draw();
     matchMedia('screen and (prefers-color-scheme: dark)').addEventListener('change', draw);

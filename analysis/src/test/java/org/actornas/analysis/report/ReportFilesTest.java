@@ -1,5 +1,6 @@
 package org.actornas.analysis.report;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -26,6 +27,8 @@ import org.actornas.protocol.trial.Objective;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
@@ -48,12 +51,12 @@ class ReportFilesTest {
     assertThat(texts(document(page), "h2"))
         .containsExactly(
             "Verdict",
-            "The best cell",
-            "Learning curves",
-            "The cells that the controller draws",
-            "Which decisions matter?",
+            "The sampled cells",
             "What the controller remembers",
             "Table 1: do similar cells have similar states?",
+            "The best cell",
+            "Learning curves",
+            "Which decisions matter?",
             "Controller health",
             "Do shared weights rank cells correctly?",
             "Configuration and provenance");
@@ -94,6 +97,12 @@ class ReportFilesTest {
       assertThat(ImageIO.read(figures.resolve(name + ".png").toFile()).getWidth())
           .isGreaterThanOrEqualTo(800);
       assertThat(Files.readAllLines(figures.resolve(name + ".csv"))).hasSizeGreaterThan(1);
+      assertThat(figures.resolve(name + ".svg"))
+          .content(UTF_8)
+          .contains("<text")
+          .doesNotContain("Figure");
+      assertThat(figures.resolve(name + ".pdf")).isNotEmptyFile();
+      assertThat(page).contains("href=\"figures/" + name + ".pdf\"");
     }
     NodeList images = document.getElementsByTagName("img");
     assertThat(images.getLength()).isEqualTo(names.size());
@@ -284,13 +293,98 @@ class ReportFilesTest {
         .parse(new InputSource(new StringReader(markup)));
   }
 
-  @Test
-  void a_random_search_alone_has_the_files_of_its_untrained_policy(@TempDir Path other)
-      throws IOException {
-    StudyFindings findings =
-        StudyFindings.of(List.of(new MadeUpRun("random", 1).build()), new MeasureSettings(19, 1));
+  @ParameterizedTest
+  @ValueSource(strings = {"random", "darts", "random,evolution,example.HillClimbing"})
+  void without_a_controller_nothing_shows_one(String strategies, @TempDir Path folder)
+      throws Exception {
+    Document document = document(report(folder, strategies.split(",")));
 
-    assertThat(ReportFiles.write(other, findings)).content().contains("Figure 4: do choices");
-    assertThat(other.resolve("figures/figure3-random.csv")).isNotEmptyFile();
+    for (String element : List.of("h2", "h3", "h4", "figcaption")) {
+      assertThat(String.join(" ", texts(document, element)))
+          .doesNotContainIgnoringCase("controller", "baseline", "entropy", "policy");
+    }
+    assertThat(folder.resolve("figures"))
+        .isDirectoryContaining("glob:**/figure2-*.pdf")
+        .isDirectoryNotContaining("glob:**/{figure[134],table1,collapse}*");
+    assertThat(folder.resolve("figures/data/hidden-states.csv")).content().contains(",untrained,");
+  }
+
+  @Test
+  void beside_a_controller_only_random_search_stands_for_an_untrained_one(@TempDir Path folder)
+      throws IOException {
+    assertThat(report(folder, "random", "darts", "enas"))
+        .contains("Random search has no controller.");
+    for (String name : List.of("table1", "table1-runs", "collapse", "health-entropy")) {
+      assertThat(folder.resolve("figures/" + name + ".csv"))
+          .content(UTF_8)
+          .contains("random", "enas")
+          .doesNotContain("darts");
+    }
+    assertThat(folder.resolve("figures/health-reward.csv"))
+        .content()
+        .contains("darts,1,", "enas, baseline")
+        .doesNotContain("darts, baseline", "random, baseline");
+  }
+
+  @Test
+  void pictures_have_plain_names_and_csv_files_have_the_labels(@TempDir Path folder)
+      throws IOException {
+    RunEvidence run = new MadeUpRun("enas-memory", 1).reconstruction("nll x 1.0").build();
+    ReportFiles.write(folder, findings(List.of(run)));
+
+    try (Stream<Path> files = Files.list(folder.resolve("figures"))) {
+      assertThat(files.filter(file -> file.toString().endsWith(".svg")))
+          .isNotEmpty()
+          .allSatisfy(
+              file ->
+                  assertThat(file)
+                      .content(UTF_8)
+                      .contains("enas-memory (nll)")
+                      .doesNotContain("x 1.0"));
+    }
+    assertThat(folder.resolve("figures/figure2-enas-memory-nll-x-1_0.csv"))
+        .content()
+        .contains("enas-memory (nll x 1.0),");
+  }
+
+  @Test
+  void one_retrained_cell_is_not_tested(@TempDir Path folder) throws IOException {
+    List<RunEvidence> runs = List.of(new MadeUpRun("random", 1).retrained(1).build());
+
+    assertThat(ReportFiles.write(folder, findings(runs)))
+        .content(UTF_8)
+        .contains("no ranking can be tested")
+        .doesNotContain("τ-b");
+    assertThat(folder.resolve("figures/ranking-tau.csv")).exists();
+  }
+
+  @Test
+  void the_figures_of_an_earlier_report_go_and_the_users_files_stay(@TempDir Path folder)
+      throws IOException {
+    Path figures = Files.createDirectory(folder.resolve("figures"));
+    Files.writeString(
+        folder.resolve("report.html"),
+        "<span class=\"files\">figures/figure3-darts.png, .csv; figures/../own.csv</span>");
+    for (String name :
+        List.of("figure3-darts.png", "figure3-darts.csv", "figure3-darts.pdf", "../own.csv")) {
+      Files.createFile(figures.resolve(name));
+    }
+
+    assertThat(report(folder, "darts")).contains("figure2-darts.svg");
+    assertThat(report(folder, "random")).contains("figure2-random.svg");
+
+    try (Stream<Path> files = Files.list(figures)) {
+      assertThat(files.map(file -> file.getFileName().toString()))
+          .contains("summary.csv", "ranking.pdf")
+          .filteredOn(name -> name.contains("darts"))
+          .containsExactly("figure3-darts.pdf");
+    }
+    assertThat(folder.resolve("own.csv")).exists();
+  }
+
+  private static String report(Path folder, String... strategies) throws IOException {
+    List<RunEvidence> runs =
+        Stream.of(strategies).map(name -> new MadeUpRun(name, 1).build()).toList();
+    return Files.readString(ReportFiles.write(folder, findings(runs)));
   }
 }

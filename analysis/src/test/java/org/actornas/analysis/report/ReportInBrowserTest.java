@@ -95,6 +95,19 @@ class ReportInBrowserTest {
   }
 
   @Test
+  void the_legend_of_figure_1_has_every_line() {
+    String chart =
+        drawn.substring(drawn.indexOf("id=\"chart-figure1"), drawn.indexOf("id=\"chart-figure2"));
+
+    assertThat(
+            Pattern.compile("([^>]*)</button>")
+                .matcher(chart.substring(chart.indexOf("<button")))
+                .results()
+                .map(found -> found.group(1)))
+        .containsExactly("untrained", "uniform", "enas", "enas-memory (nll x 1)");
+  }
+
+  @Test
   void the_console_has_no_errors() {
     assertThat(console.lines().filter(line -> line.contains("CONSOLE"))).isEmpty();
   }

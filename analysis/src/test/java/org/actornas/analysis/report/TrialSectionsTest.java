@@ -129,7 +129,7 @@ class TrialSectionsTest {
   void without_a_policy_the_report_has_no_measures_of_the_controller() throws IOException {
     assertThat(report(List.of(run("random", 1, 0.5))))
         .contains("The best architectures")
-        .doesNotContain("What the controller remembers", "Table 1");
+        .doesNotContain("the controller", "Table 1", "health-entropy");
   }
 
   @Test
@@ -228,5 +228,41 @@ class TrialSectionsTest {
   @Test
   void candidates_under_shared_weights_are_not_called_fully_evaluated() {
     assertThat(TradeOffs.evaluated(Objectives.PERPLEXITY)).isEqualTo("scored");
+  }
+
+  @Test
+  void a_further_number_follows_the_architecture_that_the_objective_has_chosen()
+      throws IOException {
+    report(
+        List.of(
+            run(
+                "random",
+                1,
+                1,
+                tested(9, 0, 10, 70),
+                tested(10, 1, 5, 99),
+                tested(11, 2, 20, 60))));
+
+    assertThat(Files.readAllLines(folder.resolve("figures/best-so-far-test-acc.csv")))
+        .containsExactly("series,x,y", "random,10,70", "random,11,70", "random,12,60");
+    assertThat(folder.resolve("figures/best-so-far-test-acc-1.csv"))
+        .content()
+        .endsWith("random,12,-60\n");
+    assertThat(folder.resolve("figures/data/best-so-far.csv"))
+        .content()
+        .startsWith(
+            "run,strategy,seed,evaluations,architecture,reward,test/acc,test_acc\nrandom-1,random,1,2,")
+        .endsWith(",60,-60\n");
+  }
+
+  private static Trial tested(int step, int units, double reward, double test) {
+    return Trial.of(
+        step,
+        Architecture.of(1, units),
+        Report.of(
+            reward,
+            List.of(
+                new Report.NamedNumber("test/acc", test),
+                new Report.NamedNumber("test_acc", -test))));
   }
 }

@@ -3,6 +3,7 @@ package org.actornas.analysis.report.figure;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * An axis of a figure.
@@ -38,6 +39,9 @@ public record Axis(
   }
 
   Scale scale(DoubleStream values) {
+    if (!categories.isEmpty()) {
+      return new Scale(-0.5, categories.size() - 0.5, 1, false);
+    }
     return Scale.of(
         DoubleStream.concat(values, covered.stream().mapToDouble(Double::doubleValue)),
         logarithmic);
@@ -45,5 +49,15 @@ public record Axis(
 
   String text(double position) {
     return categories.isEmpty() ? Csv.number(position) : categories.get((int) position);
+  }
+
+  Plot.Labels labels(Scale scale) {
+    return new Plot.Labels(
+        title,
+        categories.isEmpty()
+            ? scale.ticks()
+            : IntStream.range(0, categories.size())
+                .mapToObj(i -> new Plot.Tick(scale.share(i), categories.get(i)))
+                .toList());
   }
 }

@@ -6,11 +6,17 @@ import java.util.stream.Collectors;
 
 /** Writes comma-separated values as in RFC 4180, but with LF line endings. */
 public final class Csv {
-  /** Matches the beginning of a text that a spreadsheet would compute. A number is no formula. */
-  private static final Pattern FORMULA =
+  /** Matches the beginning of a text that a spreadsheet would compute. */
+  private static final Pattern FORMULA = Pattern.compile("\\s*[-=+@]|[\\t\\r]");
+
+  /**
+   * Matches a dash or a number, also with its spread, range or p-value, as in {@code -0.5 ± 0.1, 2
+   * of 3 seeds}. Such a text can name no function and no cell.
+   */
+  private static final Pattern NUMBERS =
       Pattern.compile(
-          "(?![-+]\\d[\\d.,]*(E[-+]?\\d+)?\\z|-\\z)(\\s*[-=+@]|[\\t\\r])",
-          Pattern.CASE_INSENSITIVE);
+          "-|%1$s( %%)?((,| ±| →| to| of|, without)? \\(?(< )?%1$s( %%| seeds| infinite| epochs?)?\\)?){0,9}"
+              .formatted("[-+]?(\\d[\\d.,]*([eE][-+]?\\d+)?|∞)"));
 
   private Csv() {}
 
@@ -30,7 +36,8 @@ public final class Csv {
   }
 
   private static String quoted(String text) {
-    String value = FORMULA.matcher(text).lookingAt() ? "'" + text : text;
+    String value =
+        FORMULA.matcher(text).lookingAt() && !NUMBERS.matcher(text).matches() ? "'" + text : text;
     boolean plain = value.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
     return plain ? value : "\"" + value.replace("\"", "\"\"") + "\"";
   }

@@ -1,7 +1,5 @@
 package org.actornas.analysis.report.figure;
 
-import java.io.IOException;
-
 /**
  * A figure of the report. It is embedded in the page as JSON, and report.js renders it as an
  * interactive chart. The picture and the CSV show the same numbers.
@@ -19,8 +17,8 @@ public sealed interface Figure permits XyFigure, HeatMapFigure {
   /** Describes the figure for readers who can't see it. */
   String alternative();
 
-  /** Renders the figure at twice its display size. */
-  byte[] png() throws IOException;
+  /** Lays out the figure for its PNG, SVG and PDF files. */
+  Drawing drawing();
 
   /** The numbers at full precision. */
   String csv();

@@ -3,17 +3,14 @@ package org.actornas.analysis.report.figure;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.awt.Color;
-import java.io.IOException;
+import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
+import java.util.function.IntBinaryOperator;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.knowm.xchart.HeatMapChart;
-import org.knowm.xchart.HeatMapChartBuilder;
-import org.knowm.xchart.style.HeatMapStyler;
-import org.knowm.xchart.style.Styler.LegendLayout;
 
 /**
  * A heat map of a matrix, from blue (negative) through white (zero) to red (positive).
@@ -41,7 +38,9 @@ public record HeatMapFigure(
           "#053061", "#2166ac", "#4393c3", "#92c5de", "#d1e5f0", "#f7f7f7", "#fddbc7", "#f4a582",
           "#d6604d", "#b2182b", "#67001f");
 
-  private static final int SIDE = 800; // pixels
+  private static final List<Color> STOPS = COLOURS.stream().map(Color::decode).toList();
+  private static final int WIDTH = 800;
+  private static final int DATA_HEIGHT = 580;
 
   @JsonProperty
   List<String> colours() {
@@ -60,42 +59,75 @@ public record HeatMapFigure(
   }
 
   @Override
-  public byte[] png() throws IOException {
-    HeatMapChart chart =
-        new HeatMapChartBuilder()
-            .width(SIDE)
-            .height(SIDE)
-            .title(title)
-            .xAxisTitle(columns)
-            .yAxisTitle(rows)
-            .build();
-    HeatMapStyler styler = chart.getStyler();
-    Pictures.style(styler);
-    styler.setPlotContentSize(1);
-    styler.setLegendLayout(LegendLayout.Horizontal);
-    styler.setShowValue(false);
-    styler.setDrawBorder(false);
-    styler.setMin(-limit);
-    styler.setMax(limit);
-    styler.setRangeColors(COLOURS.stream().map(Color::decode).toArray(Color[]::new));
-    styler.setGradientColorColumnWeight(24);
-    styler.setGradientColorColumnHeight(400);
-    styler.setHeatMapDecimalValueFormatter(value -> String.format(Locale.ROOT, "%.2f", value));
-    styler.setXAxisMaxLabelCount(6);
-    int height = values.length;
-    List<Number[]> cells = new ArrayList<>();
-    for (int column = 0; column < values[0].length; column++) {
-      for (int row = 0; row < height; row++) {
-        double shown = Math.max(-limit, Math.min(limit, values[height - 1 - row][column]));
-        cells.add(new Number[] {column, row, shown});
+  public Drawing drawing() {
+    List<Plot.Tick> downwards =
+        ticks(values.length).stream()
+            .map(tick -> new Plot.Tick(1 - tick.share(), tick.label()))
+            .toList();
+    Plot plot =
+        new Plot(
+            title,
+            WIDTH,
+            DATA_HEIGHT,
+            new Plot.Labels(columns, ticks(values[0].length)),
+            new Plot.Labels(rows, downwards));
+    paint(
+        plot,
+        values,
+        new Rectangle2D.Double(plot.x(0), plot.y(1), plot.x(1) - plot.x(0), DATA_HEIGHT));
+    double[][] key = {IntStream.rangeClosed(-50, 50).mapToDouble(i -> limit * i / 50).toArray()};
+    paint(
+        plot,
+        key,
+        new Rectangle2D.Double(plot.x(0.2), plot.extend(24), plot.x(0.8) - plot.x(0.2), 20));
+    double y = plot.extend(Plot.LINE_HEIGHT) + Plot.LINE_HEIGHT / 2.0;
+    for (int sign = -1; sign <= 1; sign++) {
+      plot.label(Scale.label(sign * limit), plot.x(0.5 + 0.3 * sign), y, Drawing.Anchor.MIDDLE);
+    }
+    return plot.drawing();
+  }
+
+  /** The round numbers among the positions 1 to {@code count}. */
+  private static List<Plot.Tick> ticks(int count) {
+    return new Scale(0.5, count + 0.5, step(count), false).ticks();
+  }
+
+  private static double step(int count) {
+    return Scale.of(DoubleStream.of(0, count), false).step();
+  }
+
+  /** The distances between the ticks of the columns, and of the rows. */
+  @JsonProperty
+  List<Double> steps() {
+    return List.of(step(values[0].length), step(values.length));
+  }
+
+  private void paint(Plot plot, double[][] matrix, Rectangle2D box) {
+    double width = box.getWidth() / matrix[0].length;
+    double height = box.getHeight() / matrix.length;
+    for (int row = 0; row < matrix.length; row++) {
+      for (int column = 0; column < matrix[row].length; column++) {
+        // a cell reaches under the next ones, because viewers show a seam where shapes only touch
+        Rectangle2D cell =
+            new Rectangle2D.Double(
+                box.getX() + column * width, box.getY() + row * height, width + 2, height + 2);
+        plot.add(new Drawing.Area(cell.createIntersection(box), colour(matrix[row][column])));
       }
     }
-    chart.addSeries(
-        "values",
-        IntStream.rangeClosed(1, values[0].length).boxed().toList(),
-        IntStream.range(0, height).map(i -> height - i).boxed().toList(),
-        cells);
-    return Pictures.png(chart);
+  }
+
+  private Color colour(double value) {
+    if (Double.isNaN(value)) {
+      return Color.GRAY;
+    }
+    double place = (Math.max(-1, Math.min(1, value / limit)) + 1) / 2 * (STOPS.size() - 1);
+    Color below = STOPS.get((int) place);
+    Color above = STOPS.get((int) Math.ceil(place));
+    IntBinaryOperator mix = (from, to) -> (int) Math.round(from + (place % 1) * (to - from));
+    return new Color(
+        mix.applyAsInt(below.getRed(), above.getRed()),
+        mix.applyAsInt(below.getGreen(), above.getGreen()),
+        mix.applyAsInt(below.getBlue(), above.getBlue()));
   }
 
   @Override

@@ -2,6 +2,11 @@ package org.actornas.analysis.report.figure;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.awt.Color;
+import java.awt.Polygon;
+import java.awt.Rectangle;
+import java.awt.Shape;
+import java.awt.geom.AffineTransform;
+import java.awt.geom.Ellipse2D;
 
 /**
  * The style of a series.
@@ -29,6 +34,18 @@ public record Look(String colour, boolean dashed, double width, double opacity, 
     @JsonValue
     String symbol() {
       return symbol;
+    }
+
+    /** The shape around a point of a {@link Drawing}. */
+    Shape at(double x, double y) {
+      Shape shape =
+          switch (this) {
+            case CIRCLE -> new Ellipse2D.Double(-6, -6, 12, 12);
+            case TRIANGLE -> new Polygon(new int[] {0, 7, -7}, new int[] {-8, 5, 5}, 3);
+            case SQUARE -> new Rectangle(-5, -5, 10, 10);
+            case DIAMOND -> new Polygon(new int[] {0, 7, 0, -7}, new int[] {-7, 0, 7, 0}, 4);
+          };
+      return AffineTransform.getTranslateInstance(x, y).createTransformedShape(shape);
     }
   }
 

@@ -3,6 +3,7 @@ package org.actornas.analysis.report.figure;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.summarizingDouble;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -14,10 +15,22 @@ import java.util.stream.Stream;
 /**
  * A series of points in a figure.
  *
+ * @param label identifies the series in the CSV file
+ * @param name stands in the legend
  * @param listed whether the legend shows the series
  * @param points the points, sorted by x unless the form is {@link Form#POINTS}
  */
-public record Series(String label, Look look, Form form, boolean listed, List<Point> points) {
+public record Series(
+    @JsonIgnore String label,
+    String name,
+    Look look,
+    Form form,
+    boolean listed,
+    List<Point> points) {
+
+  public Series(String label, Look look, Form form, boolean listed, List<Point> points) {
+    this(label, label, look, form, listed, points);
+  }
 
   /** How the points are joined. */
   public enum Form {
@@ -83,13 +96,18 @@ public record Series(String label, Look look, Form form, boolean listed, List<Po
     return new Series(label, look, Form.LINE, true, line);
   }
 
+  public Series named(String plain) {
+    return new Series(label, plain, look, form, listed, points);
+  }
+
   public Series unlisted() {
-    return new Series(label, look, form, false, points);
+    return new Series(label, name, look, form, false, points);
   }
 
   public Series withoutBand() {
     return new Series(
         label,
+        name,
         look,
         form,
         listed,
@@ -97,7 +115,7 @@ public record Series(String label, Look look, Form form, boolean listed, List<Po
   }
 
   Series only(Predicate<Point> wanted) {
-    return new Series(label, look, form, listed, points.stream().filter(wanted).toList());
+    return new Series(label, name, look, form, listed, points.stream().filter(wanted).toList());
   }
 
   boolean hasBand() {

@@ -1,4 +1,4 @@
-/** Charts as PNG, as CSV, and as data for the page's script. */
+/** Charts as PNG, SVG, PDF and CSV, and as data for the page's script. */
 @NullMarked
 package org.actornas.analysis.report.figure;
 

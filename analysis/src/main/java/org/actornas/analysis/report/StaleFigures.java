@@ -1,0 +1,46 @@
+package org.actornas.analysis.report;
+
+import static java.util.stream.Collectors.toSet;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Deletes the figures and tables that only an earlier report had. The captions of its page list its
+ * files, so the user's own files stay.
+ */
+final class StaleFigures {
+  private static final Pattern LIST = Pattern.compile("<span class=\"files\">(.*?)</span>");
+
+  private static final Pattern FILE = Pattern.compile("figures/([\\w -]+)(\\.(?:png|svg|pdf|csv))");
+
+  private StaleFigures() {}
+
+  /** Deletes the files that an existing page lists, and that its next text does not. */
+  static void delete(Path page, String next) throws IOException {
+    if (!Files.isRegularFile(page)) {
+      return;
+    }
+    Set<String> current = listed(next);
+    // this charset also reads a damaged page
+    for (String name : listed(Files.readString(page, StandardCharsets.ISO_8859_1))) {
+      if (!current.contains(name)) {
+        Files.deleteIfExists(page.resolveSibling("figures").resolve(name));
+      }
+    }
+  }
+
+  /** Each picture has a CSV file, whose name the pages of earlier releases abbreviate. */
+  private static Set<String> listed(String html) {
+    return LIST.matcher(html)
+        .results()
+        .flatMap(list -> FILE.matcher(list.group(1)).results())
+        .flatMap(file -> Stream.of(file.group(2), ".csv").map(file.group(1)::concat))
+        .collect(toSet());
+  }
+}
