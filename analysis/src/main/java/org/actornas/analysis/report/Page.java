@@ -297,7 +297,7 @@ final class Page {
         <img alt="%s" src="data:image/png;base64,%s"/>
         <div class="drawn" role="img" aria-label="%s" hidden="hidden"></div>
         <script type="application/json">%s</script>
-    %s
+        %s
         </div>
         """
         .formatted(

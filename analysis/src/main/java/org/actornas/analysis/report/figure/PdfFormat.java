@@ -11,6 +11,7 @@ import org.actornas.analysis.report.figure.Drawing.Area;
 import org.actornas.analysis.report.figure.Drawing.Line;
 import org.actornas.analysis.report.figure.Drawing.Mark;
 import org.actornas.analysis.report.figure.Drawing.Text;
+import org.apache.fontbox.ttf.TrueTypeFont;
 import org.apache.pdfbox.pdfwriter.compress.CompressParameters;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
@@ -39,22 +40,21 @@ final class PdfFormat {
     float scale = Drawing.POINTS_PER_PIXEL;
     PDPage page = new PDPage(new PDRectangle(scale * drawing.width(), scale * drawing.height()));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    synchronized (Typeface.class) {
-      try (PDDocument document = new PDDocument()) {
-        document.setDocumentId(0L); // the default is the time
-        document.getDocumentInformation().setTitle(drawing.title());
-        document.addPage(page);
-        try (PDPageContentStream content = new PDPageContentStream(document, page)) {
-          content.transform(new Matrix(scale, 0, 0, -scale, 0, scale * drawing.height()));
-          content.setLineJoinStyle(1); // round
-          PdfFormat pdf = new PdfFormat(content, PDType0Font.load(document, Typeface.FONT, true));
-          for (Mark mark : drawing.marks()) {
-            pdf.paint(mark);
-          }
+    try (TrueTypeFont font = Typeface.read();
+        PDDocument document = new PDDocument()) {
+      document.setDocumentId(0L); // the default is the time
+      document.getDocumentInformation().setTitle(drawing.title());
+      document.addPage(page);
+      try (PDPageContentStream content = new PDPageContentStream(document, page)) {
+        content.transform(new Matrix(scale, 0, 0, -scale, 0, scale * drawing.height()));
+        content.setLineJoinStyle(1); // round
+        PdfFormat pdf = new PdfFormat(content, PDType0Font.load(document, font, true));
+        for (Mark mark : drawing.marks()) {
+          pdf.paint(mark);
         }
-        // compressed objects would raise the version to 1.6, of which pdfLaTeX warns
-        document.save(bytes, CompressParameters.NO_COMPRESSION);
       }
+      // compressed objects would raise the version to 1.6, of which pdfLaTeX warns
+      document.save(bytes, CompressParameters.NO_COMPRESSION);
     }
     return bytes.toByteArray();
   }

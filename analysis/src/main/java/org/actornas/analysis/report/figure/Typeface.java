@@ -30,12 +30,12 @@ final class Typeface {
   /** The room for a text, in its widths, because a viewer of SVG may take a wider font. */
   static final double SLACK = 1.12;
 
-  /** Not thread-safe. Its users hold the lock of this class. */
-  static final TrueTypeFont FONT = read();
+  /** Not thread-safe, so the methods that read it are synchronized. */
+  private static final TrueTypeFont FONT = read();
 
   private Typeface() {}
 
-  private static TrueTypeFont read() {
+  static TrueTypeFont read() {
     try (InputStream in = requireNonNull(Typeface.class.getResourceAsStream(FILE), FILE)) {
       TrueTypeFont font = new TTFParser().parse(new RandomAccessReadBuffer(in.readAllBytes()));
       font.setEnableGsub(false); // ligatures would change the widths

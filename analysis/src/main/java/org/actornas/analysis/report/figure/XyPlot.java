@@ -18,8 +18,10 @@ final class XyPlot {
   private static final int SAMPLE_WIDTH = 56;
   private static final int GAP = 10;
 
-  /** A line with more points has no markers. */
+  /** A line with more points has only a few markers. */
   private static final int MOST_MARKERS = 30;
+
+  private static final int FEW_MARKERS = 5;
 
   private final Scale horizontal;
   private final Scale vertical;
@@ -40,7 +42,9 @@ final class XyPlot {
   static Drawing of(XyFigure figure) {
     XyPlot drawn = new XyPlot(figure);
     figure.series().stream().filter(Series::hasBand).forEach(drawn::band);
-    figure.series().forEach(drawn::series);
+    for (int i = 0; i < figure.series().size(); i++) {
+      drawn.series(figure.series().get(i), (double) i / figure.series().size());
+    }
     drawn.legend(figure.series().stream().filter(Series::listed).toList());
     return drawn.plot.drawing();
   }
@@ -54,13 +58,21 @@ final class XyPlot {
     plot.add(new Area(path(outline), series.look().color(0.16)));
   }
 
-  private void series(Series series) {
+  /** Draws a series. A shift from 0 to 1 keeps the markers of coinciding long lines apart. */
+  private void series(Series series, double shift) {
     Shape path = path(series.form() == Form.STEPS ? corners(series.points()) : series.points());
     if (series.form() == Form.STEPS) {
       plot.add(new Area(path, series.look().color(0.22)));
     }
     line(series, path);
-    series.points().forEach(point -> marker(series, x(point), y(point)));
+    List<Point> points = series.points();
+    int stride =
+        series.form() == Form.LINE && points.size() > MOST_MARKERS
+            ? points.size() / FEW_MARKERS
+            : 1;
+    for (int i = (int) (shift * stride); i < points.size(); i += stride) {
+      marker(series, x(points.get(i)), y(points.get(i)));
+    }
   }
 
   private void line(Series series, Shape path) {
@@ -73,9 +85,7 @@ final class XyPlot {
   /** Marks a point if it stands alone, or if that helps to tell lines apart without colour. */
   private void marker(Series series, double x, double y) {
     int points = series.points().size();
-    if (series.form() == Form.POINTS
-        || points == 1
-        || (series.listed() && points > 2 && points <= MOST_MARKERS)) {
+    if (series.form() == Form.POINTS || points == 1 || (series.listed() && points > 2)) {
       plot.add(new Area(series.look().marker().at(x, y), series.look().color(0.85)));
     }
   }
