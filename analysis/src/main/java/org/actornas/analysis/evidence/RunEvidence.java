@@ -119,7 +119,7 @@ public record RunEvidence(
 
   /** Whether a policy network has chosen the architectures. */
   public boolean hasPolicy() {
-    return strategy().startsWith("enas");
+    return List.of("enas", "enas-memory", "enas-multitask").contains(strategy());
   }
 
   public boolean isRandom() {

@@ -179,7 +179,7 @@ final class Page {
                       .search()
                       .reconstruction()
                       .orElse("")
-                      .matches("(nll|softmax-ce) .*")
+                      .matches("softmax-ce .*")
                   ? "the paper’s supervised; "
                   : "as the paper’s supervised, with another loss; ";
           default -> "";

@@ -62,7 +62,7 @@ final class VerdictSection {
       parts.add(
           new Absent(
               study.say(
-                  "There is no random run to compare with, so the report cannot show that the controller learned anything. Run `nas study`, or `nas compare` with a run of strategy `random` on the same %s and budget.",
+                  "There is no random run to compare with, so the report cannot show that the search learned anything. Run `nas study`, or `nas compare` with a run of strategy `random` on the same %s and budget.",
                   study.first().text(Passage.DATA_NOUN, "problem"))));
     }
     if (!study.hasTrained()) {

@@ -175,7 +175,7 @@ class ReportFilesTest {
         .doesNotContainIgnoringCase("program")
         .doesNotContain("node", "corpus", "lower is better", "PTB");
     assertThat(Files.readAllLines(folder.resolve("figures/summary.csv")))
-        .contains("enas,1,79.5,89.0,35.8");
+        .contains("enas,1,79.5,89.0,35.8,79.5,");
   }
 
   @Test

@@ -22,17 +22,23 @@ import org.actornas.runs.CorpusFacts;
 /** Adds the drawing of a cell, the measures of its graph, and its corpus to a report. */
 public class CellReport implements ReportAdditions {
 
-  /**
-   * Table 1 of Adam and Lorraine (arXiv 1904.00438). Three of the paper's values could not be
-   * assigned to a row and column with certainty. The table shows question marks in their place.
-   */
+  /** Table 1 of Adam and Lorraine (arXiv 1904.00438). */
   private static final Published TABLE_1 =
       new Published(
           List.of(
               List.of("paper, PTB: random", "–", "−0.090", "–", "−0.130", "–", "−0.064", "+0.004"),
-              List.of("paper, PTB: supervised", "–", "−0.404", "–", "?", "–", "+0.100", "+0.163"),
-              List.of("paper, PTB: unsupervised", "–", "?", "–", "?", "–", "−0.028", "−0.001")),
-          " The paper's numbers stand in the columns that count as its authors' code does. Its cells marked ? hold −0.315, −0.160, −0.072 in an order that is not known. A dash marks a column that the paper does not have.");
+              List.of(
+                  "paper, PTB: supervised", "–", "−0.404", "–", "−0.160", "–", "+0.100", "+0.163"),
+              List.of(
+                  "paper, PTB: unsupervised",
+                  "–",
+                  "−0.315",
+                  "–",
+                  "−0.072",
+                  "–",
+                  "−0.028",
+                  "−0.001")),
+          " The paper's numbers stand in the columns that count as its authors' code does. A dash marks a column that the paper does not have.");
 
   private final Cells cells;
   private final Optional<CorpusFacts> corpus;

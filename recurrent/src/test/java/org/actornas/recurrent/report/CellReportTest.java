@@ -174,8 +174,8 @@ class CellReportTest {
     List<String> lines = Files.readAllLines(folder.resolve("figures/table1.csv"));
     assertThat(lines).hasSize(1 + 1 + 3);
     assertThat(lines.get(2)).startsWith("\"paper, PTB: random\",,-0.090,,-0.130");
-    assertThat(lines.get(3)).startsWith("\"paper, PTB: supervised\",,-0.404,,?");
-    assertThat(lines.get(4)).startsWith("\"paper, PTB: unsupervised\",,?,,?");
+    assertThat(lines.get(3)).startsWith("\"paper, PTB: supervised\",,-0.404,,-0.160");
+    assertThat(lines.get(4)).startsWith("\"paper, PTB: unsupervised\",,-0.315,,-0.072");
   }
 
   @Test
