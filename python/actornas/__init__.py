@@ -10,6 +10,7 @@ from ._runtime.trial import choices, directory, report, stopped, trials
 from ._search import search
 from ._shrink.api import restore, shrink
 from ._shrink.results import SmallerModel, SmallerModels
+from ._strategy.space import Result, Space
 from ._supernet.flop_counter import flops
 from ._supernet.server import supernet
 from ._text.model import LanguageModel, load_model
@@ -19,9 +20,11 @@ __all__ = [
     "Architecture",
     "ConfigurationError",
     "LanguageModel",
+    "Result",
     "SearchError",
     "SmallerModel",
     "SmallerModels",
+    "Space",
     "Trials",
     "choices",
     "directory",

@@ -36,6 +36,7 @@ from ._client.results import (
 )
 from ._function.calls import Calls
 from ._function.server import COMMAND, FunctionServer
+from ._strategy.given import StrategyServer, strategy_keys
 
 # The path of a socket has at most 104 bytes.
 _LONGEST_FOLDER = 70
@@ -57,7 +58,7 @@ def search(
     results: Any = None,
     supernet: bool = False,
     workers: int | None = None,
-    strategy: str | None = None,
+    strategy: object = None,
     seed: int | None = None,
     name: str | None = None,
     settings: Mapping[str, object] | None = None,
@@ -83,7 +84,8 @@ def search(
             path of a CSV file. `evaluations` counts only the new trials.
         supernet: Whether the command calls `actornas.supernet`.
         workers: How many trials run at once. With more than one, a function runs in fresh processes.
-        strategy: How architectures are chosen, such as `"random"`.
+        strategy: How architectures are chosen: a text such as `"random"` or `"my_method.py:propose"`, a function or
+            class of your own, or a sampler of Optuna. See docs/own-strategy.md.
         seed: The seed of the search.
         name: The run's folder in `runs/`. An existing run is continued.
         settings: Any other keys, as in `{"evaluation.timeout": "2h"}`.
@@ -114,7 +116,7 @@ def search(
         "search.epochs": epochs,
         "evaluation.compare-from-step": int(early_stopping) if isinstance(early_stopping, bool) else early_stopping,
         "workers.count": workers,
-        "run.strategy": strategy,
+        **strategy_keys(strategy),
         "run.seed": seed,
         "run.id": name,
     }
@@ -126,7 +128,12 @@ def search(
     if results is not None:
         keys |= _with_results(results, keys)
     declared = DeclaredChoices()
+    own = None if isinstance(strategy, str) else strategy
     if cluster is not None:
+        if own is not None:
+            raise ConfigurationError(
+                'On a cluster, a strategy must be in a file or module. Name it as in strategy="my_method.py:propose".'
+            )
         if callable(objective):
             raise ConfigurationError(
                 "A function cannot run on a cluster. Put it into a script that calls actornas.choices() and "
@@ -146,9 +153,10 @@ def search(
             runs,
             folder,
             quiet,
+            own,
         )
     except KeyboardInterrupt:
-        if callable(objective) and not quiet:
+        if (callable(objective) or own is not None) and not quiet:
             print("To continue, repeat the call of search(). nas resume cannot run a function.", file=sys.stderr)
         raise
     return concluded(load(folder), declared, raised)
@@ -168,7 +176,12 @@ def _with_results(results: Any, keys: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def run(
-    calls: Callable[[Notes], Calls] | None, keys: Mapping[str, Any], runs: Path, folder: Path, quiet: bool
+    calls: Callable[[Notes], Calls] | None,
+    keys: Mapping[str, Any],
+    runs: Path,
+    folder: Path,
+    quiet: bool,
+    strategy: object = None,
 ) -> NasWarnings:
     """Starts or continues the search in a folder. `calls` serves its workers, unless it has a command of its own."""
     resumes = (folder / "config.conf").exists()
@@ -189,11 +202,18 @@ def run(
         reason = scratch / "reason"
         reason.touch()
         variables = {"NAS_REASON_FILE": str(reason), **(server.variables if server else {})}
+        variables["NAS_PYTHON"] = os.environ.get("NAS_PYTHON") or sys.executable
+        proposer = None if strategy is None else StrategyServer(strategy, scratch / "s")
+        if proposer:
+            stack.callback(proposer.close)
+            variables |= proposer.variables
         raised = NasWarnings(folder / "logs/local.jsonl")
         has_progress = not quiet and keys.get("evaluation.kind") == "command"
         hides_log = quiet or (has_progress and in_notebook())
         nas = NasProcess(["run", which, f"--config={file}"], variables, scratch, hides_log, raised)
         stack.callback(nas.close)
+        if proposer:
+            proposer.start(nas)
         if has_progress:
             nas.show_progress(Progress(history, keys))
         if server:

@@ -15,6 +15,7 @@ from typing import Any
 
 from .._client import configuration
 from .._client.launcher import ConfigurationError, find
+from .._strategy.given import strategy_keys
 from .results import SmallerModels
 
 _LEAST_PYTORCH = "2.7"
@@ -104,6 +105,8 @@ def shrink(
         raise ConfigurationError(f'distill is {distill!r}. It must be "logits", "values" or None.')
     if mode not in ("train", "eval", None):
         raise ConfigurationError(f'mode is {mode!r}. It must be "train", "eval" or None.')
+    if not isinstance(strategy, (str, type(None))):
+        raise ConfigurationError(f'strategy is {strategy!r:.80}. It must be a text, such as "my_method.py:propose".')
     find()
     _require_pytorch()
 
@@ -113,7 +116,7 @@ def shrink(
     from .preparation import Preparation, Wishes
     from .search import Shrinking, stored_decisions
 
-    given = {"workers.count": workers, "run.strategy": strategy, "run.seed": seed, "run.id": name}
+    given = {"workers.count": workers, **strategy_keys(strategy), "run.seed": seed, "run.id": name}
     keys = {} if deadline else {"finals.minibatches": minibatches}
     keys |= configuration.flat(settings or {}) | {key: value for key, value in given.items() if value is not None}
     data = Data({"train": train, "valid": valid, **({} if test is None else {"test": test})}, batch_size, collate)

@@ -27,6 +27,8 @@ public enum RunFile {
   CLAIMS("claims.json"),
   CURVES("tensorboard"),
   LOGS("logs"),
+  /** What a Python strategy has printed. */
+  STRATEGY_OUTPUT("strategy"),
   /** The snapshots of the user's code. Only the runs of a cluster have them. */
   CODE("code"),
   /** The text that was submitted with the search. Only the runs of a cluster have it. */

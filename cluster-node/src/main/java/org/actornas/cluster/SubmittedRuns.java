@@ -112,8 +112,7 @@ final class SubmittedRuns {
     requireConfigSize(submitted.searchText());
     String run =
         name.isEmpty()
-            ? RunDirectory.newName(
-                runs.path(), clock, submitted.settings().run().strategy().label())
+            ? RunDirectory.newName(runs.path(), clock, submitted.settings().run().strategyInId())
             : name;
     if (!SearchConfig.Run.isId(run)) {
       throw new SearchFailedException(

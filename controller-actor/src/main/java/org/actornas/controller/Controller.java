@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.actornas.controller.core.ControllerAction;
@@ -24,6 +25,7 @@ import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.controller.schedule.SearchSnapshot;
 import org.actornas.controller.strategy.Learned;
+import org.actornas.controller.strategy.ProposalFailedException;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.protocol.BufferProtocol;
 import org.actornas.protocol.ControllerProtocol;
@@ -52,6 +54,9 @@ import org.actornas.tensorflow.NativeCalls;
 public final class Controller extends AbstractBehavior<Controller.Command> {
   private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(1);
   private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(500);
+
+  /** How long a stopped search waits for proposals. A user's strategy may take minutes. */
+  private static final Duration DRAW_AFTER_STOP = Duration.ofSeconds(2);
 
   /**
    * The actors that the controller works with.
@@ -104,6 +109,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
   private record Tick() implements Command {}
 
+  private record EndDraw() implements Command {}
+
   private record ShowProgress() implements Command {}
 
   private record Drawn(List<SampledArchitecture> samples, long policyVersion) implements Command {}
@@ -122,6 +129,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
   private final TimerScheduler<Command> timers;
   private final Partners partners;
+  private final AtomicBoolean isDrawing = new AtomicBoolean(); // set by the strategy's thread
   private final RunningClock clock;
   private final ControllerCore<ActorRef<WorkerProtocol>> core;
 
@@ -208,6 +216,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         .onMessage(Received.class, received -> handle(() -> onReceived(received.message())))
         .onMessage(WorkerGone.class, gone -> handle(() -> onWorkerGone(gone)))
         .onMessage(Tick.class, tick -> handle(() -> core.onTick(now())))
+        .onMessage(EndDraw.class, end -> handle(this::onEndDraw))
         .onMessage(ShowProgress.class, show -> handle(this::onShowProgress))
         .onMessage(Drawn.class, drawn -> handle(() -> onDrawn(drawn)))
         .onMessage(
@@ -257,6 +266,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
       question.replyTo().tell(core.status(now()));
     } else if (message instanceof StopSearch stop) {
       core.onStop(stop.reason(), now());
+      timers.startTimerWithFixedDelay(new EndDraw(), DRAW_AFTER_STOP);
     } else if (message instanceof PauseSearch) {
       core.onPause(now());
     } else if (message instanceof ContinueSearch) {
@@ -276,11 +286,23 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     core.onWorkerGone(gone.workerId(), gone.ref(), now());
   }
 
+  private void onEndDraw() {
+    if (isDrawing.get()) {
+      partners.strategy().interrupt();
+    }
+  }
+
   private void onDrawn(Drawn drawn) {
     core.onDrawn(drawn.samples(), drawn.policyVersion(), now());
   }
 
   private void onPolicyFailed(PolicyFailed failed) {
+    // NativeCalls wraps each failure
+    if (failed.cause().getCause() instanceof ProposalFailedException own) {
+      getContext().getLog().debug("the strategy failed", own);
+      core.onProposalFailed(String.valueOf(own.getMessage()), now());
+      return;
+    }
     getContext().getLog().error("the policy failed", failed.cause());
     core.onPolicyFailed(String.valueOf(failed.cause().getMessage()));
   }
@@ -314,7 +336,15 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     } else if (action instanceof ControllerAction.Wake<ActorRef<WorkerProtocol>> wake) {
       timers.startSingleTimer("wake", new Tick(), wake.delay());
     } else if (action instanceof ControllerAction.Draw<ActorRef<WorkerProtocol>> draw) {
-      askPolicy(strategy -> new Drawn(draw.from(strategy), strategy.version()));
+      askPolicy(
+          strategy -> {
+            isDrawing.set(true);
+            try {
+              return new Drawn(draw.from(strategy), strategy.version());
+            } finally {
+              isDrawing.set(false);
+            }
+          });
     } else if (action instanceof ControllerAction.Learn<ActorRef<WorkerProtocol>> learn) {
       askPolicy(strategy -> new LearnedFrom(strategy.learn(learn.results(), learn.remembered())));
     } else if (action instanceof ControllerAction.Prepare<ActorRef<WorkerProtocol>> prepare) {

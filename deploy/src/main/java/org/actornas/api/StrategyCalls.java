@@ -12,6 +12,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.Member;
+import org.actornas.controller.strategy.ProposalFailedException;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.JsonLiteral;
 import org.actornas.protocol.architecture.NumberRange;
@@ -49,17 +50,12 @@ record StrategyCalls(Strategy strategy, SearchSpace space) implements Explorer, 
 
   @Override
   public int capacity() {
-    return 1_000;
+    return OwnStrategy.RESULTS;
   }
 
   @Override
   public Function<RandomGenerator, Architecture> explore(List<Member> population) {
-    double belowComplete =
-        population.stream()
-            .filter(member -> !member.wasStopped() && Float.isFinite(member.reward()))
-            .mapToDouble(member -> Math.nextDown(member.reward()))
-            .min()
-            .orElse(Double.POSITIVE_INFINITY);
+    double belowComplete = OwnStrategy.belowComplete(population);
     List<Strategy.Result> results =
         population.stream()
             .map(
@@ -70,12 +66,12 @@ record StrategyCalls(Strategy strategy, SearchSpace space) implements Explorer, 
                             ? Math.min(member.reward(), belowComplete)
                             : member.reward()))
             .toList();
-    return random -> architecture(proposal(results, random));
+    return random -> proposal(results, random);
   }
 
-  private Choices proposal(List<Strategy.Result> results, RandomGenerator random) {
+  private Architecture proposal(List<Strategy.Result> results, RandomGenerator random) {
     try {
-      return strategy.propose(results, this, random);
+      return architecture(strategy.propose(results, this, random));
     } catch (RuntimeException e) {
       String own = strategy.getClass().getNestHost().getName();
       String place =
@@ -84,7 +80,10 @@ record StrategyCalls(Strategy strategy, SearchSpace space) implements Explorer, 
               .findFirst()
               .map(StackTraceElement::toString)
               .orElse(own);
-      throw new IllegalStateException("%s at %s".formatted(e, place), e);
+      throw new ProposalFailedException(
+          strategy.getClass().isHidden() ? own : strategy.getClass().getName(),
+          "%s at %s".formatted(e, place),
+          e);
     }
   }
 

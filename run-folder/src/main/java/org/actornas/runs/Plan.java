@@ -8,7 +8,16 @@ import org.actornas.runs.plan.StrategyName;
 
 /** What a run was asked to do, as far as its readers need to know. */
 public record Plan(
-    ProblemDefinition problem, StrategyName strategy, long seed, PolicySettings policy) {
+    ProblemDefinition problem,
+    StrategyName strategy,
+    long seed,
+    PolicySettings policy,
+    String strategyName) {
+  /** A plan with a built-in strategy, which people know by its label. */
+  public Plan(ProblemDefinition problem, StrategyName strategy, long seed, PolicySettings policy) {
+    this(problem, strategy, seed, policy, strategy.label());
+  }
+
   /** Reads the plan in a run's config.conf. */
   @FunctionalInterface
   public interface Reader {

@@ -388,6 +388,16 @@ public final class ControllerCore<W> {
     fail("the policy failed: " + reason);
   }
 
+  /** The user's strategy has proposed nothing, so the search saves its results and ends. */
+  public void onProposalFailed(String reason, long now) {
+    this.now = now;
+    var unused = requests.close(Next.Sample.class);
+    if (stage == Stage.SEARCHING) {
+      end(new SearchEnd.Failed(reason), true);
+    }
+    saveIfDue();
+  }
+
   // ---- checkpoints
 
   /** The checkpoint that was being written is on disk. */
@@ -707,11 +717,15 @@ public final class ControllerCore<W> {
    * checkpoint before the failure.
    */
   private void end(SearchEnd how) {
+    end(how, !(how instanceof SearchEnd.Failed));
+  }
+
+  private void end(SearchEnd how, boolean saves) {
     stage = Stage.OVER;
     desk.close();
     actions.add(
         new ControllerAction.End<>(how, progress.epochsDone(), effort.lasting(clock.spent(now))));
-    if (!(how instanceof SearchEnd.Failed)) {
+    if (saves) {
       checkpoints.request();
     } else if (checkpoints.isSaving()) {
       stage = Stage.FAILING; // whoever hears of the end may copy or resume the folder at once

@@ -83,7 +83,7 @@ public record Member(
     return compared;
   }
 
-  Merit merit(Objectives objectives) {
+  public Merit merit(Objectives objectives) {
     int others = objectives.others().size();
     double violation = 0;
     for (int i = others; i < numbers.size(); i++) {

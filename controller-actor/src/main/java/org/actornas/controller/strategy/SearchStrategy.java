@@ -56,9 +56,10 @@ public interface SearchStrategy extends AutoCloseable {
           of.apply(new Pnas(space, objectives, network.apply(EmbeddingNetwork.Kind.PREDICTOR)));
       case DARTS_MIXTURE -> new DartsMixture(space, random, settings.learningRate());
       case DARTS -> new Darts(space, random, settings.learningRate());
-      case JAVA ->
+      case JAVA, PYTHON ->
           throw new IllegalArgumentException(
-              "the strategy java is that of a Java program, which has to bring it");
+              "the strategy %s is that of a user's program, which has to bring it"
+                  .formatted(name.label()));
     };
   }
 
@@ -67,7 +68,13 @@ public interface SearchStrategy extends AutoCloseable {
    * architectures.
    */
   static SearchStrategy of(SearchSpace space, CounterRandom random, Explorer explorer) {
-    return new PopulationStrategy(space, Objectives.REWARD, random, explorer);
+    return of(space, Objectives.REWARD, random, explorer);
+  }
+
+  /** Returns a strategy whose population also has the further objectives and the constraints. */
+  static SearchStrategy of(
+      SearchSpace space, Objectives objectives, CounterRandom random, Explorer explorer) {
+    return new PopulationStrategy(space, objectives, random, explorer);
   }
 
   /**

@@ -507,6 +507,20 @@ class ControllerCoreTest {
   }
 
   @Test
+  void a_failed_proposal_ends_the_search_with_a_checkpoint() {
+    policyAnswers = false;
+    diskAnswers = false;
+    begin(false);
+    worker("w1").ask();
+
+    core.onProposalFailed("a typo", now);
+    act();
+
+    assertThat(ended().how()).isEqualTo(new SearchEnd.Failed("a typo"));
+    assertThat(saves).singleElement().matches(saved -> saved.save().isLast());
+  }
+
+  @Test
   void a_search_without_a_finite_candidate_fails() {
     begin(false);
     FakeWorker worker = worker("w1");

@@ -72,7 +72,7 @@ class DistinctSearchTest {
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"DARTS", "DARTS_MIXTURE", "JAVA"})
+      names = {"DARTS", "DARTS_MIXTURE", "JAVA", "PYTHON"})
   void each_strategy_evaluates_each_architecture_once_and_then_ends(StrategyName name) {
     try (SearchStrategy strategy = open(name)) {
       TableSearch search = new TableSearch(SPACE, strategy, DistinctSearchTest::sum);
@@ -223,7 +223,7 @@ class DistinctSearchTest {
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"DARTS", "DARTS_MIXTURE", "JAVA"})
+      names = {"DARTS", "DARTS_MIXTURE", "JAVA", "PYTHON"})
   void starting_points_run_first_and_once(StrategyName name) {
     try (SearchStrategy strategy = open(name)) {
       TableSearch search = new TableSearch(SPACE, strategy, DistinctSearchTest::sum);

@@ -33,7 +33,7 @@ class DriftingRewardsTest {
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"RANDOM", "DARTS", "DARTS_MIXTURE", "JAVA"})
+      names = {"RANDOM", "DARTS", "DARTS_MIXTURE", "JAVA", "PYTHON"})
   void each_strategy_ends_with_far_better_candidates_than_random_ones(StrategyName name) {
     Random noise = new Random(1);
     try (DriftingSearch search = new DriftingSearch(name, LOWEST, 1)) {

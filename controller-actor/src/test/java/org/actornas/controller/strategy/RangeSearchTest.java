@@ -133,7 +133,7 @@ class RangeSearchTest {
 
   @ParameterizedTest
   @EnumSource(
-      names = {"DARTS", "DARTS_MIXTURE", "JAVA"},
+      names = {"DARTS", "DARTS_MIXTURE", "JAVA", "PYTHON"},
       mode = EnumSource.Mode.EXCLUDE)
   void each_strategy_searches_ranges_with_trade_offs_and_is_restored_exactly(StrategyName name) {
     try (SearchStrategy whole = open(name, BOTH);

@@ -65,7 +65,7 @@ class SearchStrategyTest {
 
   @ParameterizedTest
   @EnumSource(
-      names = {"RANDOM", "JAVA"},
+      names = {"RANDOM", "JAVA", "PYTHON"},
       mode = EnumSource.Mode.EXCLUDE)
   void a_strategy_that_learns_finds_better_architectures_than_random_search(StrategyName name) {
     assertThatItBeatsRandomSearch(name, FEW_SEEDS, 0.02);
@@ -74,7 +74,7 @@ class SearchStrategyTest {
   @Tag("slow")
   @ParameterizedTest
   @EnumSource(
-      names = {"RANDOM", "JAVA"},
+      names = {"RANDOM", "JAVA", "PYTHON"},
       mode = EnumSource.Mode.EXCLUDE)
   void a_strategy_that_learns_beats_random_search_with_many_seeds(StrategyName name) {
     assertThatItBeatsRandomSearch(name, SEEDS, 1e-4);
@@ -96,7 +96,7 @@ class SearchStrategyTest {
   @Tag("slow")
   @ParameterizedTest
   @EnumSource(
-      names = {"RANDOM", "JAVA"},
+      names = {"RANDOM", "JAVA", "PYTHON"},
       mode = EnumSource.Mode.EXCLUDE)
   void no_strategy_beats_random_search_where_there_is_nothing_to_learn(StrategyName name) {
     double[] random = lastMeans(StrategyName.RANDOM, SEEDS, SearchStrategyTest::noise);
@@ -157,7 +157,9 @@ class SearchStrategyTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = "JAVA", mode = EnumSource.Mode.EXCLUDE)
+  @EnumSource(
+      names = {"JAVA", "PYTHON"},
+      mode = EnumSource.Mode.EXCLUDE)
   void a_restored_strategy_goes_on_as_if_it_had_never_stopped(StrategyName name) {
     try (SearchStrategy whole = open(name, CELLS, 3);
         SearchStrategy resumed = open(name, CELLS, 3)) {
@@ -174,7 +176,7 @@ class SearchStrategyTest {
 
   @ParameterizedTest
   @EnumSource(
-      names = {"JAVA", "DARTS_MIXTURE"},
+      names = {"JAVA", "PYTHON", "DARTS_MIXTURE"},
       mode = EnumSource.Mode.EXCLUDE)
   void proposals_belong_to_a_search_space_with_conditions(StrategyName name) {
     SearchSpace space =

@@ -27,6 +27,7 @@ import org.actornas.search.config.ConfigChanges;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.config.StrategyReference;
 import org.actornas.search.problem.StartFolder;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Printable;
@@ -65,6 +66,13 @@ final class ProjectUpload {
         describe(search, project, files.orElseThrow(), version);
         new CommandPaths(search.command(), project, false)
             .missingScript()
+            .or(
+                () ->
+                    search
+                        .run()
+                        .ownStrategy()
+                        .flatMap(StrategyReference::file)
+                        .filter(file -> Files.notExists(project.resolve(file))))
             .ifPresent(
                 name ->
                     lines.accept(
@@ -106,14 +114,14 @@ final class ProjectUpload {
     if (isAsked && !search.sendsSnapshot()) {
       throw new CommandException(
           ExitCode.USAGE,
-          search.hasCommand()
+          search.runsUsersCode()
               ? "this search has evaluation.snapshot = false. To send code, add --set evaluation.snapshot=true"
               : "this search runs no program of yours, so it takes no --code");
     }
     if (isAsked && !isOwn) {
       start.requireScript(project, run, "Use --code in the folder that has the file.");
     }
-    if (isAsked || (isOwn && search.hasCommand() && Runs.at(run).state() == RunState.FAILED)) {
+    if (isAsked || (isOwn && search.runsUsersCode() && Runs.at(run).state() == RunState.FAILED)) {
       return Optional.of(send(search, project));
     }
     String snapshot = search.shipping().version().snapshot();

@@ -2,9 +2,10 @@ package org.actornas.deploy.command;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ConfigSources;
-import org.actornas.search.config.SearchConfig;
+import org.actornas.search.config.StrategyReference;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,7 +25,7 @@ class SearchOptions extends SourceOptions {
       paramLabel = "NAME",
       description =
           "Strategy: enas-memory, enas, enas-multitask, evolution, differential-evolution,"
-              + " predictor, progressive, pnas, nao, nao-lstm, darts, darts-mixture or random, or a class of your own. Default: predictor for your own"
+              + " predictor, progressive, pnas, nao, nao-lstm, darts, darts-mixture or random, or your own: FILE.py:NAME, MODULE:NAME or a Java class. Default: predictor for your own"
               + " program or a pretrained supernet, evolution for another supernet with several"
               + " objectives, else enas-memory.")
   private @Nullable String strategy;
@@ -47,12 +48,15 @@ class SearchOptions extends SourceOptions {
     set(sources, "--epochs", "search.epochs", epochs);
     budget.given().forEach((name, value) -> set(sources, "--" + name, "budget." + name, value));
     set(sources, "--seed", "run.seed", seed);
-    if (strategy != null && SearchConfig.Run.isClassName(strategy)) {
-      set(sources, "--strategy", "run.strategy", StrategyName.JAVA.label());
+    Optional<StrategyReference> own = Optional.ofNullable(strategy).flatMap(StrategyReference::of);
+    if (own.isPresent()) {
+      set(sources, "--strategy", "run.strategy", own.get().language().label());
       set(sources, "--strategy", "run.strategy-class", strategy);
     } else {
       set(sources, "--strategy", "run.strategy", strategy);
-      if (strategy != null && !strategy.equals(StrategyName.JAVA.label())) {
+      if (strategy != null
+          && !strategy.equals(StrategyName.JAVA.label())
+          && !strategy.equals(StrategyName.PYTHON.label())) {
         sources.option("--strategy " + strategy, "run.strategy-class", "");
       }
     }

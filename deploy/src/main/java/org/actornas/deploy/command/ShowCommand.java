@@ -174,8 +174,7 @@ final class ShowCommand implements Callable<Integer> {
     facts.add(List.of("state", record.state().label()));
     facts.add(
         List.of(
-            "search",
-            "%s, seed %d".formatted(record.plan().strategy().label(), record.plan().seed())));
+            "search", "%s, seed %d".formatted(record.plan().strategyName(), record.plan().seed())));
     record.presentation().mainFacts(record).forEach((name, fact) -> facts.add(List.of(name, fact)));
     String left =
         outline.remaining().map(time -> ", about " + Numbers.duration(time) + " left").orElse("");

@@ -69,7 +69,7 @@ final class SummaryView {
             style.bold("Search " + end + Numbers.duration(summary.elapsed()))
                 + "   %s, %d %s, seed %d"
                     .formatted(
-                        summary.result().plan().strategy().label(),
+                        summary.result().plan().strategyName(),
                         length,
                         (countsTrials ? "trial" : "epoch") + (length == 1 ? "" : "s"),
                         summary.result().plan().seed()),

@@ -29,15 +29,14 @@ import org.actornas.worker.engine.UnfitEngineException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges messages with a supernet's program, which stays alive between tasks. Not thread-safe.
+ * Exchanges messages with a supernet's or a strategy's program, which stays alive between tasks.
+ * Not thread-safe.
  *
  * <p>Any failure ends the process, and the next {@link #start} begins another one. Methods throw
  * {@link ExplainedFailureException} if the program misbehaves, and {@link CancellationException} if
  * the thread is interrupted.
  */
 public final class SupernetChannel implements AutoCloseable {
-
-  private static final String ROLE = "supernet";
 
   @FunctionalInterface
   private interface Exchange {
@@ -47,15 +46,31 @@ public final class SupernetChannel implements AutoCloseable {
   private final Supervisor supervisor;
   private final ProgramSettings settings;
   private final Path folder;
+  private final String role;
+  private final String timeoutKey;
   private @Nullable AttemptOutput output;
   private @Nullable TrialFiles leader;
   private long sent;
 
   /** Creates a folder for the program's output in {@code parent}. */
   public SupernetChannel(Supervisor supervisor, Path parent) {
+    this(
+        supervisor,
+        newFolder(parent.toAbsolutePath().normalize()),
+        "supernet",
+        "evaluation.timeout");
+  }
+
+  /**
+   * @param folder an existing folder for the program's output
+   * @param timeoutKey the key that sets the supervisor's timeout
+   */
+  public SupernetChannel(Supervisor supervisor, Path folder, String role, String timeoutKey) {
     this.supervisor = supervisor;
     this.settings = supervisor.launch().settings();
-    this.folder = newFolder(parent.toAbsolutePath().normalize());
+    this.folder = folder;
+    this.role = role;
+    this.timeoutKey = timeoutKey;
   }
 
   private static Path newFolder(Path parent) {
@@ -117,11 +132,11 @@ public final class SupernetChannel implements AutoCloseable {
     }
     exchange(ControlSocket::accept, "before it connected to NAS_CHANNEL");
     JsonNode hello = receive();
-    if (!ControlSocket.greetsAs(ROLE, hello)) {
+    if (!ControlSocket.greetsAs(role, hello)) {
       stop();
       throw new UnfitEngineException(
           "the program began with %.200s, but this search needs version %d of the protocol and the role %s. Use the package actornas of this nas, and check evaluation.kind"
-              .formatted(hello, ControlSocket.PROTOCOL, ROLE));
+              .formatted(hello, ControlSocket.PROTOCOL, role));
     }
     return true;
   }
@@ -175,8 +190,8 @@ public final class SupernetChannel implements AutoCloseable {
       }
       if (wasSilent) {
         throw failure(
-            "The program was killed because it sent no message for %s s, the evaluation.timeout"
-                .formatted(settings.timeoutSeconds()));
+            "The program was killed because it sent no message for %s s, the %s"
+                .formatted(settings.timeoutSeconds(), timeoutKey));
       }
       String end =
           exitCode.isEmpty()

@@ -21,9 +21,17 @@ import org.slf4j.spi.LoggingEventBuilder;
 public enum LogEvent implements Labelled {
   SEARCH_STARTED(
       Level.INFO,
-      List.of("strategy", "epochs", "seed", "corpus", "vocabulary", "workers", "recipe"),
+      List.of(
+          "strategy",
+          "epochs",
+          "seed",
+          "corpus",
+          "vocabulary",
+          "workers",
+          "recipe",
+          "strategy_name"),
       "A search begins. `vocabulary` is the number of words in the vocabulary. If a program"
-          + " evaluates the architectures, there is no `corpus`, no `vocabulary` and no `recipe`."),
+          + " evaluates the architectures, there is no `corpus`, no `vocabulary` and no `recipe`. Only a strategy of your own has a `strategy_name`."),
   DEFAULTS_CHANGED(
       Level.INFO,
       List.of("note"),

@@ -31,7 +31,9 @@ public enum StrategyName implements Labelled {
   /** See {@code NaoLstm}. */
   NAO_LSTM(AuxiliaryTask.NONE),
   /** The user's own strategy: a class, or an object of the Java program that runs the search. */
-  JAVA(AuxiliaryTask.NONE);
+  JAVA(AuxiliaryTask.NONE),
+  /** The user's own strategy in a Python process. */
+  PYTHON(AuxiliaryTask.NONE);
 
   private final AuxiliaryTask auxiliaryTask;
 
@@ -42,6 +44,11 @@ public enum StrategyName implements Labelled {
   /** The task that the policy network learns in addition to REINFORCE. */
   public AuxiliaryTask auxiliaryTask() {
     return auxiliaryTask;
+  }
+
+  /** Whether the user supplies the strategy. */
+  public boolean isOwn() {
+    return this == JAVA || this == PYTHON;
   }
 
   /** Whether the strategy uses the memory buffer. */

@@ -101,6 +101,7 @@ public record SearchConfig(
   /** The keys that say how a program runs. They change no result that exists. */
   public static final Set<String> PROGRAM_CONDITIONS =
       Set.of(
+          "nas.run.strategy-timeout",
           "nas.evaluation.timeout",
           "nas.evaluation.timeout-counts",
           "nas.evaluation.attempts",
@@ -204,7 +205,12 @@ public record SearchConfig(
 
   /** Whether a submitted search takes a snapshot of the user's code along. */
   public boolean sendsSnapshot() {
-    return hasCommand() && shipping.snapshot();
+    return runsUsersCode() && shipping.snapshot();
+  }
+
+  /** Whether the search has a command or a Python strategy, and so needs its start folder. */
+  public boolean runsUsersCode() {
+    return hasCommand() || run.strategy() == StrategyName.PYTHON;
   }
 
   /** Whether the computing is done by a program or a Java method, and not by the worker's graph. */
@@ -222,7 +228,7 @@ public record SearchConfig(
   }
 
   public Plan plan() {
-    return new Plan(problem(), run.strategy(), run.seed(), policy);
+    return new Plan(problem(), run.strategy(), run.seed(), policy, run.strategyName());
   }
 
   /** Whether the architectures are recurrent cells. */
@@ -237,7 +243,8 @@ public record SearchConfig(
    *
    * @param id the name of the run and of its folder; empty to generate a name
    * @param warmStart the folder of an earlier run to warm-start from; may be empty
-   * @param strategyClass the class of the strategy {@code java}; may be empty
+   * @param strategyClass the text of a {@link StrategyReference}; may be empty
+   * @param strategyTimeout the time limit of each call of a Python strategy
    */
   public record Run(
       Path directory,
@@ -245,15 +252,26 @@ public record SearchConfig(
       long seed,
       StrategyName strategy,
       Path warmStart,
-      String strategyClass) {
-    /** The strategy's label, or the simple name of the user's class. */
+      String strategyClass,
+      Duration strategyTimeout) {
+    /** The strategy's label, or the name of the user's own. */
     public String strategyName() {
-      return hasOwnStrategy() ? strategyClass.replaceAll(".*[.$]", "") : strategy.label();
+      return ownStrategy().map(StrategyReference::name).orElse(strategy.label());
     }
 
-    /** Whether the strategy is a class that the configuration names. */
+    /** The strategy's name as a part of a generated id, which also has the time. */
+    public String strategyInId() {
+      return "%.70s".formatted(strategyName().replaceAll("[^\\w.-]", "_"));
+    }
+
+    /** The user's strategy, if the configuration names one. */
+    public Optional<StrategyReference> ownStrategy() {
+      return StrategyReference.of(strategyClass);
+    }
+
+    /** Whether the strategy is code that the configuration names. */
     public boolean hasOwnStrategy() {
-      return strategy == StrategyName.JAVA && !strategyClass.isEmpty();
+      return ownStrategy().isPresent();
     }
 
     /** Whether a text is the name of a class with its package, which no strategy's label is. */
@@ -474,7 +492,8 @@ public record SearchConfig(
             run.seed(),
             run.strategy(),
             run.warmStart(),
-            run.strategyClass()),
+            run.strategyClass(),
+            run.strategyTimeout()),
         new ConfiguredCorpus(
             text.isEmpty() ? textOnNode() : text,
             corpus.reading(),

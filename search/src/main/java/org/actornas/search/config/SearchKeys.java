@@ -94,8 +94,9 @@ final class SearchKeys {
           WARM_START,
           text(
               "run.strategy-class",
-              "a class with its package, such as example.HillClimbing",
-              name -> name.isEmpty() || SearchConfig.Run.isClassName(name)));
+              StrategyReference.FORMS,
+              name -> name.isEmpty() || StrategyReference.of(name).isPresent()),
+          duration("run.strategy-timeout", Duration.ofSeconds(1)));
 
   private static final Setting<ConfiguredCorpus> CORPUS =
       record(

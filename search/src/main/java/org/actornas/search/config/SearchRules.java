@@ -93,8 +93,14 @@ final class SearchRules {
     keys.compare(
         "run.strategy-class",
         "run.strategy",
-        (String name, StrategyName strategy) -> name.isEmpty() || strategy == StrategyName.JAVA,
-        "is not used with nas.run.strategy = %s. Set that key to java, or pass the class to --strategy");
+        (String name, StrategyName strategy) ->
+            StrategyReference.of(name).stream().allMatch(own -> own.language() == strategy),
+        "is not used with nas.run.strategy = %s. Set that key to java for a Java class and to python for Python, or pass this value to --strategy");
+    keys.compare(
+        "run.strategy-class",
+        "run.strategy",
+        (String name, StrategyName strategy) -> !name.isEmpty() || strategy != StrategyName.PYTHON,
+        "expected a file and a name such as my_method.py:propose with nas.run.strategy = %s");
     unlessRead(
         keys,
         Keys.GRADIENTS,

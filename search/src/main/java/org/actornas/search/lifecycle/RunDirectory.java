@@ -101,7 +101,7 @@ public record RunDirectory(String id, Path path) {
   static void requireCreatable(SearchConfig.Run run) throws SearchFailedException {
     String id =
         run.id().isEmpty()
-            ? newName(run.directory(), Clock.systemUTC(), run.strategy().label())
+            ? newName(run.directory(), Clock.systemUTC(), run.strategyInId())
             : run.id();
     Path path = run.directory().resolve(id);
     try {

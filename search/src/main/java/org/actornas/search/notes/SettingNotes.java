@@ -270,7 +270,7 @@ public final class SettingNotes {
     if (strategy.auxiliaryTask() == AuxiliaryTask.NONE) {
       groups.add("reconstruction");
     }
-    if (strategy != StrategyName.JAVA) {
+    if (!strategy.isOwn()) {
       groups.add("run.strategy-class");
     }
     return groups.stream().anyMatch(group -> key.equals(group) || key.startsWith(group + "."));

@@ -1,15 +1,28 @@
 package org.actornas.search.problem;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
+import org.actornas.checkpoint.Disk;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.strategy.Explorer;
+import org.actornas.controller.strategy.Member;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.worker.engine.ExplainedFailureException;
 
 /** Creates the strategy that {@code run.strategy-class} names. */
 public final class OwnStrategy {
+  /** How many of the latest results a strategy gets. */
+  public static final int RESULTS = 1_000;
+
   private OwnStrategy() {}
 
   /** The public API extends this, because its interface of a strategy is not visible here. */
@@ -23,16 +36,67 @@ public final class OwnStrategy {
         throws ReflectiveOperationException;
   }
 
-  /** Checks that this process can create the strategy {@code java}, if the search has it. */
+  /** Checks that this process can create the user's strategy, if the search has one. */
   public static void require(SearchConfig config) throws SearchFailedException {
     try {
       if (config.run().strategy() == StrategyName.JAVA) {
         of(config).close();
+      } else if (config.run().strategy() == StrategyName.PYTHON) {
+        requireAllowed(config);
+        if (!config
+            .workers()
+            .comeAndGo()) { // a core node runs no code before it has accepted the search
+          loadPython(config);
+        }
       }
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException | IOException e) {
       throw new SearchFailedException(
           SearchFailedException.Reason.CONFIGURATION, String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Checks that this process is no core node, or one that may run a Python strategy. */
+  static void requireAllowed(SearchConfig config) {
+    if (config.workers().comeAndGo() && !config.cluster().access().allowPrograms()) {
+      throw new IllegalArgumentException(
+          "%s runs on the core node, which does not allow programs: set nas.cluster.allow-programs = true on each core node, and start it again"
+              .formatted(config.run().strategyClass()));
+    }
+  }
+
+  private static void loadPython(SearchConfig config) throws IOException {
+    Path scratch = Files.createTempDirectory("nas-strategy-");
+    PythonStrategy strategy = new PythonStrategy(config, scratch);
+    try {
+      var unused = strategy.started();
+    } catch (ExplainedFailureException | IllegalArgumentException | UncheckedIOException e) {
+      String deleted = ". Its output is in " + RunFile.STRATEGY_OUTPUT.in(scratch);
+      throw unfit(
+          config.run().strategyClass(), String.valueOf(e.getMessage()).replace(deleted, ""), e);
+    } finally {
+      strategy.close();
+      Disk.deleteAll(scratch);
+    }
+  }
+
+  /** The highest reward that a strategy sees for an evaluation that was stopped early. */
+  public static double belowComplete(List<Member> population) {
+    return population.stream()
+        .filter(member -> !member.wasStopped() && Float.isFinite(member.reward()))
+        .mapToDouble(member -> Math.nextDown(member.reward()))
+        .min()
+        .orElse(Double.POSITIVE_INFINITY);
+  }
+
+  /**
+   * Returns a hash of the strategy's Python file, or of the content of its jar. It is empty for a
+   * built-in strategy, an installed module, and code that cannot be read.
+   */
+  public static Optional<String> fingerprint(SearchConfig config) {
+    return config
+        .run()
+        .ownStrategy()
+        .flatMap(own -> StrategyHash.of(own, config.evaluation().program().folders().start()));
   }
 
   /**

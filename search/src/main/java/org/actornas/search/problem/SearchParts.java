@@ -37,6 +37,7 @@ import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.runs.plan.Variants;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.config.StrategyReference;
 import org.actornas.search.config.TrialResources;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.ProcessEnd;
@@ -135,7 +136,8 @@ public final class SearchParts {
         corpusFacts().map(CorpusFacts::name),
         corpusFacts().map(CorpusFacts::vocabulary),
         workers,
-        config.recipeName());
+        config.recipeName(),
+        config.run().ownStrategy().map(StrategyReference::name));
     if (!config.recipeChoice().note().isEmpty()) {
       LogEvent.DEFAULTS_CHANGED.log(
           LoggerFactory.getLogger(SearchParts.class), config.recipeChoice().note());
@@ -308,6 +310,7 @@ public final class SearchParts {
                         ? Optional.of(OwnStrategy.of(config))
                         : Optional.empty())
             .map(explorer -> SearchStrategy.of(problem.space(), random(), explorer))
+            .or(this::pythonStrategy)
             .orElseGet(
                 () ->
                     SearchStrategy.open(
@@ -328,6 +331,17 @@ public final class SearchParts {
       strategy.close();
       throw e;
     }
+  }
+
+  private Optional<SearchStrategy> pythonStrategy() {
+    return config.run().strategy() == StrategyName.PYTHON
+        ? Optional.of(
+            SearchStrategy.of(
+                problem.space(),
+                objectivesOfStrategy(),
+                random(),
+                new PythonStrategy(config, folder)))
+        : Optional.empty();
   }
 
   /** With fixed weights, a strategy can compare all its results, as it does for a program. */

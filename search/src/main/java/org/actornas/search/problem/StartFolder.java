@@ -21,6 +21,7 @@ import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.config.StrategyReference;
 
 /**
  * Finds the folder to which the relative paths of a search refer. A project may have been moved or
@@ -75,7 +76,7 @@ public final class StartFolder {
     SearchConfig settings = wanted.settings();
     StartFolder start = new StartFolder(settings);
     ResolvedConfig next = wanted;
-    if (settings.hasCommand()) {
+    if (settings.runsUsersCode()) {
       Path folder = start.given(wanted).orElseGet(() -> start.ofResumed(run));
       start.requireScript(
           folder,
@@ -85,7 +86,10 @@ public final class StartFolder {
       next = next.with("nas." + KEY, folder.toString());
       if (!folder.equals(start.current)
           || !folder.equals(new StartFolder(stored).recorded.orElse(folder))) {
-        notes.accept("note: the paths in evaluation.command refer to " + folder);
+        notes.accept(
+            "note: the paths in %s refer to %s"
+                .formatted(
+                    settings.hasCommand() ? "evaluation.command" : "run.strategy-class", folder));
       }
     }
     boolean hasOwnText =
@@ -179,7 +183,14 @@ public final class StartFolder {
   }
 
   private CommandPaths paths(Path folder) {
-    return new CommandPaths(program.command(), folder, true);
+    List<String> words = new ArrayList<>(program.command());
+    config
+        .run()
+        .ownStrategy()
+        .flatMap(StrategyReference::file)
+        .ifPresent(
+            file -> words.addAll(words.isEmpty() ? List.of("python3", file) : List.of(file)));
+    return new CommandPaths(words, folder, true);
   }
 
   /** The folder that contains the run in the same way as the start folder did. */

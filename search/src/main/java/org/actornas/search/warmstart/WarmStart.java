@@ -138,9 +138,9 @@ public final class WarmStart {
       throw new IOException("the strategy random learns nothing");
     }
     boolean hasPopulation =
-        !strategy.hasPolicy() && !strategy.learnsFromGradients() && strategy != StrategyName.JAVA;
+        !strategy.hasPolicy() && !strategy.learnsFromGradients() && !strategy.isOwn();
     boolean isComparable = config.problem().objectives().comparesAllTrials();
-    if ((hasPopulation || strategy == StrategyName.JAVA) && !isComparable) {
+    if ((hasPopulation || strategy.isOwn()) && !isComparable) {
       throw new IOException(
           "the strategy %s learns from earlier results, but rewards under the shared weights of two searches cannot be compared. Only a policy can be taken over, such as that of enas"
               .formatted(strategy.label()));

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.actornas.protocol.log.LogEvent;
@@ -55,7 +56,8 @@ class RunLoggingTest {
     try (RunLogging logging = open(Level.INFO, 1 << 20);
         MDC.MDCCloseable epoch = MDC.putCloseable("epoch", "3");
         MDC.MDCCloseable shadowed = MDC.putCloseable("seed", "from the context")) {
-      LogEvent.SEARCH_STARTED.log(OWN, "enas", 15, 7L, "glosses", 2000, 1, "parts");
+      LogEvent.SEARCH_STARTED.log(
+          OWN, "enas", 15, 7L, "glosses", 2000, 1, "parts", Optional.empty());
     }
 
     JsonNode line = written().get(0);

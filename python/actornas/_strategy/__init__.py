@@ -1,0 +1,1 @@
+"""Runs a user's search strategy. See docs/own-strategy.md."""
