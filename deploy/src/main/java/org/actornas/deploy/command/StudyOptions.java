@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -18,6 +19,7 @@ import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.config.StrategyReference;
 import org.actornas.search.notes.SettingNote;
 import org.actornas.search.notes.SettingNotes;
 import picocli.CommandLine.Option;
@@ -87,6 +89,15 @@ final class StudyOptions {
                 .formatted(sourceOfVariants(), key));
       }
     }
+    Set<String> ids = new LinkedHashSet<>();
+    for (StudyRun run : plan) {
+      if (!ids.add(run.id())) {
+        throw new CommandException(
+            ExitCode.USAGE,
+            "two strategies of the study are called %s. Rename one"
+                .formatted(run.method().label()));
+      }
+    }
     return plan;
   }
 
@@ -145,11 +156,12 @@ final class StudyOptions {
   }
 
   private Method method(String text) throws CommandException {
-    if (SearchConfig.Run.isClassName(text)) {
-      return new Method(StrategyName.JAVA, text);
+    Optional<StrategyReference> own = StrategyReference.of(text);
+    if (own.isPresent()) {
+      return new Method(own.get().language(), text);
     }
     List<StrategyName> known =
-        Arrays.stream(StrategyName.values()).filter(name -> name != StrategyName.JAVA).toList();
+        Arrays.stream(StrategyName.values()).filter(name -> !name.isOwn()).toList();
     return known.stream()
         .filter(name -> name.label().equals(text))
         .findFirst()
@@ -158,7 +170,7 @@ final class StudyOptions {
             () ->
                 new CommandException(
                     strategies.isEmpty() ? ExitCode.CONFIGURATION : ExitCode.USAGE,
-                    "%s: there is no strategy '%s'; expected %s, or a class with its package"
+                    "%s: there is no strategy '%s'; expected %s, FILE.py:NAME, or a class with its package"
                         .formatted(
                             strategies.isEmpty() ? "nas.study.strategies" : "--strategies",
                             text,

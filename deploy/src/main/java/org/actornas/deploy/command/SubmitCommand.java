@@ -17,6 +17,7 @@ import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.WaitScreen;
 import org.actornas.recurrent.fit.ExpectedWorkers;
 import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.RecipeLines;
@@ -129,8 +130,15 @@ final class SubmitCommand implements Callable<Integer> {
       // only these keys can name other files
       Map<String, String> files = new HashMap<>(run.variant());
       files.keySet().removeIf(key -> !key.matches("(corpus|evaluation)\\..*"));
+      if (run.method().name() == StrategyName.PYTHON) {
+        files.put("run.strategy-class", run.method().ownClass());
+      }
       if (!sent.containsKey(files)) {
-        ConfigSources sources = searches.withVariant(config.sources().forCluster(), run);
+        ConfigSources sources =
+            searches
+                .withVariant(config.sources().forCluster(), run)
+                .option("--strategies", "run.strategy", run.method().name().label())
+                .option("--strategies", "run.strategy-class", run.method().ownClass());
         sent.put(
             files,
             send(client, files.isEmpty() ? resolved : StartFolder.record(sources).resolve()));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.config.StrategyReference;
 import org.actornas.search.notes.SettingNotes;
 
 /**
@@ -22,11 +23,16 @@ public record StudyRun(Method method, Map<String, String> variant, long seed) {
   /**
    * A strategy of a study.
    *
-   * @param ownClass the user's class if the strategy is {@code java}; empty for any other
+   * @param ownClass where the user's strategy is; empty for a built-in one
    */
   public record Method(StrategyName name, String ownClass) {
     public Method(StrategyName name) {
       this(name, "");
+    }
+
+    /** The name in the terminal, in folders and in the report. */
+    public String label() {
+      return StrategyReference.of(ownClass).map(StrategyReference::name).orElse(name.label());
     }
   }
 
@@ -75,7 +81,7 @@ public record StudyRun(Method method, Map<String, String> variant, long seed) {
 
   /** The name of the run and of its folder in the study. */
   public String id() {
-    String strategy = method.ownClass.isEmpty() ? method.name.label() : inName(method.ownClass);
+    String strategy = inName(method.label());
     String varied =
         variant.entrySet().stream()
             .map(one -> "-" + one.getKey() + "-" + inName(one.getValue()))

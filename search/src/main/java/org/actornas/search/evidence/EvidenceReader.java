@@ -241,7 +241,7 @@ public final class EvidenceReader {
       throws IOException {
     Map<String, String> shown = new LinkedHashMap<>();
     shown.put("run", facts.id());
-    shown.put("strategy", facts.strategy());
+    shown.put("strategy", run.plan().strategyName());
     shown.put("seed", Long.toString(facts.seed()));
     shown.put("code", facts.code());
     shown.putAll(additions.facts());

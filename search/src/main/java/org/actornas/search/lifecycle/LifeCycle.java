@@ -103,7 +103,7 @@ public final class LifeCycle {
   public static LocalRun create(ResolvedConfig config, Loader loader) throws SearchFailedException {
     long started = System.nanoTime();
     Workload workload = check(config.settings(), loader);
-    RunDirectory run = RunDirectory.create(config, config.settings().run().strategy().label());
+    RunDirectory run = RunDirectory.create(config, config.settings().run().strategyInId());
     try {
       return new LocalRun(
           run, FolderLock.take(run.path()), config, workload, started, LocalRun.Origin.CREATED);
