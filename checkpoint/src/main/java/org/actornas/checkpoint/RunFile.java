@@ -10,6 +10,8 @@ public enum RunFile {
   CONFIG("config.conf"),
   /** The settings that repeat a search which divided a budget of time. */
   PLAN("plan.conf"),
+  /** The lists and the searches of a study. Only the folder of a study has it. */
+  STUDY("study.json"),
   CORPUS("corpus.json"),
   /** A checksum for each file of the text. */
   TEXT_FILES("text-files.json"),

@@ -8,8 +8,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.actornas.checkpoint.Disk;
 import org.actornas.cluster.client.ClusterException;
+import org.actornas.deploy.study.SearchFolders;
+import org.actornas.runs.SearchFailedException;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.search.lifecycle.RunDirectory;
 import org.actornas.web.RunPages;
 import org.actornas.web.RunSummary;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +77,55 @@ final class ClusterRuns implements Closeable {
       throws CommandException, ClusterException, IOException, InterruptedException {
     find(cluster, given);
     return download(given.search());
+  }
+
+  /** Returns the {@link #copy} of a run, or those of the finished searches of a study. */
+  List<Path> copyAll(GivenRun given, Consumer<String> notes)
+      throws CommandException,
+          ClusterException,
+          SearchFailedException,
+          IOException,
+          InterruptedException {
+    try {
+      find(cluster, given);
+    } catch (CommandException missing) {
+      // only a cluster that has answered can have a study of this name
+      List<Path> searches = missing.getCause() == null ? ofStudy(given.search(), notes) : List.of();
+      if (searches.isEmpty()) {
+        throw missing;
+      }
+      return SearchFolders.distinct(searches, notes);
+    }
+    return List.of(download(given.search()));
+  }
+
+  private List<Path> ofStudy(String name, Consumer<String> notes)
+      throws CommandException,
+          ClusterException,
+          SearchFailedException,
+          IOException,
+          InterruptedException {
+    List<Path> finished = new ArrayList<>();
+    List<String> open = new ArrayList<>();
+    for (String run : list(cluster).stream().map(RunSummary::run).sorted().toList()) {
+      if (run.startsWith(name + "-")
+          && SearchConfig.Run.isId(run)
+          && GivenRun.settings(download(run)).study().name().equals(name)) {
+        if (RunDirectory.isComplete(download(run))) {
+          finished.add(download(run));
+        } else {
+          open.add(run);
+        }
+      }
+    }
+    if (!open.isEmpty()) {
+      if (finished.isEmpty()) {
+        throw new CommandException(
+            ExitCode.UNREADABLE_RUN, "no search of the study %s has finished yet".formatted(name));
+      }
+      notes.accept("note: the report lacks the unfinished searches " + String.join(", ", open));
+    }
+    return finished;
   }
 
   /** Returns the {@link #copy} of a run that is known to exist. */

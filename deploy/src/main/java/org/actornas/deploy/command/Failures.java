@@ -50,7 +50,11 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
   @Override
   public int handleExecutionException(
       Exception failure, CommandLine command, @Nullable ParseResult parsed) {
-    PrintWriter err = command.getErr();
+    return handle(failure, command.getErr());
+  }
+
+  /** Prints the exception of a command, and returns its exit code. */
+  static int handle(Exception failure, PrintWriter err) {
     ExitCode code = report(failure, err);
     if (failure instanceof SearchFailedException search) {
       writeReason(search, err);

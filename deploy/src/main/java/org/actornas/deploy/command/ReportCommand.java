@@ -70,7 +70,10 @@ final class ReportCommand implements Callable<Integer> {
     try (remote) {
       List<Path> runs = new ArrayList<>();
       for (GivenRun run : given) {
-        runs.add(cluster.holds(run) ? remote.copy(run) : run.folderOfRuns());
+        runs.addAll(
+            cluster.holds(run)
+                ? remote.copyAll(run, spec.commandLine().getErr()::println)
+                : List.of(run.folderOfRuns()));
       }
       return write(runs, out != null ? out : usualFolder(), remote);
     } catch (UnreadableRunException | IncomparableRunsException e) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.FinalsLines;
 import org.actornas.deploy.terminal.LineScreen;
@@ -19,6 +20,7 @@ import org.actornas.deploy.terminal.Terminal;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.Summary;
+import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.RecipeLines;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
@@ -102,14 +104,22 @@ final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    return resumed == null ? begin() : resume(resumed.folder());
+    return resumed == null
+        ? begin(config.sourcesOfSearch(), err::println)
+        : resume(resumed.folder());
   }
 
-  private int begin() throws Exception {
-    ResolvedConfig written = StartFolder.record(config.sourcesOfSearch()).resolve();
-    written.notes().forEach(err::println);
+  /** Runs a new search of a study, which prints the first lines. */
+  int beginInStudy(ConfigSources sources, Consumer<String> lines) throws Exception {
+    inStudy = true;
+    return begin(sources, lines);
+  }
+
+  private int begin(ConfigSources sources, Consumer<String> lines) throws Exception {
+    ResolvedConfig written = StartFolder.record(sources).resolve();
+    written.notes().forEach(lines);
     ResolvedConfig resolved =
-        CorpusChecks.here(CorpusChecks.fitted(written, quiet ? line -> {} : err::println));
+        CorpusChecks.here(CorpusChecks.fitted(written, quiet ? line -> {} : lines));
     List<SettingNote> notes = inStudy ? List.of() : SettingNotes.of(written);
     LocalRun run = LifeCycle.create(resolved, LifeCycle::load);
     try (run) {
@@ -137,14 +147,14 @@ final class RunCommand implements Callable<Integer> {
     if (Files.notExists(RunFile.HISTORY.in(directory)) && GivenRun.hasSearches(directory)) {
       throw new CommandException(
           ExitCode.USAGE,
-          "%s is a study. To continue it, repeat its nas study command with --run-id %s"
-              .formatted(directory, run.id()));
+          "%s is a study. To continue it, run %s"
+              .formatted(directory, StudyCommand.continuing(directory, List.of())));
     }
     if (config.hasPreset()) {
       throw LifeCycle.fixedSetting("--preset cannot be used", run);
     }
     try (LocalRun amended = LifeCycle.amend(run, config::resuming, err::println, LifeCycle::load)) {
-      if (!quiet) {
+      if (!quiet && !inStudy) {
         RecipeLines.ofSearch(amended.config().settings()).forEach(err::println);
       }
       return run(amended, inStudy ? List.of() : SettingNotes.ofDevices(amended.config()));

@@ -1,25 +1,23 @@
 package org.actornas.deploy.command;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.actornas.checkpoint.RunFile;
+import org.actornas.deploy.study.StudyLists;
 import org.actornas.deploy.study.StudyRun;
 import org.actornas.deploy.study.StudyRun.Method;
 import org.actornas.deploy.study.VariedKeys;
+import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.StrategyName;
-import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
-import org.actornas.search.config.StrategyReference;
+import org.actornas.search.lifecycle.LifeCycle;
 import org.actornas.search.notes.SettingNote;
 import org.actornas.search.notes.SettingNotes;
 import picocli.CommandLine.Option;
@@ -53,100 +51,29 @@ final class StudyOptions {
         .anyMatch(list -> !list.isEmpty());
   }
 
-  /**
-   * Lists the searches. An option replaces the list that the configuration has under {@code study}.
-   *
-   * @param usualStrategies the default strategies
-   * @param settings the settings that all searches share, with the default seed
-   */
-  List<StudyRun> plan(List<Method> usualStrategies, SearchConfig settings) throws CommandException {
-    SearchConfig.Study study = settings.study();
+  /** Returns the lists of a new study. An option replaces the list of the configuration. */
+  StudyLists lists(SearchConfig.Study study) throws CommandException {
+    return lists(study, key -> true, VariedKeys::combinations);
+  }
+
+  private StudyLists lists(
+      SearchConfig.Study study,
+      Predicate<String> isNamed,
+      Function<List<String>, List<Map<String, String>>> combinations)
+      throws CommandException {
     List<Method> methods = new ArrayList<>();
-    for (String text : strategies.isEmpty() ? study.strategies() : strategies) {
+    for (String text :
+        strategies.isEmpty() && isNamed.test("study.strategies")
+            ? study.strategies()
+            : strategies) {
       methods.add(method(text.strip()));
     }
-    if (!settings.recipe().cells().layout().hasGradients()
-        && methods.stream().map(Method::name).anyMatch(StrategyName::learnsFromGradients)) {
-      throw new CommandException(
-          ExitCode.CONFIGURATION,
-          "darts cannot decide the parts, and all searches of a study need one search space. "
-              + (settings.recipeChoice().isNamed()
-                  ? "Choose --recipe fixed or bounded, without parts"
-                  : "Add --set search-space.parts=false"));
-    }
-    List<Long> given = seeds.isEmpty() ? study.seeds() : seeds;
-    List<Map<String, String>> variants = variants(study);
-    List<StudyRun> plan =
-        StudyRun.plan(
-            methods.isEmpty() ? usualStrategies : methods,
-            variants,
-            given.isEmpty() ? List.of(settings.run().seed()) : given);
-    for (String key : variants.get(0).keySet()) {
-      if (plan.stream().noneMatch(run -> run.variant().containsKey(key))) {
-        throw new CommandException(
-            ExitCode.CONFIGURATION,
-            "%s: no strategy of the study reads %s. Add one that does, such as enas-memory, or do not vary the key"
-                .formatted(sourceOfVariants(), key));
-      }
-    }
-    Set<String> ids = new LinkedHashSet<>();
-    for (StudyRun run : plan) {
-      if (!ids.add(run.id())) {
-        throw new CommandException(
-            ExitCode.USAGE,
-            "two strategies of the study are called %s. Rename one"
-                .formatted(run.method().label()));
-      }
-    }
-    return plan;
-  }
-
-  /**
-   * Resolves each variant and each class of the user's once. So a wrong value is found now, and not
-   * after the searches before it.
-   *
-   * @param shared the sources that all searches share
-   * @param notes receives a note on each varied key that has no effect
-   */
-  List<SearchConfig> resolveVariants(
-      List<StudyRun> plan, Supplier<ConfigSources> shared, Consumer<String> notes)
-      throws InvalidConfigException {
-    List<SearchConfig> variants = new ArrayList<>();
-    Set<String> idle = new LinkedHashSet<>();
-    for (StudyRun run : plan) {
-      boolean isPlain = run.variant().isEmpty() && run.method().ownClass().isEmpty();
-      if (!isPlain && run.seed() == plan.get(0).seed()) {
-        ResolvedConfig resolved =
-            withVariant(shared.get(), run)
-                .option("--strategies", "run.strategy", run.method().name().label())
-                .option("--strategies", "run.strategy-class", run.method().ownClass())
-                .resolve();
-        SettingNotes.ofEvaluation(resolved).stream()
-            .map(SettingNote::text)
-            .filter(text -> run.variant().keySet().stream().anyMatch(text::contains))
-            .forEach(idle::add);
-        variants.add(resolved.settings());
-      }
-    }
-    idle.forEach(notes);
-    return variants;
-  }
-
-  /** Adds the values of the varied keys. */
-  ConfigSources withVariant(ConfigSources sources, StudyRun run) {
-    run.variant()
-        .forEach((key, value) -> sources.assignment(sourceOfVariants(), key + "=" + value));
-    return sources;
-  }
-
-  /** The option or key that says what is varied. */
-  private String sourceOfVariants() {
-    return varied.isEmpty() ? "nas.study.vary" : "--vary";
-  }
-
-  private List<Map<String, String>> variants(SearchConfig.Study study) throws CommandException {
+    List<String> entries = varied.isEmpty() && isNamed.test("study.vary") ? study.vary() : varied;
     try {
-      return VariedKeys.combinations(varied.isEmpty() ? study.vary() : varied);
+      return new StudyLists(
+          methods,
+          entries.isEmpty() ? List.of() : combinations.apply(entries),
+          seeds.isEmpty() && isNamed.test("study.seeds") ? study.seeds() : seeds);
     } catch (IllegalArgumentException e) {
       throw new CommandException(
           varied.isEmpty() ? ExitCode.CONFIGURATION : ExitCode.USAGE,
@@ -155,27 +82,74 @@ final class StudyOptions {
     }
   }
 
-  private Method method(String text) throws CommandException {
-    Optional<StrategyReference> own = StrategyReference.of(text);
-    if (own.isPresent()) {
-      return new Method(own.get().language(), text);
+  /** As {@link #lists}, for an earlier study, to which a single value can be added. */
+  StudyLists furtherLists(SearchConfig.Study study) throws CommandException {
+    return lists(study, key -> true, VariedKeys::further);
+  }
+
+  /** Returns only the lists that this command names, and not those in the study's config.conf. */
+  StudyLists furtherLists(ResolvedConfig config, Path study)
+      throws CommandException, SearchFailedException, InvalidConfigException {
+    String stored = RunFile.CONFIG.in(study).toString();
+    StudyLists named =
+        lists(
+            config.settings().study(),
+            key -> !config.source("nas." + key).startsWith(stored),
+            VariedKeys::further);
+    long seed = config.settings().run().seed();
+    boolean namesSeed =
+        config.source("nas.run.seed").startsWith("--seed")
+            || seed != LifeCycle.stored(study).settings().run().seed();
+    return namesSeed ? named.or(new StudyLists(List.of(), List.of(), List.of(seed))) : named;
+  }
+
+  /** Checks that the strategies suit the search space and the varied keys. */
+  void check(StudyLists lists, SearchConfig settings) throws CommandException {
+    if (!settings.recipe().cells().layout().hasGradients()
+        && lists.strategies().stream()
+            .map(Method::name)
+            .anyMatch(StrategyName::learnsFromGradients)) {
+      throw new CommandException(
+          ExitCode.CONFIGURATION,
+          "darts cannot decide the parts, and all searches of a study need one search space. "
+              + (settings.recipeChoice().isNamed()
+                  ? "Choose --recipe fixed or bounded, without parts"
+                  : "Add --set search-space.parts=false"));
     }
-    List<StrategyName> known =
-        Arrays.stream(StrategyName.values()).filter(name -> !name.isOwn()).toList();
-    return known.stream()
-        .filter(name -> name.label().equals(text))
-        .findFirst()
-        .map(Method::new)
-        .orElseThrow(
-            () ->
-                new CommandException(
-                    strategies.isEmpty() ? ExitCode.CONFIGURATION : ExitCode.USAGE,
-                    "%s: there is no strategy '%s'; expected %s, FILE.py:NAME, or a class with its package"
-                        .formatted(
-                            strategies.isEmpty() ? "nas.study.strategies" : "--strategies",
-                            text,
-                            known.stream()
-                                .map(StrategyName::label)
-                                .collect(Collectors.joining(", ")))));
+    List<StudyRun> plan = lists.runs();
+    for (String key : lists.variants().stream().flatMap(one -> one.keySet().stream()).toList()) {
+      if (plan.stream().noneMatch(run -> run.variant().containsKey(key))) {
+        throw new CommandException(
+            ExitCode.CONFIGURATION,
+            "%s: no strategy of the study reads %s. Add one that does, such as enas-memory, or do not vary the key"
+                .formatted(sourceOfVariants(), key));
+      }
+    }
+  }
+
+  /** Returns a note on each varied key of a search that has no effect. */
+  static List<String> idleKeys(StudyRun run, ResolvedConfig config) {
+    return run.variant().isEmpty()
+        ? List.of()
+        : SettingNotes.ofEvaluation(config).stream()
+            .map(SettingNote::text)
+            .filter(text -> run.variant().keySet().stream().anyMatch(text::contains))
+            .toList();
+  }
+
+  /** The option or key that says what is varied. */
+  String sourceOfVariants() {
+    return varied.isEmpty() ? "nas.study.vary" : "--vary";
+  }
+
+  private Method method(String text) throws CommandException {
+    try {
+      return Method.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw new CommandException(
+          strategies.isEmpty() ? ExitCode.CONFIGURATION : ExitCode.USAGE,
+          (strategies.isEmpty() ? "nas.study.strategies: " : "--strategies: ") + e.getMessage(),
+          e);
+    }
   }
 }

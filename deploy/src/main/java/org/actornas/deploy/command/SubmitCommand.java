@@ -9,15 +9,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.ClusterException;
+import org.actornas.deploy.study.StudyLists;
 import org.actornas.deploy.study.StudyRun;
+import org.actornas.deploy.terminal.DistinctLines;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.WaitScreen;
 import org.actornas.recurrent.fit.ExpectedWorkers;
 import org.actornas.runs.SearchFailedException;
-import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.RecipeLines;
@@ -47,6 +49,9 @@ final class SubmitCommand implements Callable<Integer> {
   private final PrintStream out;
 
   @Spec private CommandSpec spec = CommandSpec.create();
+
+  private final Consumer<String> notes =
+      new DistinctLines(line -> spec.commandLine().getErr().println(line));
 
   @Mixin private SearchOptions config = new SearchOptions();
 
@@ -117,39 +122,38 @@ final class SubmitCommand implements Callable<Integer> {
       SettingNotes.ofStrategy(resolved).forEach(note -> err.println(note.text()));
       return follow(client, List.of(submit(client, config.sourcesOfSearch(), sent)));
     }
+    return submitStudy(client, resolved);
+  }
+
+  private int submitStudy(ClusterClient client, ResolvedConfig resolved) throws Exception {
+    PrintWriter err = spec.commandLine().getErr();
     SearchConfig settings = resolved.settings();
     SearchConfig.Run usual = settings.run();
-    List<StudyRun> plan =
-        searches.plan(
-            List.of(new StudyRun.Method(usual.strategy(), usual.strategyClass())), settings);
-    var unused = searches.resolveVariants(plan, () -> config.sources().forCluster(), err::println);
+    StudyLists lists =
+        searches
+            .lists(settings.study())
+            .or(StudyLists.once(List.of(StudyRun.Method.of(usual)), usual.seed()));
+    searches.check(lists, settings);
+    List<StudyRun> plan = lists.runs();
+    for (StudyRun run : plan) {
+      if (run.seed() == plan.get(0).seed()) { // find a wrong value before anything is submitted
+        StudyOptions.idleKeys(run, sources(run, settings).resolve()).forEach(notes);
+      }
+    }
     Map<Map<String, String>, Snapshots> sent = new HashMap<>();
     List<String> submitted = new ArrayList<>();
     int rejected = 0;
     for (StudyRun run : plan) {
+      ConfigSources sources = sources(run, settings);
+      ResolvedConfig search = StartFolder.record(sources).resolve();
       // only these keys can name other files
-      Map<String, String> files = new HashMap<>(run.variant());
-      files.keySet().removeIf(key -> !key.matches("(corpus|evaluation)\\..*"));
-      if (run.method().name() == StrategyName.PYTHON) {
-        files.put("run.strategy-class", run.method().ownClass());
-      }
+      Map<String, String> files =
+          search.settings().settings(List.of("nas.corpus", "nas.evaluation"));
       if (!sent.containsKey(files)) {
-        ConfigSources sources =
-            searches
-                .withVariant(config.sources().forCluster(), run)
-                .option("--strategies", "run.strategy", run.method().name().label())
-                .option("--strategies", "run.strategy-class", run.method().ownClass());
-        sent.put(
-            files,
-            send(client, files.isEmpty() ? resolved : StartFolder.record(sources).resolve()));
+        sent.put(files, send(client, search));
       }
-      String id = usual.id().isEmpty() ? run.id() : usual.id() + "-" + run.id();
+      String id = search.settings().run().id();
       try {
-        ConfigSources sources =
-            searches.withVariant(config.sources().option("--run-id", "run.id", id), run);
-        Map<String, String> ofStudy = run.settings(settings.study());
-        ofStudy.keySet().removeAll(run.variant().keySet());
-        ofStudy.forEach((key, value) -> sources.option("a study", key, value));
         submitted.add(submit(client, sources, Objects.requireNonNull(sent.get(files))));
       } catch (ClusterException e) {
         if (e.reason() != ClusterException.Reason.REJECTED) {
@@ -159,8 +163,26 @@ final class SubmitCommand implements Callable<Integer> {
         err.printf("%s is not submitted: %s%n", id, e.getMessage());
       }
     }
+    if (!usual.id().isEmpty()) {
+      out.printf(
+          "when the searches are over, %s compares them%n",
+          cluster.suggestRemote("report", usual.id()));
+    }
     int code = follow(client, submitted);
     return rejected > 0 && code == ExitCode.OK.code() ? ExitCode.CLUSTER_REJECTED.code() : code;
+  }
+
+  private ConfigSources sources(StudyRun run, SearchConfig study) {
+    String name = study.run().id();
+    ConfigSources sources =
+        config
+            .sources()
+            .forCluster()
+            .varying(searches.sourceOfVariants(), run.variant())
+            .option("--run-id", "study.name", name)
+            .option("--run-id", "run.id", name.isEmpty() ? run.id() : name + "-" + run.id());
+    run.settings(study.study()).forEach((key, value) -> sources.option("a study", key, value));
+    return sources;
   }
 
   /** Sends the code and the text of a search. */
@@ -186,13 +208,11 @@ final class SubmitCommand implements Callable<Integer> {
   private String submit(ClusterClient client, ConfigSources sources, Snapshots sent)
       throws InvalidConfigException, ClusterException, InterruptedException, SearchFailedException {
     ResolvedConfig resolved = StartFolder.record(sources.forCluster()).resolve();
-    PrintWriter err = spec.commandLine().getErr();
     try {
-      resolved =
-          FittedDefaults.onCluster(resolved, nodes(client, resolved), announced(), err::println);
+      resolved = FittedDefaults.onCluster(resolved, nodes(client, resolved), announced(), notes);
     } catch (SearchFailedException e) {
-      RecipeLines.ofSearch(resolved.settings()).forEach(err::println);
-      err.println(
+      RecipeLines.ofSearch(resolved.settings()).forEach(notes);
+      notes.accept(
           "note: this machine cannot read the text, so size, vocabulary and dropout are not fitted to it");
     }
     String run =

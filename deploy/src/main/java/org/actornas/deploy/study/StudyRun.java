@@ -2,14 +2,17 @@ package org.actornas.deploy.study;
 
 import static java.util.stream.Collectors.joining;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.SearchConfig;
-import org.actornas.search.config.StrategyReference;
 import org.actornas.search.notes.SettingNotes;
 
 /**
@@ -18,21 +21,71 @@ import org.actornas.search.notes.SettingNotes;
  * @param variant the values of the varied keys that this strategy reads
  * @param seed the seed of all random numbers
  */
-public record StudyRun(Method method, Map<String, String> variant, long seed) {
+public record StudyRun(
+    @JsonProperty("strategy") Method method, Map<String, String> variant, long seed) {
 
   /**
    * A strategy of a study.
    *
-   * @param ownClass where the user's strategy is; empty for a built-in one
+   * @param ownClass the user's class if the strategy is {@code java}; empty for any other
    */
   public record Method(StrategyName name, String ownClass) {
     public Method(StrategyName name) {
       this(name, "");
     }
 
-    /** The name in the terminal, in folders and in the report. */
-    public String label() {
-      return StrategyReference.of(ownClass).map(StrategyReference::name).orElse(name.label());
+    /** Returns the strategy of a run. */
+    public static Method of(SearchConfig.Run run) {
+      return new Method(run.strategy(), run.hasOwnStrategy() ? run.strategyClass() : "");
+    }
+
+    /**
+     * Reads an entry of {@code --strategies}.
+     *
+     * @throws IllegalArgumentException if it names no strategy
+     */
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    public static Method parse(String text) {
+      if (SearchConfig.Run.isClassName(text)) {
+        return new Method(StrategyName.JAVA, text);
+      }
+      List<StrategyName> known =
+          Arrays.stream(StrategyName.values()).filter(name -> name != StrategyName.JAVA).toList();
+      return known.stream()
+          .filter(name -> name.label().equals(text))
+          .findFirst()
+          .map(Method::new)
+          .orElseThrow(
+              () ->
+                  new IllegalArgumentException(
+                      "there is no strategy '%s'; expected %s, or a class with its package"
+                          .formatted(
+                              text,
+                              known.stream().map(StrategyName::label).collect(joining(", ")))));
+    }
+
+    /** The strategy as the user has typed it. */
+    @JsonValue
+    public String text() {
+      return ownClass.isEmpty() ? name.label() : ownClass;
+    }
+
+    /** Returns the settings that select this strategy. */
+    Map<String, String> settings() {
+      Map<String, String> settings = new HashMap<>();
+      settings.put("run.strategy", name.label());
+      settings.put("run.strategy-class", ownClass);
+      if (name == StrategyName.RANDOM) {
+        settings.put("run.warm-start", ""); // random search cannot use a warm start
+      }
+      return settings;
+    }
+
+    /** Returns a variant without the keys that this strategy ignores. */
+    Map<String, String> read(Map<String, String> variant) {
+      Map<String, String> read = new LinkedHashMap<>(variant);
+      read.keySet().removeIf(key -> SettingNotes.isIgnoredBy(name, key));
+      return read;
     }
   }
 
@@ -47,20 +100,16 @@ public record StudyRun(Method method, Map<String, String> variant, long seed) {
     for (long seed : seeds) {
       for (Method method : methods) {
         for (Map<String, String> variant : variants) {
-          Map<String, String> read = new LinkedHashMap<>(variant);
-          read.keySet().removeIf(key -> SettingNotes.isIgnoredBy(method.name, key));
-          runs.add(new StudyRun(method, read, seed));
+          runs.add(new StudyRun(method, method.read(variant), seed));
         }
       }
     }
     return runs.stream().distinct().toList();
   }
 
-  /** Returns the settings of this search, and those that all searches of a study share. */
+  /** Returns the settings that a study gives this search, except for the varied keys. */
   public Map<String, String> settings(SearchConfig.Study study) {
-    Map<String, String> settings = new HashMap<>();
-    settings.put("run.strategy", method.name.label());
-    settings.put("run.strategy-class", method.ownClass);
+    Map<String, String> settings = method.settings();
     settings.put("run.seed", Long.toString(seed));
     // do not drop bad candidates early, because the report needs full scores for all of them
     settings.put("search.race-size", "1");
@@ -72,25 +121,27 @@ public record StudyRun(Method method, Map<String, String> variant, long seed) {
     settings.put("finals.budget", "0"); // a study trains only the best cell of all its searches
     // the config.conf of this search repeats only this search
     List.of("study.seeds", "study.strategies", "study.vary").forEach(key -> settings.put(key, ""));
-    if (method.name == StrategyName.RANDOM) {
-      settings.put("run.warm-start", ""); // random search cannot use a warm start
-    }
-    settings.putAll(variant);
+    settings.put("study.varied", String.join(",", variant.keySet()));
+    settings.keySet().removeAll(variant.keySet());
     return settings;
   }
 
   /** The name of the run and of its folder in the study. */
   public String id() {
-    String strategy = inName(method.label());
+    String strategy = method.ownClass.isEmpty() ? method.name.label() : inName(method.ownClass);
     String varied =
         variant.entrySet().stream()
-            .map(one -> "-" + one.getKey() + "-" + inName(one.getValue()))
+            .map(one -> inName(one.getKey(), one.getValue()))
             .collect(joining());
     String end = "-" + seed;
     String whole = strategy + varied + end;
     return SearchConfig.Run.isId(whole)
         ? whole
         : method.name.label() + "-" + hash(strategy + varied) + end;
+  }
+
+  static String inName(String key, String value) {
+    return "-" + key + "-" + inName(value);
   }
 
   private static String inName(String text) {

@@ -16,17 +16,22 @@ public final class VariedKeys {
    * @throws IllegalArgumentException if an entry is wrong; the message begins with it
    */
   public static List<Map<String, String>> combinations(List<String> entries) {
+    return combinations(entries, 2);
+  }
+
+  private static List<Map<String, String>> combinations(List<String> entries, int fewestValues) {
     List<Map<String, String>> combinations = List.of(Map.of());
     for (String entry : entries) {
       String[] sides = entry.split("=", 2);
       String key = sides[0].strip().replaceFirst("^nas\\.", "");
       List<String> values = sides.length < 2 ? List.of() : values(sides[1]);
-      if (key.isEmpty() || values.size() < 2 || values.contains("")) {
+      if (key.isEmpty() || values.size() < fewestValues || values.contains("")) {
         throw wrong(
             entry,
-            "expected a key and at least two different values, such as policy.temperature=1,5");
+            "expected a key and %s, such as policy.temperature=1,5"
+                .formatted(fewestValues > 1 ? "at least two different values" : "its values"));
       }
-      if (key.startsWith("run.") || key.startsWith("study.")) {
+      if (!canVary(key)) {
         throw wrong(
             entry,
             "the keys of run and study cannot be varied. Use --seeds and --strategies, or report on several studies");
@@ -40,6 +45,15 @@ public final class VariedKeys {
               .toList();
     }
     return combinations;
+  }
+
+  /** Returns the combinations that extend a study, for which a key needs only one value. */
+  public static List<Map<String, String>> further(List<String> entries) {
+    return combinations(entries, 1);
+  }
+
+  static boolean canVary(String key) {
+    return !key.startsWith("run.") && !key.startsWith("study.");
   }
 
   private static Map<String, String> with(Map<String, String> before, String key, String value) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs a study that varies a key, and reads its report. */
 class AblationTest {
   @TempDir static Path folder;
+  private static Ended first;
 
   private static Ended study(String id, String options) throws IOException {
     return SmallSearch.nas(
@@ -27,11 +28,11 @@ class AblationTest {
 
   @BeforeAll
   static void study() throws IOException {
-    Ended ended =
+    first =
         study(
             "s",
             "--set study.strategies=random,enas,darts,darts-mixture --set study.seeds=7 --vary policy.temperature=1,4");
-    assertThat(ended.code()).as(ended.err()).isZero();
+    assertThat(first.code()).as(first.err()).isZero();
   }
 
   private static List<String> csv(String name) throws IOException {
@@ -101,6 +102,11 @@ class AblationTest {
 
     assertThat(again.code()).as(again.err()).isZero();
     assertThat(again.out()).contains("2/2", "already complete");
+  }
+
+  @Test
+  void the_recipe_is_printed_once() {
+    assertThat(first.err()).containsOnlyOnce("recipe fixed:");
   }
 
   @Test

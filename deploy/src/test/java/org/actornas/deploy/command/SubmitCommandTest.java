@@ -117,6 +117,20 @@ class SubmitCommandTest {
   }
 
   @Test
+  void a_variant_overrides_an_option_and_changes_what_follows_from_it() throws Exception {
+    SmallSearch.Ended ended =
+        submit(
+            "--run-id=s", "--epochs=9", "--vary=search.epochs=1,2", "--vary=model.hidden-size=4,8");
+
+    String text = JsonMapper.builder().build().readTree(submitted.get(3)).path("config").asText();
+    ResolvedConfig last = new ConfigSources().text(text, "what was submitted").resolve();
+    assertThat(last.settings().search().epochs()).isEqualTo(2);
+    assertThat(last.assigned("nas.from-scratch.hidden-size")).isEqualTo("8");
+    assertThat(last.settings().study().name()).isEqualTo("s");
+    assertThat(ended.out()).contains("nas report s --core http");
+  }
+
+  @Test
   void a_file_can_describe_a_study_whose_searches_then_repeat_only_themselves() throws Exception {
     assertThat(submit("--config=../examples/paper/laptop.conf").code()).isZero();
 

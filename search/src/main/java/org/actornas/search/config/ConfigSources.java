@@ -11,6 +11,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -328,6 +329,55 @@ public final class ConfigSources {
   public ConfigSources option(String option, String key, Object value) {
     layers.options = layers.options.withValue("nas." + key, WrittenValue.plain(value, option));
     return this;
+  }
+
+  /**
+   * Adds the values of a variant as assignments. They also override the options so far.
+   *
+   * @param option the option or key that lists the variants, for error messages
+   */
+  public ConfigSources varying(String option, Map<String, String> variant) {
+    variant.forEach(
+        (key, value) -> {
+          assignment(option, key + "=" + value);
+          if (messages.problems().isEmpty()) { // or the key may be no path
+            layers.options = layers.options.withoutPath("nas." + key);
+          }
+        });
+    return this;
+  }
+
+  /** Adds a whole configuration, as {@link #file} would add its config.conf. */
+  public ConfigSources repeating(ResolvedConfig config) {
+    text(config.runText(), "the study's config.conf");
+    layers.file = layers.file.withoutPath(RecipeNote.KEY).withFallback(config.akka());
+    return this;
+  }
+
+  /** Returns the sources in the form in which a study stores them. */
+  GivenSources given() {
+    return GivenSources.of(layers);
+  }
+
+  /** Adds the sources that a study has stored. */
+  ConfigSources ofStudy(GivenSources given) {
+    try {
+      given.addTo(layers);
+    } catch (ConfigException e) {
+      messages.report(RunFile.STUDY.fileName(), e);
+    }
+    return forStudy();
+  }
+
+  /** Whether the sources so far give the model parts. */
+  boolean hasParts() {
+    try {
+      return SearchKeys.PARTS
+          .read(Reference.reader(layers.merged(), layers.resolving))
+          .orElse(false);
+    } catch (ConfigException e) {
+      return false; // resolve() reports the mistake
+    }
   }
 
   /** Notes a mistake in the options, which {@link #resolve} reports. */

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import java.io.File;
 import java.nio.file.Path;
@@ -150,6 +151,14 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
         && (!settings.hasCommand()
             || !(merged.getValue(key) instanceof ConfigList list)
             || WrittenValue.hocon(list).equals(WrittenValue.hocon(other.merged.getValue(key))));
+  }
+
+  /** Returns the value of a key as {@code --set} takes it. */
+  public String assigned(String key) {
+    ConfigValue value = merged.getValue(key);
+    return WrittenValue.isNested(value) || WrittenValue.text(value).matches("(?s)[\\[{\"].*")
+        ? WrittenValue.hocon(value)
+        : WrittenValue.text(value);
   }
 
   /** The user's Akka settings, which override Akka's defaults. */

@@ -341,6 +341,8 @@ public record SearchConfig(
    * A study's searches, and its settings for training from scratch and for permutation tests.
    *
    * @param vary entries such as {@code policy.temperature=1,5}
+   * @param name the study to which this search belongs; may be empty
+   * @param varied the keys that the study has varied for this search
    */
   public record Study(
       int retrainedCells,
@@ -349,7 +351,9 @@ public record SearchConfig(
       int permutations,
       List<Long> seeds,
       List<String> strategies,
-      List<String> vary) {}
+      List<String> vary,
+      String name,
+      List<String> varied) {}
 
   /**
    * The worker settings. {@code count} and {@code devices} apply only to this process. The other

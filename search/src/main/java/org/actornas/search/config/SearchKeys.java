@@ -358,7 +358,9 @@ final class SearchKeys {
               Key.texts(
                   "study.vary",
                   "a list such as [\"policy.temperature=1,5\"]",
-                  entry -> entry.contains("="))),
+                  entry -> entry.contains("=")),
+              Key.text("study.name", "the name of a study", any -> true),
+              Key.texts("study.varied", "a list of keys", any -> true)),
           WORKERS,
           record(
               ControllerSettings.Checkpoints.class,

@@ -26,7 +26,7 @@ import org.actornas.search.notes.SettingNotes;
 final class RunVariants {
   /** The keys that name a run or say where its files are. */
   private static final String NAMING =
-      "nas\\.(run\\.(?!recipe$|strategy-class$|warm-start$).*|study\\.(seeds|strategies|vary)|corpus\\.path)";
+      "nas\\.(run\\.(?!recipe$|strategy-class$|warm-start$).*|study\\.(seeds|strategies|vary|name|varied)|corpus\\.path)";
 
   private static final String RECIPE = "run.recipe";
 
@@ -38,8 +38,14 @@ final class RunVariants {
    * @param label the strategy, with its reconstruction loss
    * @param settings the values of the keys that its strategy reads, without {@code nas.}
    * @param decisive those of the keys that determine its results
+   * @param varied the keys that its study has varied; other keys may have followed them
    */
-  record Settings(String label, long seed, Map<String, String> settings, Set<String> decisive) {
+  record Settings(
+      String label,
+      long seed,
+      Map<String, String> settings,
+      Set<String> decisive,
+      List<String> varied) {
     static Settings of(String label, SearchConfig config) {
       Map<String, String> settings = new TreeMap<>();
       Set<String> decisive = new HashSet<>(Set.of(RECIPE, "run.warm-start", "start-with"));
@@ -61,7 +67,7 @@ final class RunVariants {
                   }
                 }
               });
-      return new Settings(label, config.run().seed(), settings, decisive);
+      return new Settings(label, config.run().seed(), settings, decisive, config.study().varied());
     }
   }
 
@@ -117,7 +123,8 @@ final class RunVariants {
                     .thenComparing(
                         key -> runs.stream().noneMatch(run -> run.decisive.contains(key))))
             .toList();
-    List<String> chosen = new ArrayList<>();
+    List<String> chosen = new ArrayList<>(keys);
+    chosen.removeIf(key -> runs.stream().noneMatch(run -> run.varied.contains(key)));
     while (groups(runs, chosen) < groups(runs, keys)) {
       chosen.add(
           keys.stream()

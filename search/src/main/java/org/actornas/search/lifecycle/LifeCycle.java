@@ -136,21 +136,26 @@ public final class LifeCycle {
             code, settings.run().seed(), NODES_APART + config.searchText(), FileChanges.unfenced());
   }
 
-  /** Creates the folder of a study, or finds that of an earlier study with the same settings. */
-  public static Path createOrFindStudy(ResolvedConfig config)
+  /** Creates the folder of a study. */
+  public static Path createStudy(ResolvedConfig config) throws SearchFailedException {
+    return RunDirectory.create(config, "study").path();
+  }
+
+  /** Finds the earlier study that a configuration names. It must have the same settings. */
+  public static Optional<Path> findStudy(ResolvedConfig config)
       throws SearchFailedException, InvalidConfigException {
     Optional<Path> known = named(config);
     if (known.isEmpty()) {
-      return RunDirectory.create(config, "study").path();
+      return known;
     }
     String changes = Identity.changes(ofStudy(here(stored(known.get()))), ofStudy(config));
     if (!changes.isEmpty()) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
-          "the study %s was started with another configuration: %s. Choose another --run-id, or use --config %s to continue it."
+          "the study %s was started with another configuration: %s. Choose another --run-id, or leave out the changed settings to continue it with those in %s."
               .formatted(config.settings().run().id(), changes, RunFile.CONFIG.in(known.get())));
     }
-    return known.get();
+    return known;
   }
 
   /** The settings that must not change when a study is continued. */
