@@ -81,7 +81,8 @@ record StudyPlan(StudyRecord record, Map<String, StudyRun> searches, SearchPlann
     for (StudyRun run : searches.values()) {
       StudyOptions.idleKeys(run, planner.variant(run)).forEach(notes);
     }
-    if (earlier.sources().isEmpty() && lists.varies()) {
+    if (earlier.sources().isEmpty()
+        && searches.values().stream().anyMatch(run -> !run.variant().isEmpty())) {
       notes.accept(
           "warning: this study has no record of its first options, so a varied key changes no other key."
               + " For example, from-scratch.hidden-size does not follow model.hidden-size, as it does in a new study");

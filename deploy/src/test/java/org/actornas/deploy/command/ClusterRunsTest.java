@@ -137,6 +137,29 @@ class ClusterRunsTest {
   }
 
   @Test
+  void a_study_is_reported_by_its_name_with_each_search_once() throws Exception {
+    for (String search : List.of("s-a s 1", "s-b s 2", "s-twin s 2", "s-big-a s-big 3")) {
+      String[] words = search.split(" ", -1);
+      SmallSearch.plain(
+          "run",
+          "--config=" + runs.resolve("tuned.conf"),
+          "--out=" + home,
+          "--run-id=" + words[0],
+          "--set=study.name=" + words[1],
+          "--seed=" + words[2]);
+    }
+
+    try (WebServer core = WebServer.start(home, "127.0.0.1", 0, List.of(), "test")) {
+      Ended ended =
+          SmallSearch.plain(
+              "report", "s", "--core=" + core.address(), "--out=" + home.resolve("r"));
+
+      assertThat(ended.err()).contains("s-twin has the settings of s-b");
+      assertThat(home.resolve("r/report.html")).content().contains("Report on 2 runs");
+    }
+  }
+
+  @Test
   void errors_name_the_run_and_not_its_copy() {
     assertThat(remote("show", "open").out()).containsPattern("state +running");
     assertThat(remote("report", "open").err()).startsWith("nas: open: it has no run.json");
