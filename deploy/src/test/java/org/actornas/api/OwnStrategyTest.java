@@ -107,6 +107,31 @@ public class OwnStrategyTest {
   }
 
   @Test
+  void a_study_does_not_mix_two_versions_of_it() throws IOException {
+    List<String> study =
+        SmallSearch.arguments(
+            folder,
+            "study",
+            "--no-training",
+            "--run-id=v",
+            "--set=study.retrained-cells=0",
+            "--strategies=" + Counting.class.getName());
+    assertThat(SmallSearch.plain(study.toArray(String[]::new)).code()).isZero();
+    Path record = folder.resolve("v/study.json");
+    Files.writeString(
+        record, Files.readString(record).replace("Counting\" : \"", "Counting\" : \"old"));
+
+    Ended again = SmallSearch.plain(study.toArray(String[]::new));
+    study.add("--seeds=2");
+    Ended extended = SmallSearch.plain(study.toArray(String[]::new));
+
+    assertThat(again.code()).isZero();
+    assertThat(again.err()).contains("warning: the code of");
+    assertThat(extended.code()).isEqualTo(3);
+    assertThat(extended.err()).contains("Counting has changed since it ran");
+  }
+
+  @Test
   void a_java_program_passes_it_to_the_search_of_a_configuration() throws Exception {
     List<String> lines =
         new ArrayList<>(SmallRuns.settings().stream().map("nas."::concat).toList());

@@ -2,6 +2,7 @@ package org.actornas.deploy.command;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -115,6 +116,16 @@ final class StudyOptions {
               + (settings.recipeChoice().isNamed()
                   ? "Choose --recipe fixed or bounded, without parts"
                   : "Add --set search-space.parts=false"));
+    }
+    Map<String, Method> labels = new HashMap<>();
+    for (Method method : lists.strategies()) {
+      Method first = labels.computeIfAbsent(method.label(), any -> method);
+      if (!first.equals(method)) {
+        throw new CommandException(
+            ExitCode.USAGE,
+            "two strategies of the study are called %s. Rename %s, or write %s if it is the same one"
+                .formatted(method.label(), method.text(), first.text()));
+      }
     }
     List<StudyRun> plan = lists.runs();
     for (String key : lists.variants().stream().flatMap(one -> one.keySet().stream()).toList()) {

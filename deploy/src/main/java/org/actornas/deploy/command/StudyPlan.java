@@ -122,6 +122,7 @@ record StudyPlan(StudyRecord record, Map<String, StudyRun> searches, SearchPlann
         SearchConfig settings =
             planner.variant(run).with("nas." + StartFolder.KEY, start.toString()).settings();
         OwnStrategy.require(settings);
+        OwnStrategy.fingerprint(settings).ifPresent(hash -> code.put(run.method(), hash));
         // FP
       }
     }

@@ -87,8 +87,12 @@ record StudyResults(
     }
     if (groups.size() > 1) {
       err.printf(
-          "the variants differ in their search space, objectives or data, so the study has %s reports%n",
+          "the variants differ in their search space, program, objectives or data, so the study has %s reports%n",
           groups.size());
+      if (Files.exists(study.resolve("report.html"))) {
+        err.println(
+            "note: %s has only the earlier searches".formatted(study.resolve("report.html")));
+      }
     }
     return List.copyOf(groups.values());
   }

@@ -148,7 +148,9 @@ final class SubmitCommand implements Callable<Integer> {
       ResolvedConfig search = StartFolder.record(sources).resolve();
       // only these keys can name other files
       Map<String, String> files =
-          search.settings().settings(List.of("nas.corpus", "nas.evaluation"));
+          search
+              .settings()
+              .settings(List.of("nas.corpus", "nas.evaluation", "nas.run.strategy-class"));
       if (!sent.containsKey(files)) {
         sent.put(files, send(client, search));
       }

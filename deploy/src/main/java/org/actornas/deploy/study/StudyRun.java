@@ -11,8 +11,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.config.StrategyReference;
 import org.actornas.search.notes.SettingNotes;
 
 /**
@@ -27,7 +29,7 @@ public record StudyRun(
   /**
    * A strategy of a study.
    *
-   * @param ownClass the user's class if the strategy is {@code java}; empty for any other
+   * @param ownClass where the user's strategy is; empty for a built-in one
    */
   public record Method(StrategyName name, String ownClass) {
     public Method(StrategyName name) {
@@ -46,11 +48,12 @@ public record StudyRun(
      */
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public static Method parse(String text) {
-      if (SearchConfig.Run.isClassName(text)) {
-        return new Method(StrategyName.JAVA, text);
+      Optional<StrategyReference> own = StrategyReference.of(text);
+      if (own.isPresent()) {
+        return new Method(own.get().language(), text);
       }
       List<StrategyName> known =
-          Arrays.stream(StrategyName.values()).filter(name -> name != StrategyName.JAVA).toList();
+          Arrays.stream(StrategyName.values()).filter(name -> !name.isOwn()).toList();
       return known.stream()
           .filter(name -> name.label().equals(text))
           .findFirst()
@@ -58,10 +61,15 @@ public record StudyRun(
           .orElseThrow(
               () ->
                   new IllegalArgumentException(
-                      "there is no strategy '%s'; expected %s, or a class with its package"
+                      "there is no strategy '%s'; expected %s, FILE.py:NAME, or a class with its package"
                           .formatted(
                               text,
                               known.stream().map(StrategyName::label).collect(joining(", ")))));
+    }
+
+    /** The name in the terminal, in folders and in the report. */
+    public String label() {
+      return StrategyReference.of(ownClass).map(StrategyReference::name).orElse(name.label());
     }
 
     /** The strategy as the user has typed it. */
@@ -128,7 +136,7 @@ public record StudyRun(
 
   /** The name of the run and of its folder in the study. */
   public String id() {
-    String strategy = method.ownClass.isEmpty() ? method.name.label() : inName(method.ownClass);
+    String strategy = inName(method.label());
     String varied =
         variant.entrySet().stream()
             .map(one -> inName(one.getKey(), one.getValue()))

@@ -11,9 +11,11 @@ import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.Note;
+import org.actornas.runs.Plan;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.Summary;
 import org.actornas.runs.ValueTable;
+import org.actornas.runs.plan.ReconstructionForm;
 import org.actornas.search.evidence.RunModel;
 import org.actornas.search.text.Printable;
 import org.actornas.search.text.Style;
@@ -69,7 +71,7 @@ final class SummaryView {
             style.bold("Search " + end + Numbers.duration(summary.elapsed()))
                 + "   %s, %d %s, seed %d"
                     .formatted(
-                        summary.result().plan().strategyName(),
+                        strategy(summary.result().plan()),
                         length,
                         (countsTrials ? "trial" : "epoch") + (length == 1 ? "" : "s"),
                         summary.result().plan().seed()),
@@ -255,5 +257,13 @@ final class SummaryView {
   private static String named(String name, Style style) {
     String shown = Printable.of(name);
     return "  " + style.dim(shown) + " ".repeat(Math.max(1, NAME - shown.length()));
+  }
+
+  /** Names any reconstruction loss but the default, so that the searches of a study differ. */
+  private static String strategy(Plan plan) {
+    ReconstructionForm loss = plan.policy().reconstruction().form();
+    return plan.strategy().usesMemory() && loss != ReconstructionForm.RECALL
+        ? "%s (%s)".formatted(plan.strategyName(), loss.label())
+        : plan.strategyName();
   }
 }

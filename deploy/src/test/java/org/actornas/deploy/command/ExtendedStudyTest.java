@@ -31,7 +31,8 @@ class ExtendedStudyTest {
             """
             nas {
               search-space.decisions = [{ name = a, min = 0, max = 99 }]
-              evaluation { kind = command, command = [sh, -c, "echo loss={a}", ${nas.evaluation.repeats}] }
+              evaluation { kind = command, command = [sh, -c, "echo loss={a}"] }
+              evaluation.compare-from-step = ${nas.evaluation.repeats}
               evaluation.repeats = 1
               objectives = [{ name = loss, goal = min }]
               budget.evaluations = 2
@@ -124,9 +125,8 @@ class ExtendedStudyTest {
 
     assertThat(
             LifeCycle.stored(folder.resolve("s/random-evaluation.repeats-2-1"))
-                .settings()
-                .command())
-        .endsWith("2");
+                .assigned("nas.evaluation.compare-from-step"))
+        .isEqualTo("2");
     assertThat(rows())
         .containsExactly("random [evaluation.repeats = 1],1", "random [evaluation.repeats = 2],1");
   }

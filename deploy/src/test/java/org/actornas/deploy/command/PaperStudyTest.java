@@ -29,6 +29,7 @@ class PaperStudyTest {
             "--run-id=paper");
 
     assertThat(ended.code()).as(ended.err()).isZero();
+    assertThat(ended.out()).containsPattern("Search finished .* enas-memory \\(nll\\), ");
     assertThat(Files.readAllLines(folder.resolve("paper/figures/table1.csv")))
         .map(row -> row.replace("paper, ", "").replace("\"", "").split(",")[0])
         .containsExactly(

@@ -134,12 +134,12 @@ class SubmitCommandTest {
   void a_file_can_describe_a_study_whose_searches_then_repeat_only_themselves() throws Exception {
     assertThat(submit("--config=../examples/paper/laptop.conf").code()).isZero();
 
-    assertThat(submitted).hasSize(12);
-    String last = JsonMapper.builder().build().readTree(submitted.get(11)).path("config").asText();
+    assertThat(submitted).hasSize(40);
+    String last = JsonMapper.builder().build().readTree(submitted.get(14)).path("config").asText();
     assertThat(last).contains("loss = \"recall\"", "seed = 3");
     Path file = Files.writeString(folder.resolve("config.conf"), last);
     assertThat(submit("--config=" + file).code()).isZero();
-    assertThat(submitted).hasSize(13);
+    assertThat(submitted).hasSize(41);
   }
 
   @Test

@@ -369,15 +369,21 @@ public final class ConfigSources {
     return forStudy();
   }
 
-  /** Whether the sources so far give the model parts. */
-  boolean hasParts() {
+  /** Sets the keys of a strategy, and keeps some other keys from following them. */
+  ConfigSources withStrategy(Map<String, String> strategy, List<String> kept) {
     try {
-      return SearchKeys.PARTS
-          .read(Reference.reader(layers.merged(), layers.resolving))
-          .orElse(false);
+      Config before = WorkerCount.resolve(layers.merged(), layers.resolving);
+      strategy.forEach((key, value) -> option("--strategies", key, value));
+      Config after = WorkerCount.resolve(layers.merged(), layers.resolving);
+      for (String key : kept) {
+        if (!before.getValue(key).equals(after.getValue(key))) {
+          layers.options = layers.options.withValue(key, before.getValue(key));
+        }
+      }
     } catch (ConfigException e) {
-      return false; // resolve() reports the mistake
+      messages.report("", e);
     }
+    return this;
   }
 
   /** Notes a mistake in the options, which {@link #resolve} reports. */

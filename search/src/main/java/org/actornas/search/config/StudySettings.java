@@ -21,6 +21,10 @@ public final class StudySettings {
   /** The keys in which the commands of one study may differ. */
   private static final String OF_A_COMMAND = "nas\\.(run\\.(?!recipe$)|study\\.).*";
 
+  /** A report compares only strategies that have the same search space and the same program. */
+  private static final List<String> OF_THE_PROBLEM =
+      List.of("nas." + SearchKeys.PARTS.path(), ConfigCheck.COMMAND);
+
   private final ResolvedConfig study;
   private final Optional<GivenSources> given;
   private final Config unvaried;
@@ -58,13 +62,8 @@ public final class StudySettings {
    */
   public ResolvedConfig of(Map<String, String> strategy, String option, Map<String, String> variant)
       throws InvalidConfigException {
-    ConfigSources sources = first().varying(option, variant);
-    boolean hasParts = sources.hasParts();
-    strategy.forEach((key, value) -> sources.option("--strategies", key, value));
-    if (sources.hasParts() != hasParts) { // all strategies need the same search space
-      sources.option("a study", SearchKeys.PARTS.path(), hasParts);
-    }
-    ResolvedConfig varied = here(sources);
+    ResolvedConfig varied =
+        here(first().varying(option, variant).withStrategy(strategy, OF_THE_PROBLEM));
     List<String> named =
         Stream.concat(strategy.keySet().stream(), variant.keySet().stream())
             .map("nas."::concat)

@@ -86,12 +86,14 @@ class StudySettingsTest {
   }
 
   @Test
-  void a_key_follows_the_strategy_but_the_search_space_does_not() throws Exception {
+  void all_strategies_get_the_same_program_and_search_space() throws Exception {
     Map<String, String> enas = Map.of("run.strategy", "enas");
-    StudySettings program = stored(sources("PROGRAM, evaluation.command += ${nas.run.strategy}"));
+    StudySettings program =
+        stored(
+            sources("PROGRAM, run.strategy = random, evaluation.command += ${nas.run.strategy}"));
     StudySettings cells = stored(sources("corpus.tokens = subwords, run.strategy = darts"));
 
-    assertThat(program.of(enas, "", Map.of()).settings().command()).containsExactly("sh", "enas");
+    assertThat(program.of(enas, "", Map.of()).settings().command()).containsExactly("sh", "random");
     assertThat(cells.of(enas, "", Map.of()).assigned("nas.search-space.parts")).isEqualTo("false");
   }
 
