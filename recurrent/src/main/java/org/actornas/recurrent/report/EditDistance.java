@@ -150,15 +150,27 @@ final class EditDistance {
     for (int set : setsBySize[size]) {
       int row = set * nodes;
       Arrays.fill(result, row, row + nodes, NEVER);
-      for (int part = (set - 1) & set; part != 0; part = (part - 1) & set) {
-        if (Integer.bitCount(part) == secondSize) {
-          int one = (set ^ part) * nodes;
-          int other = part * nodes;
-          for (int v = 0; v < nodes; v++) { // entries where v is in the set are unused
-            int score = first[one + v] + second[other + v];
-            result[row + v] = (short) Math.max(result[row + v], score);
-          }
-        }
+      if (2 * secondSize <= size) { // the smaller part takes fewer steps to choose
+        split(set, 0, set, secondSize, second, first, result);
+      } else {
+        split(set, 0, set, size - secondSize, first, second, result);
+      }
+    }
+  }
+
+  /** Tries each way to extend a part of the set by {@code missing} of the {@code open} nodes. */
+  private void split(
+      int set, int part, int open, int missing, short[] ofPart, short[] ofRest, short[] result) {
+    for (int left = open; Integer.bitCount(left) >= missing; left &= left - 1) {
+      int extended = part | Integer.lowestOneBit(left);
+      if (missing > 1) {
+        split(set, extended, left & (left - 1), missing - 1, ofPart, ofRest, result);
+        continue;
+      }
+      for (int outside = ~set & ((1 << nodes) - 1); outside != 0; outside &= outside - 1) {
+        int v = Integer.numberOfTrailingZeros(outside);
+        int score = ofPart[extended * nodes + v] + ofRest[(set ^ extended) * nodes + v];
+        result[set * nodes + v] = (short) Math.max(result[set * nodes + v], score);
       }
     }
   }
@@ -171,17 +183,17 @@ final class EditDistance {
     short[] below = forest(j);
     short[] tree = table();
     short[] underParent = new short[nodes];
+    int[] own = IntStream.range(0, nodes).map(v -> own(j, v)).toArray();
     for (int set : setsBySize[smaller.subtreeSize(j)]) {
       int anywhere = NEVER;
       Arrays.fill(underParent, NEVER);
-      for (int v = 0; v < nodes; v++) {
-        if ((set & 1 << v) != 0) {
-          int score = own(j, v) + below[(set ^ 1 << v) * nodes + v];
-          anywhere = Math.max(anywhere, score);
-          if (v > 0) {
-            int parent = larger.parent(v);
-            underParent[parent] = (short) Math.max(underParent[parent], score);
-          }
+      for (int left = set; left != 0; left &= left - 1) {
+        int v = Integer.numberOfTrailingZeros(left);
+        int score = own[v] + below[(set ^ 1 << v) * nodes + v];
+        anywhere = Math.max(anywhere, score);
+        if (v > 0) {
+          int parent = larger.parent(v);
+          underParent[parent] = (short) Math.max(underParent[parent], score);
         }
       }
       for (int u = 0; u < nodes; u++) {
