@@ -103,7 +103,7 @@ public class OwnStrategyTest {
     assertThat(ended.code()).as(ended.err()).isZero();
     assertThat(folder.resolve("s/figures/summary.csv"))
         .content()
-        .contains("\nrandom,", "\n" + Counting.class.getName() + ",");
+        .contains("\nrandom,", "\nCounting,");
   }
 
   @Test

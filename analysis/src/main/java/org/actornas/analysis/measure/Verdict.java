@@ -32,7 +32,10 @@ final class Verdict {
     sentences.addAll(missing(strategies, deciding));
     List<Comparison> shared =
         comparisons.stream().filter(one -> !one.criterion().decides()).toList();
-    shared.forEach(comparison -> sentences.add(sentence(comparison)));
+    // the report's table has those with other rows too
+    shared.stream()
+        .filter(one -> deciding.isEmpty() || one.against().isRandom())
+        .forEach(comparison -> sentences.add(sentence(comparison)));
     if (!shared.isEmpty()) {
       sentences.add(
           terms.say(

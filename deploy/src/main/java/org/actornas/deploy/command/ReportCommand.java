@@ -51,12 +51,7 @@ final class ReportCommand implements Callable<Integer> {
       description = "Permutations of each Mantel test (${DEFAULT-VALUE}).")
   private int permutations = MeasureSettings.DEFAULT.permutations();
 
-  @Option(
-      names = "--against",
-      paramLabel = "ROW",
-      description =
-          "Also compare with this strategy, or with the variant KEY=VALUE; may be repeated.")
-  private List<String> against = new ArrayList<>();
+  @Mixin private ReferenceOption against = new ReferenceOption();
 
   @Mixin private ClusterOptions cluster = new ClusterOptions();
 
@@ -109,7 +104,7 @@ final class ReportCommand implements Callable<Integer> {
               directory,
               runs,
               Runs.PLANS,
-              new MeasureSettings(permutations, MeasureSettings.DEFAULT.seed(), against),
+              new MeasureSettings(permutations, MeasureSettings.DEFAULT.seed(), against.rows()),
               warning -> {
                 err.println("nas: " + remote.named(warning));
                 err.flush();

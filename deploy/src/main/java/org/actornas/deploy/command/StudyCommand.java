@@ -53,6 +53,8 @@ final class StudyCommand implements Callable<Integer> {
 
   @Mixin private StudyOptions searches = new StudyOptions();
 
+  @Mixin private ReferenceOption against = new ReferenceOption();
+
   @Option(
       names = "--no-training",
       description = "Do not train the study's best cell at the end; nas train can do it later.")
@@ -100,6 +102,7 @@ final class StudyCommand implements Callable<Integer> {
   private Prepared prepare(ResolvedConfig resolved, Optional<Path> known) throws Exception {
     SearchConfig settings = resolved.settings();
     StudyPlan plan = StudyPlan.of(searches, config.sources(), resolved, known, notes);
+    against.check(plan.record().lists());
     Path start =
         known.isPresent()
             ? new StartFolder(LifeCycle.stored(known.get()).settings()).ofResumed(known.get())
@@ -124,7 +127,7 @@ final class StudyCommand implements Callable<Integer> {
 
   private int run(Path study, ResolvedConfig resolved, Prepared prepared) throws Exception {
     StudyPlan plan = prepared.plan();
-    StudyRecord record = plan.record();
+    StudyRecord record = plan.record().withAgainst(against.rows());
     for (Map.Entry<StudyRun.Method, String> own : prepared.code().entrySet()) {
       record =
           StrategyCode.checked(

@@ -119,7 +119,7 @@ final class StudyOptions {
     }
     Map<String, Method> labels = new HashMap<>();
     for (Method method : lists.strategies()) {
-      Method first = labels.computeIfAbsent(method.label(), any -> method);
+      Method first = labels.computeIfAbsent(method.inFolders(), any -> method);
       if (!first.equals(method)) {
         throw new CommandException(
             ExitCode.USAGE,

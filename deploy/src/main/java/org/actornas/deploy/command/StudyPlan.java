@@ -123,7 +123,6 @@ record StudyPlan(StudyRecord record, Map<String, StudyRun> searches, SearchPlann
             planner.variant(run).with("nas." + StartFolder.KEY, start.toString()).settings();
         OwnStrategy.require(settings);
         OwnStrategy.fingerprint(settings).ifPresent(hash -> code.put(run.method(), hash));
-        // FP
       }
     }
     return code;

@@ -98,8 +98,19 @@ record StudyResults(
   }
 
   private int report(List<Path> runs, Path folder) {
+    int code = report(runs, folder, record.against());
+    if (code != ExitCode.USAGE.code() || record.against().isEmpty()) {
+      return code;
+    }
+    // the row's searches may have failed, or belong to another report
+    err.println("note: so this report compares only with random search");
+    return report(runs, folder, List.of());
+  }
+
+  private int report(List<Path> runs, Path folder, List<String> against) {
     List<String> arguments = new ArrayList<>(List.of("report", "--out", folder.toString()));
     arguments.addAll(List.of("--permutations", Integer.toString(settings.permutations())));
+    against.forEach(row -> arguments.add("--against=" + row));
     runs.forEach(run -> arguments.add(run.toString()));
     return Nas.execute(runner, out, err, arguments.toArray(String[]::new));
   }

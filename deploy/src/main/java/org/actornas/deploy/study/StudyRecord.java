@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.actornas.checkpoint.FileChanges;
@@ -25,18 +26,18 @@ import org.actornas.search.text.FailureText;
  * @param searches every planned search by the name of its folder, the earliest first
  * @param sources the sources of the first command; empty if they are not known
  * @param code the fingerprint of each of the user's own strategies
- * @param against the row with which the report compares the others; empty for the usual one
+ * @param against the rows with which the report compares the others, besides random search
  */
 public record StudyRecord(
     StudyLists lists,
     Map<String, StudyRun> searches,
     Optional<GivenSources> sources,
     Map<String, String> code,
-    String against) {
+    List<String> against) {
 
   /** The record of a study that has not begun. */
   public static final StudyRecord NONE =
-      new StudyRecord(StudyLists.NONE, Map.of(), Optional.empty(), Map.of(), "");
+      new StudyRecord(StudyLists.NONE, Map.of(), Optional.empty(), Map.of(), List.of());
 
   public StudyRecord {
     for (String name : searches.keySet()) {
@@ -91,6 +92,11 @@ public record StudyRecord(
 
   public StudyRecord withSources(Optional<GivenSources> given) {
     return new StudyRecord(lists, searches, given, code, against);
+  }
+
+  /** Replaces the rows to compare with, unless there are none. */
+  public StudyRecord withAgainst(List<String> rows) {
+    return rows.isEmpty() ? this : new StudyRecord(lists, searches, sources, code, rows);
   }
 
   StudyRecord withCode(Map<String, String> fingerprints) {

@@ -67,7 +67,12 @@ public record StudyRun(
                               known.stream().map(StrategyName::label).collect(joining(", ")))));
     }
 
-    /** The name in the terminal, in folders and in the report. */
+    /** The name in the folders of a study, where a Java class has its package. */
+    public String inFolders() {
+      return name == StrategyName.JAVA && !ownClass.isEmpty() ? ownClass : label();
+    }
+
+    /** The name in the terminal and in the report. */
     public String label() {
       return StrategyReference.of(ownClass).map(StrategyReference::name).orElse(name.label());
     }
@@ -136,7 +141,7 @@ public record StudyRun(
 
   /** The name of the run and of its folder in the study. */
   public String id() {
-    String strategy = inName(method.label());
+    String strategy = inName(method.inFolders());
     String varied =
         variant.entrySet().stream()
             .map(one -> inName(one.getKey(), one.getValue()))

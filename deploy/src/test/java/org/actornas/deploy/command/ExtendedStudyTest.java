@@ -167,4 +167,18 @@ class ExtendedStudyTest {
     assertThat(ended.code()).as(ended.err()).isEqualTo(ExitCode.UNREADABLE_RUN.code());
     assertThat(ended.err()).contains(file + " can't be read: line ", words);
   }
+
+  @Test
+  void a_study_keeps_comparing_with_the_row_that_it_was_given() throws IOException {
+    assertThat(study("FILE --strategies=random,evolution --against=enas").err())
+        .contains("--against enas: the study has no such row", "random, evolution");
+    assertThat(folder.resolve("s")).doesNotExist();
+
+    var unused = succeed("FILE --strategies=random,evolution --against=evolution");
+    unused = succeed("--strategies=predictor");
+
+    assertThat(folder.resolve("s/figures/comparisons.csv"))
+        .content()
+        .contains("\npredictor,random,", "\npredictor,evolution,");
+  }
 }

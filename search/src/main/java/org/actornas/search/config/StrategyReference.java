@@ -29,15 +29,20 @@ public record StrategyReference(StrategyName language, String source, String mem
         .filter(any -> SearchConfig.Run.isClassName(text));
   }
 
+  /** Returns the {@link #name} of the strategy that a text refers to, or else the text. */
+  public static String nameOf(String text) {
+    return of(text).map(StrategyReference::name).orElse(text);
+  }
+
   /** The Python file, relative to the start folder; empty for a module or a Java class. */
   public Optional<String> file() {
     return Optional.of(source).filter(name -> name.endsWith(".py"));
   }
 
-  /** The name of the strategy in the terminal, in folders and in reports. */
+  /** The name of the strategy in the terminal and in reports. */
   public String name() {
     return language == StrategyName.JAVA
-        ? source
+        ? source.replaceAll(".*[.$]", "")
         : file().map(name -> name.replaceAll(".*/|py$", "")).orElse("") + member;
   }
 }

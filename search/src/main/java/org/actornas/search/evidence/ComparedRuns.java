@@ -26,6 +26,7 @@ import org.actornas.runs.results.ShownObjectives;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.config.StrategyReference;
 
 /** Reads the runs of one report and checks that they can be compared. */
 final class ComparedRuns {
@@ -116,21 +117,22 @@ final class ComparedRuns {
   }
 
   /**
-   * Checks the names of the rows that a report compares with.
+   * Returns the name by which a report knows a row. The user may also write it as in {@code
+   * --strategy}.
    *
-   * @throws IncomparableRunsException if a name means no row
+   * @throws IncomparableRunsException if the text means no row
    */
-  static void requireRows(List<RunEvidence> runs, List<String> names)
-      throws IncomparableRunsException {
+  static String row(List<RunEvidence> runs, String text) throws IncomparableRunsException {
     List<StrategyRuns> rows = StrategyRuns.of(runs);
-    for (String name : names) {
-      if (rows.stream().noneMatch(row -> row.isCalled(name))) {
-        throw new IncomparableRunsException(
-            "--against %s: the report has no such row. Expected a strategy, KEY=VALUE of a variant, or one of: %s"
-                .formatted(
-                    name, String.join(", ", rows.stream().map(StrategyRuns::plainLabel).toList())));
+    for (String name : List.of(text, StrategyReference.nameOf(text))) {
+      if (rows.stream().anyMatch(row -> row.isCalled(name))) {
+        return name;
       }
     }
+    throw new IncomparableRunsException(
+        "--against %s: the report has no such row. Expected a strategy, KEY=VALUE of a variant, or one of: %s"
+            .formatted(
+                text, String.join(", ", rows.stream().map(StrategyRuns::plainLabel).toList())));
   }
 
   private static SearchConfig config(Path run) throws UnreadableRunException {

@@ -47,8 +47,13 @@ public record RunReport(Path page, String summary, List<String> verdict) {
       return ModelsReport.write(directory, all, plans);
     }
     List<RunEvidence> evidence = ComparedRuns.read(runs, plans, new EvidenceReader(warnings));
-    ComparedRuns.requireRows(evidence, settings.against());
-    StudyFindings findings = StudyFindings.of(evidence, settings);
+    List<String> against = new ArrayList<>();
+    for (String text : settings.against()) {
+      against.add(ComparedRuns.row(evidence, text));
+    }
+    StudyFindings findings =
+        StudyFindings.of(
+            evidence, new MeasureSettings(settings.permutations(), settings.seed(), against));
     List<String> sentences = new ArrayList<>();
     if (runs.size() == 1) {
       findings

@@ -58,7 +58,7 @@ class PythonStrategyTest {
     "a b/mine.py:Climb,mine.Climb",
     "mine.py,mine.propose",
     "optuna.samplers:TPESampler,TPESampler",
-    "example.Climb,example.Climb",
+    "example.Climb,Climb",
     "enas,",
     "mine.py:,"
   })
