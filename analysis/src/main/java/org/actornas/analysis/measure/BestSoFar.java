@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.RunEvidence;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 
@@ -40,7 +41,7 @@ public record BestSoFar(String summary, List<String> verdict, List<Integer> budg
    * The number of trials after which all runs are compared. Confirmations take the luck out of a
    * result, so they count only if all runs are equally long.
    */
-  private static int commonLength(List<RunEvidence> runs) {
+  static int commonLength(List<RunEvidence> runs) {
     boolean areEqual = runs.stream().map(run -> run.trials().size()).distinct().count() == 1;
     return runs.stream()
         .mapToInt(
@@ -48,13 +49,6 @@ public record BestSoFar(String summary, List<String> verdict, List<Integer> budg
                 (int) run.trials().stream().takeWhile(one -> areEqual || !one.confirms()).count())
         .min()
         .orElseThrow();
-  }
-
-  /** The best trial within the largest budget; empty if a run has no trial. */
-  Optional<Criterion> criterion() {
-    return budgets.stream()
-        .max(Integer::compare)
-        .map(most -> new Criterion(Criterion.Kind.BEST_TRIAL, most));
   }
 
   /** Returns a run's best value after some evaluations; NaN if none of them is complete. */
@@ -65,7 +59,9 @@ public record BestSoFar(String summary, List<String> verdict, List<Integer> budg
   private static String best(List<RunEvidence> runs) {
     return runs.stream()
         .filter(run -> Double.isFinite(run.ranking().bestValue()))
-        .min(comparingDouble(run -> run.terms().cost(run.ranking().bestValue())))
+        .min(
+            comparingDouble((RunEvidence run) -> run.terms().cost(run.ranking().bestValue()))
+                .thenComparingLong(BestSoFar::trialsUntilBest))
         .map(BestSoFar::found)
         .orElse(
             reports(runs).allMatch(Report::hasFailed)
@@ -75,12 +71,13 @@ public record BestSoFar(String summary, List<String> verdict, List<Integer> budg
                     : "No evaluation ran to its end.");
   }
 
+  private static long trialsUntilBest(RunEvidence run) {
+    Architecture best = run.ranking().best().orElseThrow().architecture();
+    return 1 + run.trials().stream().takeWhile(one -> !one.architecture().equals(best)).count();
+  }
+
   private static String found(RunEvidence run) {
     Trial best = run.ranking().best().orElseThrow().trial();
-    long before =
-        run.trials().stream()
-            .takeWhile(one -> !one.architecture().equals(best.architecture()))
-            .count();
     return run.terms()
         .say(
             "The best {noun}%s has {a objective} of %s. The strategy %s with seed %d found it after %d of %d evaluations.",
@@ -88,7 +85,7 @@ public record BestSoFar(String summary, List<String> verdict, List<Integer> budg
             run.terms().objective().text(run.value(best)),
             run.plainLabel(),
             run.seed(),
-            before + 1,
+            trialsUntilBest(run),
             run.trials().size());
   }
 

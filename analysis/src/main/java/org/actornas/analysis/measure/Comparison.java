@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.analysis.evidence.StrategyRuns;
@@ -30,6 +31,11 @@ public record Comparison(
   /** The largest share of studies in which chance alone may decide any comparison of a family. */
   static final double LEVEL = 0.05;
 
+  /** The keys that belong to a strategy, and those whose effect is checked by itself. */
+  private static final String MAY_DIFFER =
+      "(policy|memory-buffer|reconstruction|budget)\\..*|run\\.strategy-class"
+          + "|search\\.(epochs|controller-steps|baseline-decay|final-selection|retrained-cells)";
+
   /** What a comparison shows about its row. */
   public enum Outcome {
     BETTER,
@@ -50,7 +56,8 @@ public record Comparison(
    *
    * @param against the names of rows, as in {@link StrategyRuns#isCalled}
    */
-  static List<Comparison> of(List<StrategyRuns> rows, List<String> against, Criterion criterion) {
+  static List<Comparison> of(
+      List<StrategyRuns> rows, List<String> against, Criterion.Kind criterion) {
     List<Comparison> all =
         new ArrayList<>(family(rows, StrategyRuns::isRandom, criterion, List.of()));
     for (String name : against) {
@@ -67,7 +74,7 @@ public record Comparison(
   private static List<Comparison> family(
       List<StrategyRuns> rows,
       Predicate<StrategyRuns> isReference,
-      Criterion criterion,
+      Criterion.Kind criterion,
       List<Comparison> earlier) {
     List<StrategyRuns> references = rows.stream().filter(isReference).toList();
     List<Comparison> single =
@@ -88,7 +95,12 @@ public record Comparison(
         .toList();
   }
 
-  private static Comparison untested(StrategyRuns row, StrategyRuns against, Criterion criterion) {
+  private static Comparison untested(StrategyRuns row, StrategyRuns against, Criterion.Kind kind) {
+    Criterion criterion =
+        new Criterion(
+            kind,
+            BestSoFar.commonLength(
+                Stream.concat(row.seeds().stream(), against.seeds().stream()).toList()));
     List<Seed> seeds = new ArrayList<>();
     for (RunEvidence run : row.seeds()) {
       against
@@ -105,7 +117,22 @@ public record Comparison(
         criterion.kind() == Criterion.Kind.BEST_TRIAL
             ? Optional.empty()
             : run.search().allowance().difference(other.search().allowance());
-    return new Seed(run.seed(), criterion.of(run), criterion.of(other), unfair);
+    return new Seed(
+        run.seed(),
+        criterion.of(run),
+        criterion.of(other),
+        unfair.or(() -> otherSettings(run, other)));
+  }
+
+  /** Names the settings that could make one of two different strategies look better. */
+  private static Optional<String> otherSettings(RunEvidence run, RunEvidence other) {
+    List<String> keys =
+        run.search().variant().differences(other.search().variant()).stream()
+            .filter(key -> !key.matches(MAY_DIFFER))
+            .toList();
+    return keys.isEmpty() || run.strategy().equals(other.strategy())
+        ? Optional.empty()
+        : Optional.of(String.join(", ", keys));
   }
 
   private Comparison with(double corrected, int among) {

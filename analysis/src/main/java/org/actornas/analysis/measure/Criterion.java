@@ -7,7 +7,7 @@ import org.actornas.analysis.evidence.SearchTerms;
  * The one number by which a run counts in a {@link Comparison}. The architectures of a run share a
  * strategy's state and its weights, so they are no independent evidence.
  *
- * @param evaluations the number of trials among which the best one is found
+ * @param evaluations the number of trials among which a {@link Kind#BEST_TRIAL} is found
  */
 public record Criterion(Kind kind, int evaluations) {
   /** What is measured. */
@@ -23,9 +23,6 @@ public record Criterion(Kind kind, int evaluations) {
     SHARED_WEIGHTS
   }
 
-  static final Criterion RETRAINED = new Criterion(Kind.RETRAINED, 0);
-  static final Criterion SHARED_WEIGHTS = new Criterion(Kind.SHARED_WEIGHTS, 0);
-
   /** Whether a lead in this number makes a strategy better. */
   public boolean decides() {
     return kind != Kind.SHARED_WEIGHTS;
@@ -33,7 +30,11 @@ public record Criterion(Kind kind, int evaluations) {
 
   /** Whether the run was meant to produce the number. */
   boolean appliesTo(RunEvidence run) {
-    return kind != Kind.RETRAINED || run.search().allowance().retraining() > 0;
+    return switch (kind) {
+      case BEST_TRIAL -> evaluations > 0;
+      case RETRAINED -> run.search().allowance().retraining() > 0;
+      case SHARED_WEIGHTS -> true;
+    };
   }
 
   /** Returns the number; NaN if the run has no valid result. */

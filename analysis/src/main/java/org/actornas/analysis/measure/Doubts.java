@@ -20,7 +20,7 @@ import org.actornas.protocol.trial.Phase;
 public final class Doubts {
   /** The warning about a search of enas-memory that was too short for its loss. */
   public static final String UNUSED_MEMORY =
-      "the search never used its reconstruction loss, so it was plain enas. Search longer, or set memory-buffer.first-epoch = 0 and memory-buffer.reconstruct-from-epoch = 1.";
+      "the search never used its reconstruction loss, so it was plain enas. Search longer, or start a new search with memory-buffer.first-epoch = 0 and memory-buffer.reconstruct-from-epoch = 1.";
 
   /**
    * A controller is nearly untrained if its entropy exceeds this fraction of the maximum entropy.
@@ -82,7 +82,9 @@ public final class Doubts {
   private static Optional<String> duplicates(RunEvidence run) {
     return repetition(
             run.trials(Phase.DERIVATION).size(), run.candidates().size(), run.terms().noun())
-        .filter(any -> run.terms().space().maxEntropy() > 0);
+        .filter(any -> run.terms().space().maxEntropy() > 0)
+        // a few copies are usual, and change no verdict
+        .filter(any -> run.candidates().size() < 0.8 * run.trials(Phase.DERIVATION).size());
   }
 
   private static Optional<String> quality(RunEvidence run) {

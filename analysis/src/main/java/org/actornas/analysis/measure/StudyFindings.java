@@ -59,10 +59,9 @@ public record StudyFindings(
       List<StrategyRuns> strategies,
       BestSoFar best,
       List<String> against) {
-    List<Comparison> comparisons =
-        best.criterion().map(trial -> Comparison.of(strategies, against, trial)).orElse(List.of());
+    List<Comparison> comparisons = Comparison.of(strategies, against, Criterion.Kind.BEST_TRIAL);
     List<String> verdict = new ArrayList<>(Doubts.of(strategies));
-    if (best.criterion().isPresent()) {
+    if (!best.budgets().isEmpty()) {
       verdict.addAll(Verdict.of(strategies, comparisons));
     }
     verdict.addAll(best.verdict());
@@ -91,8 +90,8 @@ public record StudyFindings(
         run -> requireNonNull(findings.get(run.id())).trained();
     List<String> verdict = new ArrayList<>(Doubts.of(strategies));
     List<Comparison> comparisons =
-        new ArrayList<>(Comparison.of(strategies, against, Criterion.RETRAINED));
-    Comparison.of(strategies, against, Criterion.SHARED_WEIGHTS).stream()
+        new ArrayList<>(Comparison.of(strategies, against, Criterion.Kind.RETRAINED));
+    Comparison.of(strategies, against, Criterion.Kind.SHARED_WEIGHTS).stream()
         .filter(one -> Doubts.canJudge(one.row()) && Doubts.canJudge(one.against()))
         .forEach(comparisons::add);
     verdict.addAll(Verdict.of(strategies, comparisons));

@@ -1,7 +1,6 @@
 package org.actornas.analysis.measure;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,7 +11,6 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.RunEvidence;
-import org.actornas.analysis.evidence.RunVariant;
 import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.analysis.evidence.StrategyRuns;
 import org.actornas.analysis.measure.ControllerState.Conditioning;
@@ -122,25 +120,34 @@ final class Verdict {
     return switch (comparison.outcome()) {
       case BETTER -> " So it is better.";
       case WORSE -> " So it is worse.";
-      case NOT_SHOWN -> " That shows no difference.";
+      case NOT_SHOWN -> " That may be chance.";
     };
   }
 
   private static boolean lacksSeeds(Comparison comparison) {
     return comparison.outcome() == Comparison.Outcome.NOT_SHOWN
-        && comparison.seeds().size() < comparison.seedsNeeded();
+        && comparison.unfair().isEmpty()
+        && comparison.better() + comparison.worse() < comparison.seedsNeeded();
   }
 
   private static Optional<String> tooFewSeeds(List<Comparison> comparisons) {
-    return comparisons.stream()
-        .filter(Verdict::lacksSeeds)
-        .max(Comparator.comparingInt(Comparison::seedsNeeded))
+    List<Comparison> open = comparisons.stream().filter(Verdict::lacksSeeds).toList();
+    List<String> rows =
+        open.stream()
+            .map(
+                one ->
+                    one.row().plainLabel()
+                        + (one.against().isRandom() ? "" : " against " + name(one.against())))
+            .distinct()
+            .toList();
+    String untied = open.stream().anyMatch(one -> one.equal() > 0) ? " without a tie" : "";
+    return open.stream()
+        .map(Comparison::seedsNeeded)
+        .max(Integer::compare)
         .map(
-            one ->
-                "%s cannot show a difference. A verdict needs at least %d; add them with nas study --seeds."
-                    .formatted(
-                        one.seeds().size() == 1 ? "One seed" : one.seeds().size() + " seeds",
-                        one.seedsNeeded()));
+            needed ->
+                "There are too few seeds for a verdict on %s. The test needs at least %d%s; add them with nas study --run-id NAME --seeds."
+                    .formatted(String.join(", ", rows), needed, untied));
   }
 
   /** Says which rows have no deciding comparison with random search, and why. */
@@ -154,7 +161,7 @@ final class Verdict {
                   one -> one.row().label().equals(row.label()) && one.against().isRandom())) {
         String reason =
             row.closest(random).isEmpty()
-                ? "no random run has the same seed. nas study makes such runs"
+                ? "no random run has the same seed. nas study --strategies random makes such runs"
                 : "the searches have not both retrained their chosen {noun}. nas study does so, unless study.retrained-cells is 0";
         byReason.computeIfAbsent(reason, any -> new ArrayList<>()).add(row.plainLabel());
       }
@@ -169,29 +176,13 @@ final class Verdict {
         .toList();
   }
 
-  /** Names what else than the strategy or its variant may explain a difference. */
   private static Optional<String> caveat(Comparison comparison) {
-    String both = comparison.row().plainLabel() + " and " + name(comparison.against());
-    if (comparison.unfair().isPresent()) {
-      return Optional.of(
-          "There is no verdict on %s, because they differ in %s."
-              .formatted(both, comparison.unfair().get()));
-    }
-    RunVariant one = comparison.row().variant();
-    RunVariant other = comparison.against().variant();
-    List<String> keys = one.differences(other);
-    boolean isInLabels =
-        keys.stream()
-            .anyMatch(
-                key ->
-                    one.naming().contains(key)
-                        || other.naming().contains(key)
-                        || key.startsWith("reconstruction."));
-    return keys.isEmpty() || isInLabels
-        ? Optional.empty()
-        : Optional.of(
-            "%s also differ in %s, so a difference need not come from the strategy."
-                .formatted(both, String.join(", ", keys)));
+    return comparison
+        .unfair()
+        .map(
+            reason ->
+                "There is no verdict on %s and %s, because they differ in %s."
+                    .formatted(comparison.row().plainLabel(), name(comparison.against()), reason));
   }
 
   private static List<String> repeatedSeeds(StrategyRuns strategy) {

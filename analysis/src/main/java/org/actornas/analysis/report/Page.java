@@ -181,7 +181,7 @@ final class Page {
                       .orElse("")
                       .matches("softmax-ce .*")
                   ? "the paper’s supervised; "
-                  : "as the paper’s supervised, with another loss; ";
+                  : "the paper’s supervised controller with another loss; ";
           default -> "";
         };
     return "<li><span class=\"swatch\" style=\"background-color:%s\"></span>%s <span class=\"soft\">%s%s %s</span></li>\n"

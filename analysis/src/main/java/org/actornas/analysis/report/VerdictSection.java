@@ -20,7 +20,6 @@ import org.actornas.analysis.report.Section.Absent;
 import org.actornas.analysis.report.Section.Markup;
 import org.actornas.analysis.report.Section.Part;
 import org.actornas.analysis.report.Section.Table;
-import org.actornas.protocol.log.Labelled;
 
 /** States whether the controller learned anything, with the main numbers of each strategy. */
 final class VerdictSection {
@@ -107,14 +106,14 @@ final class VerdictSection {
             "Strategy",
             "Against",
             "Measured",
+            "Verdict",
             "Median",
             "Median against",
             "Seeds better",
             "Seeds equal",
             "Seeds worse",
             "p",
-            "Effect size",
-            "Verdict"),
+            "Effect size"),
         study.findings().comparisons().stream().map(one -> row(study, one)).toList());
   }
 
@@ -123,16 +122,25 @@ final class VerdictSection {
         one.row().label(),
         one.against().label(),
         one.criterion().occasion(study.terms()),
+        verdict(one),
         study.text(one.median(Comparison.Seed::value)),
         study.text(one.median(Comparison.Seed::other)),
         Integer.toString(one.better()),
         Integer.toString(one.equal()),
         Integer.toString(one.worse()),
         PageNumbers.probability(one.pValue()),
-        effect(one),
-        one.criterion().decides() && one.unfair().isEmpty()
-            ? Labelled.labelOf(one.outcome()).replace('-', ' ')
-            : PageNumbers.NONE);
+        effect(one));
+  }
+
+  private static String verdict(Comparison comparison) {
+    if (!comparison.criterion().decides()) {
+      return PageNumbers.NONE;
+    }
+    return switch (comparison.outcome()) {
+      case BETTER -> "better";
+      case WORSE -> "worse";
+      case NOT_SHOWN -> "unknown";
+    };
   }
 
   private static String effect(Comparison comparison) {
@@ -152,7 +160,7 @@ final class VerdictSection {
     return new Table(
         "summary",
         study.say(
-            "The {best} {objective} after equal numbers of evaluations, mean over seeds and standard deviation. {Better} is better. p: Wilcoxon signed-rank test of the last column of {objectives}, paired by seed, corrected for the number of strategies by Holm's method. Effect size: matched-pairs rank-biserial correlation, 1 if all seeds are better than random search."),
+            "The {best} {objective} after equal numbers of evaluations, mean over seeds and standard deviation. {Better} is better. p: Wilcoxon signed-rank test after as many evaluations as both strategies have, paired by seed, corrected for the number of strategies by Holm's method. Effect size: matched-pairs rank-biserial correlation, 1 if all seeds are better than random search."),
         head,
         study.strategies().stream().map(group -> row(study, group, best)).toList());
   }

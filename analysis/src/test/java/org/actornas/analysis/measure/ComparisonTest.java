@@ -76,7 +76,9 @@ class ComparisonTest {
     assertThat(answers()).containsOnly(Answer.UNKNOWN);
     assertThat(findings().verdict())
         .anyMatch(
-            one -> one.startsWith("5 seeds cannot show a difference. A verdict needs at least 6;"));
+            one ->
+                one.startsWith(
+                    "There are too few seeds for a verdict on enas. The test needs at least 6;"));
   }
 
   @Test
@@ -95,7 +97,7 @@ class ComparisonTest {
     runs.addAll(MadeUpRun.study(1));
 
     assertThat(findings().summary() + findings().verdict())
-        .containsOnlyOnce("One seed")
+        .containsOnlyOnce("too few seeds")
         .doesNotContain("p =", "p <")
         .contains("the chosen cell of enas was 75.00, and that of random search 75.00.");
   }
@@ -185,13 +187,21 @@ class ComparisonTest {
   }
 
   @Test
-  void a_setting_that_differs_beside_the_strategy_is_named() {
-    for (String strategy : List.of("random", "enas")) {
-      RunVariant variant = new RunVariant(Map.of("model.optimizer", strategy), List.of());
-      runs.add(new MadeUpRun(strategy, 1).build().named(strategy, strategy, variant));
-    }
+  void another_strategy_with_a_larger_model_gets_no_verdict() {
+    addVariant("random", "8", 150);
+    addVariant("own", "32", 100);
 
-    assertThat(findings().verdict())
-        .anyMatch(one -> one.startsWith("enas and random search also differ in model.optimizer"));
+    assertThat(answers()).containsOnly(Answer.UNKNOWN);
+    assertThat(findings().verdict()).anyMatch(one -> one.endsWith("because they differ in size."));
+  }
+
+  @Test
+  void a_tie_does_not_count_as_a_seed() {
+    add(6, "random", 150);
+    add(6, seed -> new MadeUpRun("enas", seed).lowest(seed == 1 ? 150 : 100).build());
+
+    assertThat(String.join(" ", findings().verdict()))
+        .contains("at least 6 without a tie")
+        .doesNotContain("may be chance");
   }
 }

@@ -163,7 +163,7 @@ class TrialSectionsTest {
         .contains(
             "After 9 evaluations, the best reward of enas was higher than that of random search in 2 of 3 seeds, equal in 0, and lower in 1 (medians",
             "; Wilcoxon test p = 0.500).",
-            "3 seeds cannot show a difference");
+            "too few seeds");
     assertThat(folder.resolve("figures/summary.csv"))
         .content()
         .contains(
@@ -264,5 +264,20 @@ class TrialSectionsTest {
             List.of(
                 new Report.NamedNumber("test/acc", test),
                 new Report.NamedNumber("test_acc", -test))));
+  }
+
+  @Test
+  void a_short_run_does_not_cut_the_comparison_of_others() throws IOException {
+    Trial tenth = Trial.of(9, Architecture.of(1, 0), Report.of(0, List.of()));
+
+    assertThat(
+            report(
+                List.of(
+                    run("random", 1, 4, tenth),
+                    run("predictor", 1, 8, tenth),
+                    run("evolution", 1, 8))))
+        .contains(
+            "After 10 evaluations, the best reward of predictor",
+            "After 9 evaluations, the best reward of evolution");
   }
 }

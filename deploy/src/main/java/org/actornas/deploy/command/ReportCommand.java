@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.actornas.analysis.measure.MeasureSettings;
+import org.actornas.deploy.study.StudyRecord;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.search.config.Runs;
@@ -70,7 +71,19 @@ final class ReportCommand implements Callable<Integer> {
                 ? remote.copyAll(run, spec.commandLine().getErr()::println)
                 : List.of(run.folderOfRuns()));
       }
-      return write(runs, out != null ? out : usualFolder(), remote);
+      Path folder = out != null ? out : usualFolder();
+      List<String> ofStudy =
+          against.rows().isEmpty() && runs.size() == 1
+              ? StudyRecord.read(runs.get(0)).map(StudyRecord::against).orElse(List.of())
+              : List.of();
+      try {
+        return write(runs, folder, remote, ofStudy.isEmpty() ? against.rows() : ofStudy);
+      } catch (IncomparableRunsException e) {
+        if (ofStudy.isEmpty()) {
+          throw e;
+        }
+        return write(runs, folder, remote, List.of()); // the study's row has no finished search yet
+      }
     } catch (UnreadableRunException | IncomparableRunsException e) {
       throw remote.named(e);
     }
@@ -94,7 +107,7 @@ final class ReportCommand implements Callable<Integer> {
     return folder;
   }
 
-  private int write(List<Path> runs, Path directory, ClusterRuns remote)
+  private int write(List<Path> runs, Path directory, ClusterRuns remote, List<String> references)
       throws CommandException, UnreadableRunException, IncomparableRunsException {
     PrintWriter err = spec.commandLine().getErr();
     RunReport report;
@@ -104,7 +117,7 @@ final class ReportCommand implements Callable<Integer> {
               directory,
               runs,
               Runs.PLANS,
-              new MeasureSettings(permutations, MeasureSettings.DEFAULT.seed(), against.rows()),
+              new MeasureSettings(permutations, MeasureSettings.DEFAULT.seed(), references),
               warning -> {
                 err.println("nas: " + remote.named(warning));
                 err.flush();

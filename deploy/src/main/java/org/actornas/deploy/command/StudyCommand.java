@@ -107,7 +107,7 @@ final class StudyCommand implements Callable<Integer> {
         known.isPresent()
             ? new StartFolder(LifeCycle.stored(known.get()).settings()).ofResumed(known.get())
             : settings.evaluation().program().folders().start();
-    Map<StudyRun.Method, String> code = plan.requireStrategies(start);
+    Map<StudyRun.Method, String> code = plan.requireStrategies(start, known);
     Workload workload = settings.problem().load();
     boolean trains = false;
     if (workload instanceof CorpusWorkload cells) {
@@ -127,6 +127,7 @@ final class StudyCommand implements Callable<Integer> {
 
   private int run(Path study, ResolvedConfig resolved, Prepared prepared) throws Exception {
     StudyPlan plan = prepared.plan();
+    Optional<StudyRecord> before = StudyRecord.read(study);
     StudyRecord record = plan.record().withAgainst(against.rows());
     for (Map.Entry<StudyRun.Method, String> own : prepared.code().entrySet()) {
       record =
@@ -143,6 +144,9 @@ final class StudyCommand implements Callable<Integer> {
         where -> err.printf("the study stopped at %s; to continue, run %s%n", where, again);
     int searched =
         new StudySearches(study, prepared.start(), plan, runner, out, err, notes).run(stopped);
+    if (searched == ExitCode.CONFIGURATION.code() && before.isPresent()) {
+      record.rejectedAfter(before.get(), study).write(study);
+    }
     if (searched != ExitCode.OK.code() && searched != ExitCode.SEARCH_FAILED.code()) {
       return searched;
     }

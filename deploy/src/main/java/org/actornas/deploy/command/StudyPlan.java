@@ -109,19 +109,30 @@ record StudyPlan(StudyRecord record, Map<String, StudyRun> searches, SearchPlann
   }
 
   /**
-   * Checks that the user's own strategies can be created, and returns their fingerprints.
+   * Checks that the user's own strategies with unfinished searches can be created, and returns
+   * their fingerprints.
    *
    * @param start the folder that has the user's files
    */
-  Map<Method, String> requireStrategies(Path start)
+  Map<Method, String> requireStrategies(Path start, Optional<Path> study)
       throws InvalidConfigException, SearchFailedException {
     Map<Method, String> code = new LinkedHashMap<>();
+
     Set<Method> seen = new HashSet<>();
+    Set<Method> open =
+        new HashSet<>(); // loading runs the user's code, which a mere report must not do
+    for (Map.Entry<String, StudyRun> search : searches.entrySet()) {
+      if (study.isEmpty() || !RunDirectory.isComplete(study.get().resolve(search.getKey()))) {
+        open.add(search.getValue().method());
+      }
+    }
     for (StudyRun run : searches.values()) {
       if (seen.add(run.method())) {
         SearchConfig settings =
             planner.variant(run).with("nas." + StartFolder.KEY, start.toString()).settings();
-        OwnStrategy.require(settings);
+        if (open.contains(run.method())) {
+          OwnStrategy.require(settings);
+        }
         OwnStrategy.fingerprint(settings).ifPresent(hash -> code.put(run.method(), hash));
       }
     }

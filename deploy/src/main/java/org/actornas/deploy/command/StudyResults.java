@@ -98,6 +98,7 @@ record StudyResults(
   }
 
   private int report(List<Path> runs, Path folder) {
+    out.println();
     int code = report(runs, folder, record.against());
     if (code != ExitCode.USAGE.code() || record.against().isEmpty()) {
       return code;

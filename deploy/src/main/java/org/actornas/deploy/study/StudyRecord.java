@@ -90,6 +90,16 @@ public record StudyRecord(
     return new StudyRecord(lists.plus(more), all, sources, code, against);
   }
 
+  /** Forgets the lists of a rejected extension, and those of its searches that have not begun. */
+  public StudyRecord rejectedAfter(StudyRecord before, Path study) {
+    Map<String, StudyRun> kept = new LinkedHashMap<>(searches);
+    kept.keySet()
+        .removeIf(
+            name ->
+                !before.searches.containsKey(name) && !RunFile.hasCheckpoints(study.resolve(name)));
+    return new StudyRecord(before.lists, kept, sources, code, before.against);
+  }
+
   public StudyRecord withSources(Optional<GivenSources> given) {
     return new StudyRecord(lists, searches, given, code, against);
   }

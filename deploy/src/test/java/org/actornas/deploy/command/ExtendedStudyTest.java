@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -180,5 +181,36 @@ class ExtendedStudyTest {
     assertThat(folder.resolve("s/figures/comparisons.csv"))
         .content()
         .contains("\npredictor,random,", "\npredictor,evolution,");
+    assertThat(SmallSearch.plain("report", folder.resolve("s").toString()).out())
+        .containsIgnoringWhitespaces("and that of evolution");
+  }
+
+  @Test
+  void a_rejected_extension_is_forgotten() throws IOException {
+    var unused = succeed("FILE --strategies=random");
+    PrintStream out =
+        new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+    SearchRunner rejecting =
+        request -> {
+          throw new SearchFailedException(
+              SearchFailedException.Reason.CONFIGURATION, "it does not fit");
+        };
+
+    assertThat(
+            Nas.execute(rejecting, out, out, arguments("--strategies=enas").toArray(String[]::new)))
+        .isEqualTo(ExitCode.CONFIGURATION.code());
+    assertThat(succeed("").out()).doesNotContain("enas-1");
+  }
+
+  @Test
+  void the_final_selection_does_not_split_the_row_of_a_program() throws IOException {
+    var unused = succeed("FILE --strategies=evolution --seeds=1,2");
+    Path older = folder.resolve("s/evolution-1/config.conf");
+    assertThat(older).content().contains("proposals");
+    Files.writeString(older, Files.readString(older).replaceAll(".*final-selection.*", ""));
+
+    unused = succeed("");
+
+    assertThat(folder.resolve("s/figures/summary.csv")).content().contains("\nevolution,2,");
   }
 }

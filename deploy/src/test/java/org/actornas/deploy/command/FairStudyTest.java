@@ -61,7 +61,7 @@ public class FairStudyTest {
               .orElseThrow();
       assertThat(decisions(placebo.toString())).isNotEmpty().isEqualTo(decisions("s/random-1"));
     }
-    assertThat(study).contains("One seed cannot show a difference").doesNotContain("no verdict on");
+    assertThat(study).contains("too few seeds").doesNotContain("no verdict on");
   }
 
   @Test

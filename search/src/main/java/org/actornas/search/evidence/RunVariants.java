@@ -67,6 +67,9 @@ final class RunVariants {
                   }
                 }
               });
+      if (config.problem().objectives().comparesAllTrials()) {
+        settings.remove("search.final-selection"); // there are no final samples
+      }
       return new Settings(label, config.run().seed(), settings, decisive, config.study().varied());
     }
   }

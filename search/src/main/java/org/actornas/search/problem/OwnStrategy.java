@@ -120,7 +120,7 @@ public final class OwnStrategy {
     } catch (ClassNotFoundException e) {
       throw unfit(
           name,
-          "there is no such class. Put its jar into the folder lib of actor-nas; on a cluster, do so on each core node before it starts",
+          "there is no such class. Put its jar into the folder lib of actor-nas; on a cluster, do so on each core node before it starts. A Python strategy is named as FILE.py:NAME",
           e);
     } catch (ClassCastException e) {
       throw unfit(name, "the class does not implement org.actornas.api.Strategy", e);
