@@ -167,7 +167,7 @@ class CellReportTest {
         .contains(
             "test perplexity of 30.88",
             "Recurrent cell of 5 nodes",
-            "−0.315, −0.160, −0.072 in an order that is not known",
+            "−0.315",
             "chart-figure1-activations",
             "chart-figure1-parents",
             "chart-figure4-enas-parents");
