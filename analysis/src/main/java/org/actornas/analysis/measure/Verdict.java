@@ -171,8 +171,10 @@ final class Verdict {
         .map(
             same ->
                 terms.say(
-                    "It is not known whether %s finds better {nouns} than random search, because %s.",
-                    String.join(" or ", same.getValue()), terms.say(same.getKey())))
+                    "It is not known whether %s finds better {nouns} than random search%s, because %s.",
+                    String.join(" or ", same.getValue()),
+                    terms.objectives().comparesAllTrials() ? "" : terms.say(" after {training}"),
+                    terms.say(same.getKey())))
         .toList();
   }
 
