@@ -75,9 +75,9 @@ public final class SearchFolders {
       String path = "nas." + key;
       String value = search.assigned(path);
       boolean differs =
-          ofEach.containsKey(key)
-              ? !value.equals(ofEach.get(key))
-              : !SearchConfig.PROGRAM_CONDITIONS.contains(path) && !search.agreesWith(study, path);
+          !value.equals(ofEach.get(key))
+              && !SearchConfig.PROGRAM_CONDITIONS.contains(path)
+              && !search.agreesWith(study, path);
       if (differs || name.contains(StudyRun.inName(key, value) + "-")) {
         variant.put(key, value);
       }

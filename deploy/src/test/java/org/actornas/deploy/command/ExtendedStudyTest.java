@@ -213,4 +213,19 @@ class ExtendedStudyTest {
 
     assertThat(folder.resolve("s/figures/summary.csv")).content().contains("\nevolution,2,");
   }
+
+  @Test
+  void a_key_that_an_older_study_did_not_set_is_no_variant() throws IOException {
+    var unused = succeed("FILE --strategies=evolution --vary=evaluation.repeats=1,2");
+    Files.delete(folder.resolve("s/study.json"));
+    Path older = folder.resolve("s/evolution-evaluation.repeats-1-1/config.conf");
+    Files.writeString(older, Files.readString(older).replaceAll(".*final-selection.*", ""));
+
+    unused = succeed("");
+
+    assertThat(folder.resolve("s/study.json"))
+        .content()
+        .contains("evaluation.repeats")
+        .doesNotContain("final-selection");
+  }
 }
