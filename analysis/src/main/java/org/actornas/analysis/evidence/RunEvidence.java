@@ -2,6 +2,7 @@ package org.actornas.analysis.evidence;
 
 import static java.util.Comparator.comparingDouble;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -257,13 +258,27 @@ public record RunEvidence(
    * is complete. A repeat can make them worse.
    */
   public double[] bestSoFar() {
+    return leaders().stream()
+        .mapToDouble(best -> best.map(this::value).orElse(Double.NaN))
+        .toArray();
+  }
+
+  /**
+   * Returns the best architecture after each trial, with the means of its repeats. There is none
+   * until a trial is complete and meets the constraints.
+   */
+  public List<Optional<Trial>> leaders() {
     Ranking ranking = new Ranking(terms.objectives());
-    double[] best = new double[trials.size()];
-    for (int i = 0; i < best.length; i++) {
-      var unused = ranking.add(trials.get(i));
-      best[i] = ranking.bestValue();
+    List<Optional<Trial>> leaders = new ArrayList<>();
+    for (Trial trial : trials) {
+      var unused = ranking.add(trial);
+      leaders.add(
+          ranking
+              .best()
+              .map(Ranking.Entry::trial)
+              .filter(best -> terms.objectives().accepts(best.result())));
     }
-    return best;
+    return leaders;
   }
 
   /**

@@ -49,7 +49,7 @@ public record Comparison(
    *
    * @param unfair what only one of the two searches could use
    */
-  public record Seed(long seed, double value, double other, Optional<String> unfair) {}
+  public record Seed(double value, double other, Optional<String> unfair) {}
 
   /**
    * Compares each row with random search, and then with the rows that the user has named.
@@ -118,10 +118,7 @@ public record Comparison(
             ? Optional.empty()
             : run.search().allowance().difference(other.search().allowance());
     return new Seed(
-        run.seed(),
-        criterion.of(run),
-        criterion.of(other),
-        unfair.or(() -> otherSettings(run, other)));
+        criterion.of(run), criterion.of(other), unfair.or(() -> otherSettings(run, other)));
   }
 
   /** Names the settings that could make one of two different strategies look better. */

@@ -1,11 +1,7 @@
 package org.actornas.analysis.report;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.actornas.analysis.evidence.RunEvidence;
-import org.actornas.protocol.trial.Objectives;
-import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 
@@ -28,28 +24,9 @@ final class FurtherNumbers {
         .toList();
   }
 
-  /**
-   * Returns the best architecture after each trial, with the means of its repeats. There is none
-   * until a trial is complete and meets the constraints.
-   */
-  static List<Optional<Trial>> leaders(RunEvidence run) {
-    Objectives objectives = run.terms().objectives();
-    Ranking ranking = new Ranking(objectives);
-    List<Optional<Trial>> leaders = new ArrayList<>();
-    for (Trial trial : run.trials()) {
-      var unused = ranking.add(trial);
-      leaders.add(
-          ranking
-              .best()
-              .map(Ranking.Entry::trial)
-              .filter(best -> objectives.accepts(best.result())));
-    }
-    return leaders;
-  }
-
-  /** Returns a number of the {@link #leaders}; NaN where there is none. */
+  /** Returns a number of the {@link RunEvidence#leaders}; NaN where there is none. */
   static double[] values(RunEvidence run, String name) {
-    return leaders(run).stream()
+    return run.leaders().stream()
         .mapToDouble(best -> best.map(one -> one.result().number(name)).orElse(Double.NaN))
         .toArray();
   }

@@ -110,7 +110,7 @@ final class RawData {
   }
 
   private static Stream<List<String>> leaders(RunEvidence run, List<String> further) {
-    List<Optional<Trial>> leaders = FurtherNumbers.leaders(run);
+    List<Optional<Trial>> leaders = run.leaders();
     return IntStream.range(0, leaders.size())
         .boxed()
         .flatMap(
