@@ -8,9 +8,9 @@ from unittest import mock
 
 import shrink_models
 import torch
+from actornas._job.launch import Launch
 from actornas._shrink import export
 from actornas._shrink.preparation import Preparation
-from actornas._shrink.search import Shrinking
 from actornas._supernet.flop_counter import flops
 from cluster_case import ClusterCase
 from search_case import SearchCase
@@ -72,14 +72,14 @@ class SlowShrinkTest(SearchCase):
     def test_the_learning_rate_does_not_depend_on_measured_times(self):
         rates = []
 
-        def stop(shrinking, *_):
-            rates.append((shrinking._job.learning_rate, shrinking._job.rate_size))
+        def stop(launch, *_):
+            rates.append((launch._job.learning_rate, launch._job.rate_size))
             raise InterruptedError
 
         for slowness in (1, 4):
             with (
                 mock.patch.object(Preparation, "_share", lambda own, shape, by=slowness: by * own._space.share(shape)),
-                mock.patch.object(Shrinking, "_search_here", stop),
+                mock.patch.object(Launch, "search", stop),
             ):
                 self.assertRaises(InterruptedError, shrink, trained(), latency=0.6)
 

@@ -26,7 +26,8 @@ from shrink_case import X, Y, trained
 PACKAGE = Path(actornas.__file__).parent
 RELEASED = Path(__file__).parent / "released"
 # Each part may import only those before it.
-ORDER = ["_aliases", "_runtime", "_client", "_function", "_strategy", "_search", "_supernet", "_shrink", "_text", "__init__"]
+ORDER = ["_aliases", "_runtime", "_client", "_function", "_strategy", "_search", "_supernet", "_job", "_shrink"]
+ORDER += ["nn", "_choices", "_text", "__init__"]
 FLAT_MODULES = """
     calling carried channel configuration counting declared fingerprint fresh function inherited launcher learner
     module_state notes numpy_learner overlap pickling progress randomness recipe relay results searching serving

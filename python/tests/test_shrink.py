@@ -10,7 +10,7 @@ from unittest import mock
 import actornas
 import torch
 from actornas._client.launcher import call
-from actornas._shrink.api import _seconds
+from actornas._job.arguments import seconds
 from search_case import SearchCase
 from shrink_case import X, Y, shrink, trained
 from torch.nn import functional as F
@@ -25,7 +25,7 @@ assert "actornas" not in sys.modules
 
 class ShrinkTest(SearchCase):
     def test_the_time_may_be_written_as_nas_prints_it(self):
-        self.assertEqual([_seconds(text) for text in ("6m10s", "2h 07m", "1.5 minutes")], [370, 7620, 90])
+        self.assertEqual([seconds(text) for text in ("6m10s", "2h 07m", "1.5 minutes")], [370, 7620, 90])
 
     def test_each_bound_gets_a_smaller_model_whose_numbers_are_those_of_its_file(self):
         model = trained()

@@ -27,8 +27,10 @@ _FAILED, _MISSING, _REJECTED, _STOPPED = 5, 7, 11, 12
 _OPEN = ("queued", "running", "paused")
 
 
-def search(cluster: str, keys: Mapping[str, object], given: str, stem: str, quiet: bool) -> Trials:
-    """Runs the search with the given name, or else one whose name begins with the stem."""
+def search(
+    cluster: str, keys: Mapping[str, object], given: str, stem: str, quiet: bool, new: Mapping[str, object] | None = None
+) -> Trials:
+    """Runs the search with the given name, or else one whose name begins with the stem. A new one also gets `new`."""
     for key in ("workers.count", "workers.devices", "run.directory"):
         if key in keys:
             raise ConfigurationError(f"{key} is {keys[key]!r}, but each node of a cluster sets it. Leave it out.")
@@ -39,6 +41,8 @@ def search(cluster: str, keys: Mapping[str, object], given: str, stem: str, quie
     if not given and state in (None, "failed"):
         name, state = stem + secrets.token_hex(3), None
         awaited.write_text(name, encoding="utf-8")
+    if new and not state:
+        keys = {**new, **keys}
     if state and not given:
         warn_of_old_trials(f"{name} at {cluster}", len(load(name, cluster=cluster)))
     elif state and not quiet:

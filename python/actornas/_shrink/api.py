@@ -6,20 +6,15 @@ import dataclasses
 import functools
 import numbers
 import os
-import re
 from collections.abc import Callable, Mapping, Sequence
 from datetime import timedelta
 from pathlib import Path
 from time import monotonic
 from typing import Any
 
-from .._client import configuration
 from .._client.launcher import ConfigurationError, find
-from .._strategy.given import strategy_keys
+from .._job import arguments
 from .results import SmallerModels
-
-_LEAST_PYTORCH = "2.7"
-_SECONDS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600, "d": 86400}
 
 
 def shrink(
@@ -88,27 +83,17 @@ def shrink(
     """
     began = monotonic()
     measure, bounds = _bounds({"flops": flops, "parameters": parameters, "latency": latency})
-    deadline = None if time is None else began + _seconds(time)
-    for key, function in {"loss": loss, "evaluate": evaluate or loss}.items():
-        if not callable(function) or hasattr(function, "state_dict"):
-            raise ConfigurationError(
-                f"{key} is {function!r:.80}. It must be a function of the model and a batch, "
-                "as in loss=lambda model, batch: F.cross_entropy(model(batch[0]), batch[1])"
-            )
+    deadline = None if time is None else began + arguments.seconds(time)
     positive = {"batch_size": batch_size, "latency_batch_size": latency_batch_size, "minibatches": minibatches}
-    for key, count in (positive | {"multiple_of": multiple_of}).items():
-        if count is not None and not (isinstance(count, int) and count > 0):
-            raise ConfigurationError(f"{key} is {count!r}. It must be an integer of at least 1.")
-    if learning_rate is not None and not learning_rate > 0:
-        raise ConfigurationError(f"learning_rate is {learning_rate!r}. It must be above 0, or None.")
+    arguments.check(loss, evaluate, positive | {"multiple_of": multiple_of}, learning_rate)
     if distill not in ("logits", "values", None):
         raise ConfigurationError(f'distill is {distill!r}. It must be "logits", "values" or None.')
     if mode not in ("train", "eval", None):
         raise ConfigurationError(f'mode is {mode!r}. It must be "train", "eval" or None.')
-    if not isinstance(strategy, (str, type(None))):
-        raise ConfigurationError(f'strategy is {strategy!r:.80}. It must be a text, such as "my_method.py:propose".')
+    keys: dict[str, Any] = {} if deadline else {"finals.minibatches": minibatches}
+    keys |= arguments.keys(workers, strategy, seed, name, settings)
     find()
-    _require_pytorch()
+    arguments.require_pytorch("shrink")
 
     from .copies import own_generators
     from .distillation import Task
@@ -116,9 +101,6 @@ def shrink(
     from .preparation import Preparation, Wishes
     from .search import Shrinking, stored_decisions
 
-    given = {"workers.count": workers, **strategy_keys(strategy), "run.seed": seed, "run.id": name}
-    keys = {} if deadline else {"finals.minibatches": minibatches}
-    keys |= configuration.flat(settings or {}) | {key: value for key, value in given.items() if value is not None}
     data = Data({"train": train, "valid": valid, **({} if test is None else {"test": test})}, batch_size, collate)
     wishes = Wishes(bounds, list(keep) if isinstance(keep, (list, tuple, set)) else [keep], multiple_of, mode)
     prepare = functools.partial(
@@ -151,15 +133,6 @@ def restore(run: str | os.PathLike[str], model: Any, *, bound: float | None = No
     return restoring.restore(Path(run), model, bound, device)
 
 
-def _require_pytorch() -> None:
-    import torch
-
-    if torch.__version__ < _LEAST_PYTORCH:
-        raise ConfigurationError(
-            f"PyTorch has the version {torch.__version__}. shrink needs {_LEAST_PYTORCH} or newer."
-        )
-
-
 def _bounds(given: Mapping[str, Any]) -> tuple[str, list[float]]:
     named = [(measure, value) for measure, value in given.items() if value is not None]
     if len(named) != 1:
@@ -177,16 +150,3 @@ def _bounds(given: Mapping[str, Any]) -> tuple[str, list[float]]:
             "each between 0 and 1, as in [0.5, 0.25]."
         )
     return measure, [float(one) for one in shares]
-
-
-def _seconds(time: str | float | timedelta) -> float:
-    seconds = time.total_seconds() if isinstance(time, timedelta) else time
-    if isinstance(seconds, str):
-        part = r"(\d+(?:\.\d+)?) ?(ms|s|m|h|d)(?:ec(?:ond)?s?|in(?:ute)?s?|ours?|ays?)? *"
-        parts = re.findall(part, seconds) if re.fullmatch(f"(?:{part})+", seconds.strip()) else []
-        seconds = sum(float(number) * _SECONDS[unit] for number, unit in parts)
-    if not seconds > 0:
-        raise ConfigurationError(
-            f'time is {time!r}. It must be seconds above 0, or a text such as "90s", "10m" or "2h".'
-        )
-    return seconds

@@ -5,17 +5,12 @@ from __future__ import annotations
 import dataclasses
 import json
 import os
-import pickle
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
-from typing import Any, TextIO
+from typing import Any
 
-import torch
-
-from .._client.choice_encoding import DeclaredChoices
-from .._client.diagnostics import Notes
-from .._function.calls import Calls
+from .._job.worker import serve_file
 from .._runtime.channel import Channel
 from .._supernet.recipe import Choices, Recipe
 from .._supernet.server import Server
@@ -35,7 +30,6 @@ BOUND = "bound"
 # Batches for the statistics of batch normalization: few in a trial, and more where the numbers are reported.
 _IN_TRIALS, _IN_RESULTS = 1, 16
 _LATENCY_ROUNDS = 7
-_VISIBLE = "CUDA_VISIBLE_DEVICES"
 
 
 @dataclasses.dataclass
@@ -115,11 +109,8 @@ class Job:
             }
         return described | ({"module": blueprints.recipe(self.blueprint, shape)} if self.blueprint else {})
 
-    def serve(self) -> None:
-        with Channel("supernet") as channel:
-            server = _Server(channel, self)
-            for message in channel:
-                server.handle(message)
+    def server(self, channel: Channel) -> Server:
+        return _Server(channel, self)
 
 
 class _Server(Server):
@@ -201,38 +192,8 @@ def latency_share(whole: Network, variant: Variant, call: Call) -> float:
     return part / original
 
 
-class JobCalls(Calls):
-    """Lets the processes that serve a function of search() serve a job instead."""
-
-    def __init__(self, job: Job, notes: Notes) -> None:
-        super().__init__(job.task.loss, {}, DeclaredChoices(), notes)
-        self._job = job
-        self._visible = {name: os.environ[name] for name in [_VISIBLE] if name in os.environ}
-
-    def environment(self, given: Mapping[str, str]) -> dict[str, str]:
-        """Workers that share the model's GPU must see it, although nas has given them the CPU."""
-        if self._job.device is None or self._job.device.type == "cpu":
-            return dict(given)
-        return {name: value for name, value in given.items() if name != _VISIBLE} | self._visible
-
-    def run(self, out: TextIO, err: TextIO, before_work: Callable[[], None] = lambda: None) -> int:
-        before_work()
-        try:
-            with torch.enable_grad():
-                self._job.serve()
-        except Exception as error:  # noqa: BLE001 - nas repeats the task, and at last ends the search
-            return self.failed(error, err)
-        return 0
-
-
 def main(file: str) -> None:
-    if not Path(file).exists():
-        sys.exit(
-            f"This node lacks {file}. A file above 5 MiB is not sent, "
-            "so call shrink() in a folder that the nodes share."
-        )
-    job: Job = pickle.loads(Path(file).read_bytes())
-    job.serve()
+    serve_file(file, "shrink")
 
 
 if __name__ == "__main__":

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Any
 
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError, SearchError
+from .._job import table
 
 LAYERS, CONSTANTS, LATENCY = "layers.json", "constants.safetensors", "latency.json"
 
@@ -79,15 +80,9 @@ class SmallerModels(list[SmallerModel]):
         self._notes = notes
 
     def __repr__(self) -> str:
-        quality = [name for name in self.original if name.removesuffix("_share") not in (*_COSTS, "latency")]
-        rows = [
-            ["bound", "model", *quality, "FLOPs", "parameters", "latency, ms", "file"],
-            ["", *_row("original", self.original, quality, "")],
-        ]
-        rows += ([f"{one.bound:g}", *_row(one.method, one.numbers, quality, _relative(one.path))] for one in self)
-        widths = [max(map(len, column)) for column in zip(*rows)]
-        lines = ("  ".join(cell.ljust(width) for cell, width in zip(row, widths)).rstrip() for row in rows)
-        return "\n".join([*lines, *self._notes])
+        rows = [(["", "original"], self.original, None)]
+        models = [([f"{one.bound:g}", one.method], one.numbers, one.path) for one in self]
+        return "\n".join([*table.of_models(["bound", "model"], [*rows, *models]), *self._notes])
 
 
 def winner(entrants: list[dict[str, Any]], bounds: Iterable[float], bound: float) -> dict[str, Any]:
@@ -118,24 +113,3 @@ def folder_of(given: Path, bound: float | None) -> Path:
         raise ConfigurationError(f"{given} has a single model. Leave out bound, or pass the run's folder.")
     entrants = json.loads((best / "finals.json").read_text(encoding="utf-8"))["entrants"]
     return best.joinpath(*Path(winner(entrants, bounds, bound)["folder"]).parts[1:])
-
-
-_COSTS = {"flops": "flops_share", "parameters": "parameters_share", "latency_ms": "latency_share"}
-
-
-def with_shares(numbers: Mapping[str, float], original: Mapping[str, float]) -> dict[str, float]:
-    return {**numbers, **{share: numbers[name] / (original[name] or 1) for name, share in _COSTS.items()}}
-
-
-def _row(name: str, numbers: Mapping[str, float], quality: list[str], file: str) -> list[str]:
-    costs = (f"{_short(numbers[cost])} ({numbers[share]:.0%})" for cost, share in _COSTS.items())
-    return [name, *(f"{numbers[one]:#.4g}" if one in numbers else "-" for one in quality), *costs, file]
-
-
-def _short(number: float) -> str:
-    unit, size = next((pair for pair in (("G", 1e9), ("M", 1e6), ("k", 1e3)) if number >= 0.9995 * pair[1]), ("", 1))
-    return f"{number / size:.3g}{unit}"
-
-
-def _relative(path: Path) -> str:
-    return str(path.relative_to(Path.cwd()) if path.is_relative_to(Path.cwd()) else path)

@@ -3,43 +3,37 @@
 from __future__ import annotations
 
 import contextlib
-import dataclasses
 import functools
 import hashlib
 import json
-import sys
-import textwrap
-import threading
 from collections.abc import Callable, Iterator, Mapping
 from datetime import timedelta
 from pathlib import Path
 from time import monotonic
 from typing import Any
 
-from .. import _search
-from .._client import configuration, submitting
+from .._client import configuration
 from .._client.diagnostics import warn
 from .._client.fingerprint import fingerprint
-from .._client.launcher import ConfigurationError, SearchError
-from .._client.nas_warnings import NasWarnings
+from .._client.launcher import SearchError
 from .._client.results import Trials, load
-from .._function import pickling
-from .._function.server import COMMAND
+from .._job.launch import Kind, Launch, trained
+from .._job.table import with_shares
 from .._supernet.flop_counter import flops
 from .._supernet.torch_tensors import bytes_of
 from . import blueprints, export, reloading
 from .channel_sorting import agree, outputs
 from .elastic import Shape
-from .job import BOUND, JobCalls
+from .job import BOUND
 from .preparation import SIZES, Preparation
 from .rebuilding import is_pretrained
 from .restoring import read_module
-from .results import LATENCY, LAYERS, SmallerModel, SmallerModels, with_shares
+from .results import LATENCY, LAYERS, SmallerModel, SmallerModels
 from .results import winner as winner_of
 from .search_space import SIZE
 
-_COMMAND = [*COMMAND[:2], 'eval "${ACTORNAS_RELAY:?only actornas.shrink can continue this search}"']
-_PROGRESS_SECONDS = 15
+# The module is an alias, which stored searches and older nodes have too.
+_KIND = Kind("shrink", "actornas.shrink_job", "distilling")
 _LATENCY_ROUNDS = 15
 _TRIALS_PER_EPOCH = 20
 # More trials would fit the one batch that all of them read, and leave less time for distillation.
@@ -65,10 +59,10 @@ class Shrinking:
         self._elastic = self._job.space.elastic
         self._yardsticks = {bound: prepared.yardsticks(bound) for bound in bounds}
         self._given_rate = learning_rate
-        self._raised = NasWarnings()
+        self._launch = Launch(_KIND, self._job, prepared.device, quiet)
         self._job.bounds = bounds
         groups, blocks = len(self._elastic.groups), len(self._elastic.blocks)
-        self._say(f"Groups of channels: {groups}. Blocks that can be skipped: {blocks}. {prepared.whole()}")
+        self._launch.say(f"Groups of channels: {groups}. Blocks that can be skipped: {blocks}. {prepared.whole()}")
         if prepared.obstacle:
             self._warn_of_graph(prepared.obstacle)
         elif self._job.blueprint and self._job.original:
@@ -99,10 +93,6 @@ class Shrinking:
             + " So it lacks generate and save_pretrained." * is_pretrained(self._prepared.pristine)
         )
 
-    def _say(self, text: str) -> None:
-        if not self._quiet:
-            print(textwrap.fill(text.strip(), 110, subsequent_indent="  "), file=sys.stderr, flush=True)
-
     def run(self, given: Mapping[str, Any], deadline: float | None, cluster: str | None) -> SmallerModels:
         # Each model is traced again and loaded twice, which nas does not foresee.
         closing = len(self._bounds) * 0.6 * self._prepared.tracing_seconds + self._prepared.measuring_seconds / 2
@@ -115,15 +105,12 @@ class Shrinking:
         stem = self._stem(keys, cluster)
         if deadline is not None:
             keys["budget.time"] = timedelta(seconds=max(1, round(deadline - monotonic() - closing)))
-        trials = self._search_here(keys, stem) if cluster is None else self._search_on(cluster, keys, stem)
-        self._raised.raise_doubts(trials.doubts)
+        recipe = f"with distill={self._job.task.distill!r} and learning_rate={self._job.learning_rate:g}"
+        trials = self._launch.search(keys, stem, cluster, recipe)
         models = self._models(trials)
         if not self._quiet:
             print(models, flush=True)
         return models
-
-    def _recipe(self) -> str:
-        return f"with distill={self._job.task.distill!r} and learning_rate={self._job.learning_rate:g}"
 
     def _keys(self) -> dict[str, Any]:
         job, bounds = self._job, self._bounds
@@ -164,80 +151,10 @@ class Shrinking:
             digest.update(bytes_of(tensor))
         return f"shrink-{digest.hexdigest()[:8]}-"
 
-    def _search_here(self, keys: dict[str, Any], stem: str) -> Trials:
-        keys = {"workers.count": "auto" if "workers.devices" in keys else 1, "evaluation.command": _COMMAND, **keys}
-        device = None if "workers.devices" in keys else self._prepared.device
-        if keys["workers.count"] != 1 and self._prepared.device.type != "cpu":
-            self._require_fresh_processes()
-        runs = Path(keys.get("run.directory", "runs")).absolute()
-        folder = runs / str(keys.pop("run.id", None) or _search.next_name(stem, runs))
-        self._say(f"Searching in {folder}, {self._recipe()}.")
-        calls = functools.partial(JobCalls, dataclasses.replace(self._job, device=device))
-        try:
-            with self._progress(folder / "history.jsonl"):
-                self._raised = _search.run(calls, keys, runs, folder, quiet=True)
-        except KeyboardInterrupt:
-            self._say("To continue, repeat the call of shrink().")
-            raise
-        return load(folder)
-
-    def _require_fresh_processes(self) -> None:
-        """A fork of a process that has used a GPU computes no gradient."""
-        try:
-            obstacle = None if pickling.dumps(self._job) else "loss, evaluate or the data cannot be pickled"
-        except MemoryError as error:
-            obstacle = str(error)
-        if obstacle or not pickling.HAS_CLOUDPICKLE:
-            raise ConfigurationError(
-                f"With a model on {self._prepared.device}, several workers need processes of their own, but "
-                f"{obstacle if pickling.HAS_CLOUDPICKLE else 'cloudpickle is not installed'}. "
-                "Change that, or use one worker."
-            )
-
-    def _search_on(self, cluster: str, keys: dict[str, Any], stem: str) -> Trials:
-        if not pickling.HAS_CLOUDPICKLE:
-            raise ConfigurationError("A cluster needs a copy of loss. Install cloudpickle here and on the nodes.")
-        file = Path(f"{stem}job.pickle")
-        try:
-            file.write_bytes(pickling.dumps_for_cluster(self._job))
-        except Exception as error:
-            raise ConfigurationError(f"The data or loss cannot be copied to a cluster: {error!r:.300}") from error
-        # The user may name another interpreter.
-        python = keys.get("evaluation.command", ["python3"])
-        keys["evaluation.command"] = [
-            *([python] if isinstance(python, str) else python),
-            "-m",
-            "actornas.shrink_job",  # an alias, which stored searches and older nodes have too
-            file.name,
-        ]
-        self._say(f"Searching at {cluster}, {self._recipe()}.")
-        trials = submitting.search(cluster, keys, str(keys.pop("run.id", "")), stem, quiet=True)
-        file.unlink()
-        return trials
-
-    @contextlib.contextmanager
-    def _progress(self, history: Path) -> Iterator[None]:
-        ended, began = threading.Event(), monotonic()
-
-        def follow() -> None:
-            while not ended.wait(_PROGRESS_SECONDS):
-                with contextlib.suppress(OSError, ValueError):
-                    stages = [json.loads(line)["stage"] for line in history.read_bytes().splitlines()]
-                    training = ", and now distilling the finalists" if stages[-1:] not in ([], ["controller"]) else ""
-                    self._say(f"{monotonic() - began:.0f} s: {stages.count('controller')} trials{training}")
-
-        threading.Thread(target=follow, daemon=True).start()
-        try:
-            yield
-        finally:
-            ended.set()
-
     def _models(self, trials: Trials) -> SmallerModels:
         prepared, program = self._prepared, self._elastic.program
-        best = trials.files()
-        if not (best / "finals.json").exists():
-            raise SearchError(f"The search in {trials.folder} has no trained model. {' '.join(trials.doubts)}")
-        entrants = json.loads((best / "finals.json").read_text(encoding="utf-8"))["entrants"]
+        best, finals = trained(trials)
+        entrants = finals["entrants"]
         read = functools.partial(export.load, output_form=program.output_form, attributes=program.attributes)
         winners = [winner_of(entrants, self._bounds, bound) for bound in self._bounds]
         paths = [best.joinpath(*Path(one["folder"]).parts[1:], export.FILE) for one in winners]

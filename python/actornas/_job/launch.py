@@ -1,0 +1,143 @@
+"""Runs the search of a job through nas, on this machine or on a cluster."""
+
+from __future__ import annotations
+
+import contextlib
+import copy
+import functools
+import json
+import sys
+import textwrap
+import threading
+from collections.abc import Iterator
+from pathlib import Path
+from time import monotonic
+from typing import Any, NamedTuple
+
+from .. import _search
+from .._client import submitting
+from .._client.launcher import ConfigurationError, SearchError
+from .._client.nas_warnings import NasWarnings
+from .._client.results import Trials, load
+from .._function import pickling
+from .._function.server import COMMAND
+from .worker import Job, JobCalls
+
+_PROGRESS_SECONDS = 15
+
+
+class Kind(NamedTuple):
+    """The user's function, the module that a node runs for it, and the word for what its finals do."""
+
+    function: str
+    module: str
+    training: str
+
+
+class Launch:
+    """Starts or continues one search.
+
+    Attributes:
+        fitted: the keys that follow from measured times. Only a new search gets them, so a continued one keeps its own.
+    """
+
+    def __init__(self, kind: Kind, job: Job, device: Any, quiet: bool) -> None:
+        self.fitted: dict[str, Any] = {}
+        self._kind, self._job, self._device, self._quiet = kind, job, device, quiet
+        self._raised = NasWarnings()
+
+    def say(self, text: str) -> None:
+        if not self._quiet:
+            lines = textwrap.fill(text.strip(), 110, subsequent_indent="  ", break_on_hyphens=False)
+            print(lines, file=sys.stderr, flush=True)
+
+    def search(self, keys: dict[str, Any], stem: str, cluster: str | None, recipe: str) -> Trials:
+        """Returns when the search has ended. The names of all runs of the same call begin with the stem."""
+        if cluster is None:
+            trials = self._search_here(keys, stem, recipe)
+        else:
+            trials = self._search_on(cluster, keys, stem, recipe)
+        self._raised.raise_doubts(trials.doubts)
+        return trials
+
+    def _search_here(self, keys: dict[str, Any], stem: str, recipe: str) -> Trials:
+        relay = f'eval "${{ACTORNAS_RELAY:?only actornas.{self._kind.function} can continue this search}}"'
+        command = [*COMMAND[:2], relay]
+        keys = {"workers.count": "auto" if "workers.devices" in keys else 1, "evaluation.command": command, **keys}
+        job = copy.copy(self._job)
+        job.device = None if "workers.devices" in keys else self._device
+        if keys["workers.count"] != 1 and self._device.type != "cpu":
+            self._require_fresh_processes()
+        runs = Path(keys.get("run.directory", "runs")).absolute()
+        folder = runs / str(keys.pop("run.id", None) or _search.next_name(stem, runs))
+        self.say(f"Searching in {folder}, {recipe}.")
+        calls = functools.partial(JobCalls, job)
+        if not (folder / "config.conf").exists():
+            keys = self.fitted | keys
+        try:
+            with self._progress(folder / "history.jsonl"):
+                self._raised = _search.run(calls, keys, runs, folder, quiet=True)
+        except KeyboardInterrupt:
+            self.say(f"To continue, repeat the call of {self._kind.function}().")
+            raise
+        return load(folder)
+
+    def _require_fresh_processes(self) -> None:
+        """A fork of a process that has used a GPU computes no gradient."""
+        try:
+            obstacle = None if pickling.dumps(self._job) else "loss, evaluate or the data cannot be pickled"
+        except MemoryError as error:
+            obstacle = str(error)
+        if obstacle or not pickling.HAS_CLOUDPICKLE:
+            raise ConfigurationError(
+                f"With a model on {self._device}, several workers need processes of their own, but "
+                f"{obstacle if pickling.HAS_CLOUDPICKLE else 'cloudpickle is not installed'}. "
+                "Change that, or use one worker."
+            )
+
+    def _search_on(self, cluster: str, keys: dict[str, Any], stem: str, recipe: str) -> Trials:
+        if not pickling.HAS_CLOUDPICKLE:
+            raise ConfigurationError("A cluster needs a copy of loss. Install cloudpickle here and on the nodes.")
+        file = Path(f"{stem}job.pickle")
+        try:
+            file.write_bytes(pickling.dumps_for_cluster(self._job))
+        except Exception as error:
+            raise ConfigurationError(f"The model, data or loss cannot go to a cluster: {error!r:.300}") from error
+        # The user may name another interpreter.
+        python = keys.get("evaluation.command", ["python3"])
+        keys["evaluation.command"] = [
+            *([python] if isinstance(python, str) else python),
+            "-m",
+            self._kind.module,
+            file.name,
+        ]
+        self.say(f"Searching at {cluster}, {recipe}.")
+        trials = submitting.search(cluster, keys, str(keys.pop("run.id", "")), stem, quiet=True, new=self.fitted)
+        file.unlink()
+        return trials
+
+    @contextlib.contextmanager
+    def _progress(self, history: Path) -> Iterator[None]:
+        ended, began = threading.Event(), monotonic()
+
+        def follow() -> None:
+            while not ended.wait(_PROGRESS_SECONDS):
+                with contextlib.suppress(OSError, ValueError):
+                    stages = [json.loads(line)["stage"] for line in history.read_bytes().splitlines()]
+                    in_finals = stages[-1:] not in ([], ["controller"])
+                    training = f", and now {self._kind.training} the finalists" * in_finals
+                    self.say(f"{monotonic() - began:.0f} s: {stages.count('controller')} trials{training}")
+
+        threading.Thread(target=follow, daemon=True).start()
+        try:
+            yield
+        finally:
+            ended.set()
+
+
+def trained(trials: Trials) -> tuple[Path, dict[str, Any]]:
+    """Returns the folder `best` on this machine, and its finals.json."""
+    best = trials.files()
+    if not (best / "finals.json").exists():
+        raise SearchError(f"The search in {trials.folder} has no trained model. {' '.join(trials.doubts)}")
+    return best, json.loads((best / "finals.json").read_text(encoding="utf-8"))

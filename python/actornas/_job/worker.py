@@ -1,0 +1,70 @@
+"""Serves a job in a worker's process, on this machine or on a node of a cluster."""
+
+from __future__ import annotations
+
+import os
+import pickle
+import sys
+from collections.abc import Callable, Mapping
+from pathlib import Path
+from typing import Any, Protocol, TextIO
+
+import torch
+
+from .._client.choice_encoding import DeclaredChoices
+from .._client.diagnostics import Notes
+from .._function.calls import Calls
+from .._runtime.channel import Channel
+from .._supernet.server import Server
+
+_VISIBLE = "CUDA_VISIBLE_DEVICES"
+
+
+class Job(Protocol):
+    """A supernet with its data and its loss, which can be pickled."""
+
+    task: Any
+    device: Any
+    """Replaces the worker's device, unless it is None."""
+
+    def server(self, channel: Channel) -> Server: ...
+
+
+class JobCalls(Calls):
+    """Lets the processes that serve a function of search() serve a job instead."""
+
+    def __init__(self, job: Job, notes: Notes) -> None:
+        super().__init__(job.task.loss, {}, DeclaredChoices(), notes)
+        self._job = job
+        self._visible = {name: os.environ[name] for name in [_VISIBLE] if name in os.environ}
+
+    def environment(self, given: Mapping[str, str]) -> dict[str, str]:
+        """Workers that share the model's GPU must see it, although nas has given them the CPU."""
+        if self._job.device is None or self._job.device.type == "cpu":
+            return dict(given)
+        return {name: value for name, value in given.items() if name != _VISIBLE} | self._visible
+
+    def run(self, out: TextIO, err: TextIO, before_work: Callable[[], None] = lambda: None) -> int:
+        before_work()
+        try:
+            with torch.enable_grad():
+                _serve(self._job)
+        except Exception as error:  # noqa: BLE001 - nas repeats the task, and at last ends the search
+            return self.failed(error, err)
+        return 0
+
+
+def serve_file(file: str, function: str) -> None:
+    if not Path(file).exists():
+        sys.exit(
+            f"This node lacks {file}. A file above 5 MiB is not sent, "
+            f"so call {function}() in a folder that the nodes share."
+        )
+    _serve(pickle.loads(Path(file).read_bytes()))
+
+
+def _serve(job: Job) -> None:
+    with Channel("supernet") as channel:
+        server = job.server(channel)
+        for message in channel:
+            server.handle(message)
