@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,9 @@ public record PolicySnapshot(long version, Map<String, float[]> variables) {
   /** The name suffix of a variable's second Adam moment. */
   public static final String SECOND_MOMENT = "/adam-v";
 
+  /** The name prefix of the variables with the trials from which bounds are estimated. */
+  private static final String STEERING = "steering/";
+
   public PolicySnapshot {
     variables = Collections.unmodifiableMap(new TreeMap<>(variables));
   }
@@ -33,6 +37,23 @@ public record PolicySnapshot(long version, Map<String, float[]> variables) {
     Map<String, float[]> initial = new TreeMap<>(variables);
     initial.replaceAll((name, values) -> isMoment(name) ? new float[values.length] : values);
     return new PolicySnapshot(0, initial);
+  }
+
+  /** Returns a copy with these variables of the steering in place of its own. */
+  public PolicySnapshot withSteering(Map<String, float[]> steering) {
+    Map<String, float[]> all = new TreeMap<>(variables);
+    all.keySet().removeIf(name -> name.startsWith(STEERING));
+    steering.forEach((name, values) -> all.put(STEERING + name, values));
+    return new PolicySnapshot(version, all);
+  }
+
+  /** The variables that {@link #withSteering} has added. */
+  public Map<String, float[]> steering() {
+    return variables.entrySet().stream()
+        .filter(one -> one.getKey().startsWith(STEERING))
+        .collect(
+            Collectors.toMap(
+                one -> one.getKey().substring(STEERING.length()), Map.Entry::getValue));
   }
 
   /** Whether a variable with this name is an Adam moment. */

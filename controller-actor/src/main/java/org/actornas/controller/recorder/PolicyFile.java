@@ -67,13 +67,14 @@ public final class PolicyFile {
   }
 
   /**
-   * Reads the policy.
+   * Reads the policy, without the state of its steering.
    *
    * @throws DamagedFileException if a file is damaged
    */
   public PolicySnapshot read() throws IOException {
     Stored stored = stored();
-    return new PolicySnapshot(stored.version(), variables(stored.parts(), VARIABLES));
+    return new PolicySnapshot(stored.version(), variables(stored.parts(), VARIABLES))
+        .withSteering(Map.of());
   }
 
   /** Returns the files that {@link #read} needs. */

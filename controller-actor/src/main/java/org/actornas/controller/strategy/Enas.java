@@ -26,6 +26,10 @@ import org.actornas.tensorflow.SessionSettings;
  */
 record Enas(PolicyNetwork policy, SearchSpace space, CounterRandom random)
     implements SearchStrategy {
+
+  /** The most architectures in one run of the graph, which bounds its memory. */
+  private static final int TRACED = 128;
+
   static Enas open(
       PolicySettings settings,
       SearchSpace space,
@@ -54,6 +58,19 @@ record Enas(PolicyNetwork policy, SearchSpace space, CounterRandom random)
   @Override
   public SampledArchitecture describe(Architecture architecture) {
     return policy.trace(List.of(space.binned(architecture))).get(0).of(architecture);
+  }
+
+  @Override
+  public List<SampledArchitecture> describeAll(List<Architecture> architectures) {
+    List<SampledArchitecture> samples = new ArrayList<>();
+    while (samples.size() < architectures.size()) {
+      int end = Math.min(architectures.size(), samples.size() + TRACED);
+      for (SampledArchitecture bins :
+          policy.trace(binned(architectures.subList(samples.size(), end)))) {
+        samples.add(bins.of(architectures.get(samples.size())));
+      }
+    }
+    return samples;
   }
 
   @Override

@@ -94,6 +94,18 @@ public interface SearchStrategy extends AutoCloseable {
   SampledArchitecture describe(Architecture architecture);
 
   /**
+   * {@linkplain #describe Describes} several architectures, which a network does faster at once.
+   */
+  default List<SampledArchitecture> describeAll(List<Architecture> architectures) {
+    return architectures.stream().map(this::describe).toList();
+  }
+
+  /** Whether an architecture is expected to meet the bounds that steer this strategy, if any do. */
+  default boolean isWithinBounds(Architecture architecture) {
+    return true;
+  }
+
+  /**
    * Returns the final candidates of a search: the architectures that the strategy expects to be
    * best. Some of them may never have been evaluated.
    *

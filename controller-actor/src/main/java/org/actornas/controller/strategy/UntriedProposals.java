@@ -25,6 +25,11 @@ public record UntriedProposals(Untried untried, List<Architecture> running, Coun
   /** The largest number of mutations between a proposal and its neighbour. */
   private static final int DISTANCE = 8;
 
+  /**
+   * The number of untried architectures among which the last resort looks for one within bounds.
+   */
+  private static final int SCANNED = 100_000;
+
   /** The counters of further proposals differ by this number, which no search reaches by itself. */
   private static final long FURTHER = 1L << 48;
 
@@ -57,11 +62,18 @@ public record UntriedProposals(Untried untried, List<Architecture> running, Coun
     for (int distance = 1; distance <= DISTANCE; distance++) {
       tried.replaceAll(one -> untried.space().mutate(one, draws));
       for (Architecture neighbour : tried) {
-        if (isNew.test(neighbour)) {
+        if (isNew.test(neighbour) && strategy.isWithinBounds(neighbour)) {
           return strategy.describe(neighbour);
         }
       }
     }
-    return strategy.describe(untried.stream().filter(isNew).findFirst().orElseThrow());
+    return strategy.describe(
+        untried.stream()
+            .filter(isNew)
+            .limit(SCANNED)
+            .filter(strategy::isWithinBounds)
+            .findFirst()
+            .or(() -> untried.stream().filter(isNew).findFirst())
+            .orElseThrow());
   }
 }

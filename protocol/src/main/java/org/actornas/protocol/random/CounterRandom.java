@@ -20,6 +20,7 @@ public record CounterRandom(long seed) {
     BUFFER_REPLACEMENT(5),
     DROPOUT(6),
     WITHIN_BINS(7),
+    REPAIR(8),
     PERMUTATION(20);
 
     private final long key;

@@ -59,14 +59,40 @@ final class DecisionList {
    *     what was expected
    */
   static List<Decision> parse(Config config, String key) {
+    return of(config, key).decisions;
+  }
+
+  static DecisionList of(Config config, String key) {
     List<WrittenDecision> written = config.getList(key).stream().map(WrittenDecision::new).toList();
     DecisionList list = new DecisionList(written);
     written.forEach(list::divideParents);
     written.forEach(list::addWithParents);
-    return list.decisions;
+    return list;
   }
 
-  private void divideParents(WrittenDecision entry) {
+  /** Reads conditions on the finished decisions, as cases that exclude each other. */
+  List<List<Condition>> casesOf(When.Owner entry) {
+    When when = When.of(entry, byName);
+    for (String name : when.parents()) {
+      for (int step : steps(name)) {
+        if (entries.get(step).isRange()) {
+          divideParents(entry);
+          if (!entries
+              .get(step)
+              .decision(List.of())
+              .choices()
+              .equals(decisions.get(step).choices())) {
+            throw entry.mistake(
+                "it divides a bin of the range '%s', whose bins are %s. List the choices, or write steer = true in place of the estimate"
+                    .formatted(name, decisions.get(step).choices()));
+          }
+        }
+      }
+    }
+    return cases(entry, when);
+  }
+
+  private void divideParents(When.Owner entry) {
     for (List<When.Term> terms : When.of(entry, byName).alternatives()) {
       for (When.Term term : terms) {
         byName
@@ -127,7 +153,7 @@ final class DecisionList {
   }
 
   /** Splits the conditions of an entry into one or more cases that exclude each other. */
-  private List<List<Condition>> cases(WrittenDecision entry, When when) {
+  private List<List<Condition>> cases(When.Owner entry, When when) {
     List<List<Condition>> cases = new ArrayList<>();
     List<List<Condition>> covered = new ArrayList<>();
     for (List<When.Term> terms : when.alternatives()) {
@@ -148,7 +174,7 @@ final class DecisionList {
   }
 
   /** Drops the cases that cannot occur, but never the last one, and checks the number. */
-  private List<List<Condition>> limited(WrittenDecision entry, List<List<Condition>> cases) {
+  private List<List<Condition>> limited(When.Owner entry, List<List<Condition>> cases) {
     if (cases.size() <= 1) {
       return cases;
     }

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.actornas.controller.steering.CostTable;
+import org.actornas.controller.steering.SteeringBound;
 import org.actornas.programs.trial.LinePattern;
+import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
@@ -21,8 +24,16 @@ import org.actornas.search.text.Printable;
  */
 public record Goals(
     List<Entry<Objective>> objectiveEntries, List<Entry<Constraint>> constraintEntries) {
-  /** An objective or a constraint, and the pattern that finds its number. */
-  public record Entry<T>(String name, T goal, Optional<LinePattern> pattern) {}
+  /**
+   * An objective or a constraint, and the pattern that finds its number.
+   *
+   * @param steering the known costs of a constraint that steers, of which there may be none
+   */
+  public record Entry<T>(
+      String name,
+      T goal,
+      Optional<LinePattern> pattern,
+      Optional<List<CostTable.Term>> steering) {}
 
   /** The predictor keeps a model for each objective and constraint. */
   private static final int MOST = 8;
@@ -38,7 +49,7 @@ public record Goals(
           list(
               "constraints",
               "{ name = params, max = 1e6 }",
-              Set.of("name", "min", "max", "pattern"),
+              Set.of("name", "min", "max", "pattern", WrittenCost.STEER, WrittenCost.ESTIMATE),
               Goals::constraint));
 
   static final Key<Optional<LinePattern>> STEP_PATTERN =
@@ -63,6 +74,18 @@ public record Goals(
 
   public List<Constraint> constraints() {
     return goals(constraintEntries);
+  }
+
+  /** The constraints that steer the search. */
+  public List<SteeringBound> steering(SearchSpace space) {
+    return constraintEntries.stream()
+        .flatMap(
+            entry ->
+                entry
+                    .steering()
+                    .map(terms -> new SteeringBound(space, entry.goal(), terms))
+                    .stream())
+        .toList();
   }
 
   static <T> List<T> goals(List<Entry<T>> entries) {
@@ -123,13 +146,22 @@ public record Goals(
               require(
                   !name.isBlank() && keys.containsAll(entry.keySet()),
                   "expected an entry such as " + example);
+              Entry<T> parsed =
+                  new Entry<>(
+                      name,
+                      read.apply(name, entry),
+                      pattern(entry),
+                      WrittenCost.steering(name, entry, config));
               require(
-                  all.put(name, new Entry<>(name, read.apply(name, entry), pattern(entry))) == null,
+                  all.put(name, parsed) == null,
                   "another entry has this name. Write one entry for each number");
             } catch (IllegalArgumentException e) {
               throw new InvalidValueException(
                   Printable.of(
-                      "%s is wrong: %s".formatted(WrittenValue.hocon(entry), e.getMessage())));
+                      "%s is wrong: %s"
+                          .formatted(
+                              WrittenValue.hocon(entry.withoutKey(WrittenCost.ESTIMATE)),
+                              e.getMessage())));
             }
           }
           return List.copyOf(all.values());

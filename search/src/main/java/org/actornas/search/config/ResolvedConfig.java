@@ -149,8 +149,12 @@ public record ResolvedConfig(SearchConfig settings, Config merged, List<String> 
   public boolean agreesWith(ResolvedConfig other, String key) {
     return Objects.equals(settings.values().get(key), other.settings.values().get(key))
         && (!settings.hasCommand()
-            || !(merged.getValue(key) instanceof ConfigList list)
-            || WrittenValue.hocon(list).equals(WrittenValue.hocon(other.merged.getValue(key))));
+            || !(merged.getValue(key) instanceof ConfigList)
+            || digits(key).equals(other.digits(key)));
+  }
+
+  private String digits(String key) {
+    return WrittenValue.hocon(WrittenCost.withoutTables(key, merged.getValue(key)));
   }
 
   /** Returns the value of a key as {@code --set} takes it. */

@@ -257,7 +257,7 @@ final class SettingsReader {
   /** Returns a value as the user wrote it. A number keeps all its digits. */
   private String asWritten(String name, ConfigValue value) {
     return switch (value.valueType()) {
-      case OBJECT, LIST, NULL -> ValueText.of(value);
+      case OBJECT, LIST, NULL -> ValueText.of(WrittenCost.withoutTables(name, value));
       default -> config.getString(name);
     };
   }

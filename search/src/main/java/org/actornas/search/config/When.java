@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +17,15 @@ import java.util.stream.Stream;
  * alternative hold.
  */
 record When(List<List<Term>> alternatives) {
+
+  /** An entry of the configuration that may have conditions. */
+  interface Owner {
+    /** The value of {@code when}; empty if the entry has none. */
+    Optional<ConfigValue> when();
+
+    /** Describes a mistake in the entry. */
+    InvalidValueException mistake(String what);
+  }
 
   /** Requires that the decision with a name has one of some choices. */
   record Term(String name, List<ConfigValue> wanted) {}
@@ -26,7 +36,7 @@ record When(List<List<Term>> alternatives) {
    * @param all the decisions of the search space, by name
    * @throws InvalidValueException if a condition names an unknown decision or choice
    */
-  static When of(WrittenDecision decision, Map<String, List<WrittenDecision>> all) {
+  static When of(Owner decision, Map<String, List<WrittenDecision>> all) {
     if (decision.when().isEmpty()) {
       return new When(List.of(List.of()));
     }
@@ -45,7 +55,7 @@ record When(List<List<Term>> alternatives) {
     return alternatives.stream().flatMap(List::stream).map(Term::name).distinct().toList();
   }
 
-  private record Reader(WrittenDecision decision, Map<String, List<WrittenDecision>> all) {
+  private record Reader(Owner decision, Map<String, List<WrittenDecision>> all) {
 
     /** Reads a group. HOCON makes {@code a.b = 1} a group too, so groups can spell a name. */
     List<Term> terms(String prefix, ConfigObject group) {

@@ -19,7 +19,7 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.search.text.Printable;
 
 /** One entry of {@code search-space.decisions}, with a valid name and valid choices. */
-final class WrittenDecision {
+final class WrittenDecision implements When.Owner {
   private static final List<String> KEYS =
       List.of("name", "choices", "min", "max", "step", "log", "when");
 
@@ -185,8 +185,8 @@ final class WrittenDecision {
     return range.isPresent();
   }
 
-  /** The value of {@code when}; empty if the decision has none. */
-  Optional<ConfigValue> when() {
+  @Override
+  public Optional<ConfigValue> when() {
     return Optional.ofNullable(object.get("when"));
   }
 
@@ -224,8 +224,8 @@ final class WrittenDecision {
     return WrittenValue.choice(value).toString();
   }
 
-  /** Describes a mistake in this decision. */
-  InvalidValueException mistake(String what) {
+  @Override
+  public InvalidValueException mistake(String what) {
     return mistake(object, what);
   }
 

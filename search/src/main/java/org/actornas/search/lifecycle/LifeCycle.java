@@ -288,9 +288,11 @@ public final class LifeCycle {
         stored.merged().getString(start).isEmpty()
             && now.source(start).equals(ResolvedConfig.MACHINE);
     return !(isGuessed ? now.with(start, "") : now)
-        .settings()
-        .values()
-        .equals(stored.settings().values());
+            .settings()
+            .values()
+            .equals(stored.settings().values())
+        // the values leave out the tables of costs
+        || !now.assigned("nas.constraints").equals(stored.assigned("nas.constraints"));
   }
 
   /** Checks that a cluster's run takes these changes and then has work left. Writes nothing. */

@@ -14,8 +14,10 @@ import org.actornas.controller.lease.LeaseDesk;
 import org.actornas.controller.lease.Team;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.schedule.Distinct;
+import org.actornas.controller.steering.SteeringBound;
 import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.controller.strategy.SteeredStrategy;
 import org.actornas.controller.task.FinalsRules;
 import org.actornas.controller.task.Subject;
 import org.actornas.protocol.log.LogEvent;
@@ -302,7 +304,7 @@ public final class SearchParts {
    * @param saved what the strategy has learned before; empty if it starts untrained
    */
   public SearchStrategy strategy(Optional<PolicySnapshot> saved) {
-    SearchStrategy strategy =
+    SearchStrategy plain =
         java.flatMap(JavaParts::explorer)
             .or(
                 () ->
@@ -321,6 +323,9 @@ public final class SearchParts {
                         problem.revisitsArchitectures(),
                         random(),
                         config.session(Device.CPU)));
+    List<SteeringBound> bounds = config.goals().steering(problem.space());
+    SearchStrategy strategy =
+        bounds.isEmpty() ? plain : new SteeredStrategy(plain, problem.space(), bounds, random());
     if (problem.schedule().candidates().selection() == SearchSettings.FinalSelection.PROPOSALS) {
       strategy.endWithProposals();
     }

@@ -1,0 +1,100 @@
+package org.actornas.controller.steering;
+
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.random.RandomGenerator;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.random.CounterRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves architectures into the bounds by small random changes, and stops as soon as they are met.
+ */
+public final class Repair {
+  /** A descent ends after this many useless changes in a row for each decision. */
+  private static final int PATIENCE = 4;
+
+  /** The number of descents that look for the {@link #anchor()}. */
+  private static final int STARTS = 16;
+
+  /** One in this many changes that drop decisions is taken, or most networks would end shallow. */
+  private static final int DROPS = 4;
+
+  private final SearchSpace space;
+  private final List<ToDoubleFunction<Architecture>> violations;
+  private final CounterRandom random;
+  private @Nullable Architecture anchor;
+
+  public Repair(
+      SearchSpace space, List<ToDoubleFunction<Architecture>> violations, CounterRandom random) {
+    this.space = space;
+    this.violations = violations;
+    this.random = random;
+  }
+
+  /** How far an architecture is expected to be beyond the bounds; 0 if it meets all. */
+  public double violation(Architecture architecture) {
+    double sum = 0;
+    for (ToDoubleFunction<Architecture> one : violations) {
+      sum += one.applyAsDouble(architecture);
+    }
+    return sum;
+  }
+
+  /**
+   * Returns a similar architecture within the bounds. If none is found, it is as near to them as
+   * any found.
+   */
+  public Architecture of(Architecture proposal, long counter) {
+    RandomGenerator draws = random.at(CounterRandom.Purpose.REPAIR, counter);
+    Architecture reached = descend(proposal, PATIENCE, draws);
+    double least = violation(reached) == 0 ? 0 : violation(anchor());
+    int[] levels = reached.decisions();
+    while (violation(reached) > least) {
+      int step = draws.nextInt(levels.length);
+      levels[step] = anchor().decision(step);
+      reached = space.architecture(levels);
+    }
+    return reached;
+  }
+
+  private Architecture descend(Architecture start, int patience, RandomGenerator draws) {
+    Architecture reached = start;
+    double left = violation(start);
+    int useless = 0;
+    while (left > 0 && useless++ < patience * space.size()) {
+      Architecture changed = space.mutate(reached, draws);
+      double violation = violation(changed);
+      if (violation < left
+          && (decisions(changed) >= decisions(reached) || draws.nextInt(DROPS) == 0)) {
+        reached = changed;
+        left = violation;
+        useless = 0;
+      }
+    }
+    return reached;
+  }
+
+  private int decisions(Architecture architecture) {
+    int count = 0;
+    for (boolean isActive : space.active(architecture.decisions())) {
+      count += isActive ? 1 : 0;
+    }
+    return count;
+  }
+
+  /** The result of a more thorough search. A descent that is stuck takes over its choices. */
+  private Architecture anchor() {
+    if (anchor == null) {
+      RandomGenerator draws = random.at(CounterRandom.Purpose.REPAIR, -1);
+      Architecture best = space.draw(draws);
+      for (int i = 0; i < STARTS && violation(best) > 0; i++) {
+        Architecture next = descend(space.draw(draws), 8 * PATIENCE, draws);
+        best = violation(next) < violation(best) ? next : best;
+      }
+      anchor = best;
+    }
+    return anchor;
+  }
+}
