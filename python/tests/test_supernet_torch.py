@@ -281,6 +281,8 @@ class TrainingTest(unittest.TestCase):
             "yields no batch": {"train": DataLoader(X, 33, drop_last=True)},
             "return statement missing": {"loss": lambda *_: None},
             "has no gradient": {"loss": lambda *arguments: loss(*arguments).item()},
+            "without .item": {"loss": lambda *arguments: loss(*arguments).detach()},
+            "or torch.no_grad": {"loss": torch.no_grad()(loss)},
             "changed the weight scalar": {"evaluate": lambda model, *_: {"x": model.scalar.add_(1)}},
             "changed the weight transposed": {"evaluate": lambda m, *_: {"x": m.transposed.data[0, 1].zero_()}},
             "changed the weight frozen": {"evaluate": lambda model, *_: {"x": model.frozen.zero_()}},

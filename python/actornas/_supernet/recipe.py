@@ -28,6 +28,8 @@ class Recipe:
     """Replaces the usual export: writes a model into a folder, and returns the module that it has read back."""
     device: Any = None
     """Replaces the worker's device."""
+    used: Callable[[Choices], list[Any]] | None = None
+    """Returns the modules that an architecture runs. The others need no guarding against changes."""
 
     def __post_init__(self) -> None:
         for name, example in {

@@ -14,6 +14,7 @@ import torch
 from .learner import signature
 from .recipe import Choices, Recipe, as_number
 from .torch_batch_norm import Statistics
+from .torch_gradients import without_training
 from .torch_optimizer import OptimizerState, Parameters, Several
 from .torch_saved import SavedModel, save
 from .torch_tensors import (
@@ -94,7 +95,7 @@ class TorchLearner:
             self._state.write(name, data)
 
     def train(self, choices: Choices, batch: Any, rate: float) -> float:
-        before = self._snapshot()
+        before = self._snapshot(choices)
         self._state.set_rate(rate)
         try:
             loss = self._step(choices, to_device(batch, self._device))
@@ -108,9 +109,9 @@ class TorchLearner:
 
     @contextmanager
     def evaluating(self, choices: Choices, calibration: Callable[[], Iterable[Any]]) -> Iterator[None]:
-        before = self._snapshot()
+        before = self._snapshot(choices)
         modes = [module.training for module in self._modules]
-        marks = self._marks()
+        marks = self._marks(choices)
         self._model.eval()
         with torch.no_grad():
             self._statistics.calibrate(
@@ -122,7 +123,7 @@ class TorchLearner:
         self._train_in(modes)
         _restore(before)
         self._clear_gradients()
-        for name, mark in self._marks().items():
+        for name, mark in self._marks(choices).items():
             if mark != marks[name]:
                 raise RuntimeError(f"evaluate or extract changed the weight {name}. Change a copy instead.")
 
@@ -140,15 +141,21 @@ class TorchLearner:
 
     def _step(self, choices: Choices, batch: Any) -> float:
         if self._recipe.step:
-            return as_number(self._recipe.step(self._model, choices, batch, self._optimizer), "The result of step")
+            step = functools.partial(self._recipe.step, self._model, choices, batch, self._optimizer)
+            try:
+                return as_number(step(), "The result of step")
+            except RuntimeError as error:
+                if "does not require grad" not in str(error):
+                    raise
+                return as_number(without_training(step), "The result of step")
         assert self._recipe.loss
-        loss = self._recipe.loss(self._model, choices, batch)
-        number = as_number(loss, "The result of loss")
-        if math.isfinite(number):
-            if not getattr(loss, "requires_grad", False):
-                raise TypeError("The result of loss has no gradient. Return the tensor, without .item() or .detach().")
+        compute = functools.partial(self._recipe.loss, self._model, choices, batch)
+        number = as_number(loss := compute(), "The result of loss")
+        if math.isfinite(number) and getattr(loss, "requires_grad", False):
             loss.backward()
             self._optimizer.step()
+        elif math.isfinite(number):
+            without_training(compute)
         return number
 
     def _train_in(self, modes: list[bool]) -> None:
@@ -158,7 +165,7 @@ class TorchLearner:
                 module.training = mode
 
     def _rehearse(self, choices: Choices, modes: list[bool], batch: Any, context: AbstractContextManager[Any]) -> None:
-        before = self._snapshot()
+        before = self._snapshot(choices)
         self._train_in(modes)
         # Without loss, evaluate stands in, which may not accept a training batch. The statistics then count as frozen.
         with torch.enable_grad(), contextlib.suppress(*[] if self._recipe.loss else [Exception]), context:
@@ -166,18 +173,22 @@ class TorchLearner:
         self._model.eval()
         _restore(before)
 
-    def _marks(self) -> dict[str, tuple[int, int]]:
+    def _used(self, choices: Choices) -> list[Any]:
+        return self._recipe.used(choices) if self._recipe.used else self._modules
+
+    def _marks(self, choices: Choices) -> dict[str, tuple[int, int]]:
         """Returns numbers that change with each parameter. Its version alone misses edits through .data."""
         restored = {module.weight for module in self._renormed}
-        named = {name: p for name, p in self._parameters.named.items() if p not in restored}
+        guarded = {p for module in self._used(choices) for p in module._parameters.values()} - restored
+        named = {name: p for name, p in self._parameters.named.items() if p in guarded}
         sums = read_at_once([checksum(p) for p in named.values()])
         return {name: (p._version, total) for (name, p), total in zip(named.items(), sums)}
 
-    def _snapshot(self) -> list[tuple[Any, str, Any, Any]]:
+    def _snapshot(self, choices: Choices) -> list[tuple[Any, str, Any, Any]]:
         """Copies the tensors of the state_dict that a forward pass may change."""
         return [
             (module._buffers, name, buffer, buffer.clone())
-            for module in self._modules
+            for module in self._used(choices)
             for name, buffer in module._buffers.items()
             if buffer is not None and name not in module._non_persistent_buffers_set
         ] + [(module._parameters, "weight", module.weight, module.weight.detach().clone()) for module in self._renormed]
