@@ -3,12 +3,14 @@
 import typing as _typing
 
 from . import _aliases
+from ._choices.api import freeze, restore, search_model
+from ._choices.results import FoundModel
 from ._client.launcher import ConfigurationError, SearchError
 from ._client.results import Architecture, Trials, load
 from ._runtime.randomness import rows, seed_all
 from ._runtime.trial import choices, directory, report, stopped, trials
 from ._search import search
-from ._shrink.api import restore, shrink
+from ._shrink.api import shrink
 from ._shrink.results import SmallerModel, SmallerModels
 from ._strategy.space import Result, Space
 from ._supernet.flop_counter import flops
@@ -19,6 +21,7 @@ from ._text.search import search_text
 __all__ = [
     "Architecture",
     "ConfigurationError",
+    "FoundModel",
     "LanguageModel",
     "Result",
     "SearchError",
@@ -29,12 +32,14 @@ __all__ = [
     "choices",
     "directory",
     "flops",
+    "freeze",
     "load",
     "load_model",
     "report",
     "restore",
     "rows",
     "search",
+    "search_model",
     "search_text",
     "seed_all",
     "shrink",
@@ -44,5 +49,7 @@ __all__ = [
 ]
 
 _aliases.install()
-if not _typing.TYPE_CHECKING:  # a type checker would accept every misspelled name
+if _typing.TYPE_CHECKING:
+    from . import nn as nn
+else:  # a type checker would accept every misspelled name
     __getattr__ = _aliases.attribute

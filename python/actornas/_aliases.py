@@ -69,8 +69,8 @@ def install() -> None:
 
 
 def attribute(name: str) -> ModuleType:
-    """Serves as the package's `__getattr__`, so that `actornas.trial` needs no import of its own."""
-    if f"actornas.{name}" not in ALIASES:
+    """Serves as the package's `__getattr__`, so that `actornas.nn` and `actornas.trial` need no import of their own."""
+    if name != "nn" and f"actornas.{name}" not in ALIASES:
         raise AttributeError(f"module 'actornas' has no attribute {name!r}")
     return importlib.import_module(f"actornas.{name}")
 

@@ -116,18 +116,7 @@ def shrink(
 
 
 def restore(run: str | os.PathLike[str], model: Any, *, bound: float | None = None, device: Any = "cpu") -> Any:
-    """Returns a smaller model of a finished shrink(), as its `load()` does.
-
-    Args:
-        run: The run's name or folder, or the `path` of one model.
-        model: A module that is built like the original. It stays unchanged. Only layers that `loss` does not use
-            need their trained weights.
-        bound: The bound of the model, if the run has several.
-        device: The device of the result.
-
-    Raises:
-        ConfigurationError: The run has no such model, or `model` differs from the original.
-    """
+    """Does the work of actornas.restore for a run of shrink()."""
     from . import restoring
 
     return restoring.restore(Path(run), model, bound, device)

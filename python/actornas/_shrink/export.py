@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import os
 import statistics
 import time
@@ -39,9 +40,13 @@ def save(network: Network, program: Program, call: Call, path: str) -> None:
 
     vars(forward)["__signature__"] = Signature([Parameter(name, Parameter.POSITIONAL_OR_KEYWORD) for name in names])
     vars(network.cpu())["forward"] = forward
+    write(network, example.args, kwargs, shapes, path)
+
+
+def write(module: Any, args: tuple[Any, ...], kwargs: dict[str, Any], shapes: Any, path: str) -> None:
     with warnings.catch_warnings(), _any_length():
         warnings.simplefilter("ignore")
-        exported = torch.export.export(network, example.args, kwargs, dynamic_shapes=shapes, strict=False)
+        exported = torch.export.export(module, args, kwargs, dynamic_shapes=shapes, strict=False)
         exported.example_inputs = None  # they are the user's data
         torch.export.save(exported, path)
 
@@ -117,16 +122,25 @@ def _apply(graph: Any, change: Callable[[Any], Any], recurse: bool = True) -> An
     return graph
 
 
-@torch.no_grad()
 def latencies(models: Sequence[Callable[..., Any]], call: Call, rounds: int) -> list[float]:
-    """Returns the median seconds of a call for each model. They take turns, so that a busy machine slows all alike."""
-    device = call.tensors()[0].device
-    times: list[list[float]] = [[] for _ in models]
+    """Returns the median seconds of a call for each model."""
+    runs = [functools.partial(model, *call.args, **call.kwargs) for model in models]
+    with torch.no_grad():
+        return seconds_of(runs, call.tensors()[0].device, rounds)
+
+
+def seconds_of(runs: Sequence[Callable[[], Any]], device: Any, rounds: int) -> list[float]:
+    """Returns the median seconds of each function. They take turns, so that a busy machine slows all alike."""
+    times: list[list[float]] = [[] for _ in runs]
     for _ in range(rounds + 1):
-        for model, own in zip(models, times):
+        for run, own in zip(runs, times):
             start = time.perf_counter()
-            model(*call.args, **call.kwargs)
-            if device.type != "cpu":
-                getattr(torch, device.type).synchronize(*[] if device.type == "mps" else [device])
+            run()
+            wait_for(device)
             own.append(time.perf_counter() - start)
     return [statistics.median(own[1:]) for own in times]
+
+
+def wait_for(device: Any) -> None:
+    if device.type != "cpu":
+        getattr(torch, device.type).synchronize(*[] if device.type == "mps" else [device])

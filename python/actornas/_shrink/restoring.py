@@ -20,13 +20,16 @@ from .rebuilding import member, rebuild
 from .results import CONSTANTS, LAYERS, folder_of
 
 
+def read_tensors(file: Path) -> dict[str, Any]:
+    types = read_types(str(file))
+    return {name: from_bytes(data, getattr(torch, types[name]), shape) for name, shape, data in read_weights(str(file))}
+
+
 def read_module(folder: Path, original: Any, recipe: Mapping[str, Any], device: Any) -> Any:
     """Returns a module that shares nothing with the original."""
-    tensors = {}
-    for file in (str(folder / name) for name in (FILE, CONSTANTS) if (folder / name).exists()):
-        types = read_types(file)
-        for name, shape, data in read_weights(file):
-            tensors[name] = from_bytes(data, getattr(torch, types[name]), shape)
+    tensors: dict[str, Any] = {}
+    for file in (folder / name for name in (FILE, CONSTANTS) if (folder / name).exists()):
+        tensors |= read_tensors(file)
     return copy_of(rebuild(original, tensors, recipe), lambda tensor: tensor.to(device, copy=True))
 
 

@@ -21,6 +21,7 @@ import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.PolicyFile;
 import org.actornas.protocol.trial.Ranking;
+import org.actornas.runs.ChoicesFile;
 import org.actornas.runs.Run;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.RunSnapshot;
@@ -212,6 +213,7 @@ final class RunDownloads {
   static HttpResponse record(Run run) throws IOException {
     Path folder = run.folder().toRealPath();
     List<Path> files = new ArrayList<>(RECORD.stream().map(file -> file.in(folder)).toList());
+    files.add(ChoicesFile.in(folder));
     try {
       files.addAll(SmallerModelFiles.files(folder));
     } catch (DamagedFileException e) {

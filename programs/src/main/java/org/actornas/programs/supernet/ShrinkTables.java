@@ -114,16 +114,16 @@ final class ShrinkTables {
     return "within " + BigDecimal.valueOf(bounds.get(model.entrant().bracket())).toPlainString();
   }
 
-  private static List<String> row(String first, Stream<String> middle, String... last) {
+  static List<String> row(String first, Stream<String> middle, String... last) {
     return Stream.of(Stream.of(first), middle, Stream.of(last)).flatMap(cells -> cells).toList();
   }
 
-  private static String number(@Nullable Double value) {
+  static String number(@Nullable Double value) {
     return value == null ? "-" : NumberText.fourDigits(value);
   }
 
   /** Writes a value with three digits and its share, as in {@code 1.53M (46%)}. */
-  private static String cost(double value, double original) {
+  static String cost(double value, double original) {
     if (!Double.isFinite(value)) {
       return "-";
     }

@@ -36,7 +36,10 @@ public final class SupernetPresentation implements Presentation {
 
   public SupernetPresentation(String command, SupernetWords words, SupernetModels.Wishes wishes) {
     this.isShrink = ShrinkTables.isItsCommand(command);
-    this.command = isShrink ? ShrinkTables.NAME : command;
+    this.command =
+        isShrink
+            ? ShrinkTables.NAME
+            : ChoiceTables.isItsCommand(command) ? ChoiceTables.NAME : command;
     this.words = words;
     this.wishes = wishes;
   }
@@ -52,7 +55,11 @@ public final class SupernetPresentation implements Presentation {
 
   @Override
   public List<ResultTable> leadingTables(Path run) throws IOException {
-    return isShrink ? ShrinkTables.read(run) : List.of();
+    return switch (command) {
+      case ShrinkTables.NAME -> ShrinkTables.read(run);
+      case ChoiceTables.NAME -> ChoiceTables.read(run);
+      default -> List.of();
+    };
   }
 
   @Override

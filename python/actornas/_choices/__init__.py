@@ -1,0 +1,1 @@
+"""Searches the choices that a model declares with actornas.nn."""

@@ -1,0 +1,162 @@
+"""Searches the choices in a PyTorch model. See docs/supernet.md."""
+
+from __future__ import annotations
+
+import functools
+import math
+import numbers
+import os
+from collections.abc import Callable, Mapping
+from datetime import timedelta
+from pathlib import Path
+from time import monotonic
+from typing import Any
+
+from .._client.launcher import ConfigurationError, find
+from .._job import arguments
+from .._shrink import api as shrinking
+from .results import FoundModel, folder_of
+
+_LEARNING_RATE = 3e-3
+_UNITS = {"flops": "FLOPs per row, as in 2e6", "parameters": "parameters, as in 50_000", "latency_ms": "milliseconds"}
+
+
+def search_model(
+    model: Any,
+    *,
+    loss: Callable[[Any, Any], Any],
+    train: Any,
+    valid: Any,
+    flops: float | None = None,
+    parameters: float | None = None,
+    latency_ms: float | None = None,
+    time: str | float | timedelta | None = None,
+    evaluate: Callable[[Any, Any], Mapping[str, Any]] | None = None,
+    test: Any = None,
+    batch_size: int = 64,
+    collate: Callable[[list[Any]], Any] | None = None,
+    latency_batch_size: int | None = None,
+    learning_rate: float | None = None,
+    optimizer: Callable[[Any], Any] | None = None,
+    max_gradient_norm: float | None = None,
+    minibatches: int = 1000,
+    baseline: bool = True,
+    workers: int | None = None,
+    strategy: str | None = None,
+    seed: int = 1,
+    name: str | None = None,
+    settings: Mapping[str, object] | None = None,
+    quiet: bool = False,
+    cluster: str | None = None,
+) -> FoundModel:
+    """Returns the best architecture within the bounds, trained. After Ctrl-C or a crash, the same call continues.
+
+    Args:
+        model: A torch.nn.Module with choices of actornas.nn. All training begins at its weights, which stay unchanged.
+        loss: (model, batch) -> the tensor to minimize. It also ranks the architectures.
+        train: A DataLoader, a Dataset, a tensor, or a tuple, dict or dataclass of tensors.
+        valid: The data that ranks architectures.
+        flops: The most FLOPs for one row. A multiplication with its addition is two.
+        parameters: The most parameters.
+        latency_ms: The most milliseconds for one batch on a worker.
+        time: The time for everything, in seconds or as in `"10m"`.
+        evaluate: (model, batch) -> named numbers for the table, each a mean over the batch.
+        test: The data for the numbers `test_*`.
+        batch_size: The rows of a minibatch. A DataLoader has its own, and its own collate function.
+        collate: Turns a list of rows into a batch.
+        latency_batch_size: The rows with which latency is measured. The default is a minibatch.
+        learning_rate: The first rate of AdamW, by default 0.003.
+        optimizer: (parameters) -> a torch.optim.Optimizer that replaces AdamW.
+        max_gradient_norm: Scales larger gradients down to this norm.
+        minibatches: The training of the result, unless `time` is given.
+        baseline: Whether the first choices train too. Otherwise the result gets their time.
+        workers: How many processes work at once. The default is only this one.
+        strategy: How architectures are chosen, such as `"random"`.
+        seed: The seed of the search.
+        name: The run's folder in `runs/`. An existing run is continued.
+        settings: Any other keys, as in `{"workers.devices": "auto"}`.
+        quiet: Whether to print nothing but warnings.
+        cluster: The address of a core node that runs the search, as in `"http://lab:8558"`.
+
+    Raises:
+        ConfigurationError: An argument is wrong, a choice fails, or the bounds cannot be met.
+        SearchError: The search has failed.
+    """
+    deadline = None if time is None else monotonic() + arguments.seconds(time)
+    bounds = _bounds({"flops": flops, "parameters": parameters, "latency_ms": latency_ms})
+    counts = {"batch_size": batch_size, "latency_batch_size": latency_batch_size, "minibatches": minibatches}
+    arguments.check(loss, evaluate, counts, learning_rate)
+    if optimizer is not None and (learning_rate is not None or not callable(optimizer)):
+        raise ConfigurationError(
+            "optimizer must be a function that sets its own rate, without learning_rate, "
+            "as in optimizer=lambda parameters: torch.optim.SGD(parameters, 0.1)"
+        )
+    keys: dict[str, Any] = {} if deadline else {"finals.minibatches": minibatches}
+    keys |= arguments.keys(workers, strategy, seed, name, settings)
+    find()
+    arguments.require_pytorch("search_model")
+
+    from .._shrink import distillation
+    from .._shrink.copies import own_generators, unwrapped
+    from .._shrink.job import Data
+    from .job import Job
+    from .preparation import device_of
+    from .search import ModelSearch
+    from .space import ModelSpace
+
+    device = device_of(model := unwrapped(model))
+    job = Job(
+        ModelSpace(model).copy_on("cpu"),
+        distillation.Task(loss, evaluate, None),
+        Data({"train": train, "valid": valid, **({} if test is None else {"test": test})}, batch_size, collate),
+        optimizer or functools.partial(distillation.optimizer, rate=learning_rate or _LEARNING_RATE),
+        max_gradient_norm,
+        latency_batch_size,
+    )
+    with own_generators():
+        found = ModelSearch(job, device, bounds, quiet).run(keys, baseline, deadline, cluster)
+    if not quiet:
+        print(found, flush=True)
+    return found
+
+
+def freeze(model: Any, choices: Mapping[str, Any] | None = None) -> Any:
+    """Returns a plain copy of a model with choices, with its present weights.
+
+    Args:
+        model: A torch.nn.Module with choices of actornas.nn.
+        choices: The options of some decisions, such as the `choices` of a result. The others get their first one.
+    """
+    from . import files
+
+    return files.frozen(model, dict(choices or {}))
+
+
+def restore(run: str | os.PathLike[str], model: Any, *, bound: float | None = None, device: Any = "cpu") -> Any:
+    """Returns a model of a finished search_model() or shrink(), as its `load()` does.
+
+    Args:
+        run: The run's name or folder, or the `path` of one model.
+        model: A module that is built like the one in that call. It stays unchanged. After shrink(), layers that `loss`
+            does not use need their trained weights.
+        bound: The bound of the model, if a run of shrink() has several.
+        device: The device of the result.
+
+    Raises:
+        ConfigurationError: The run has no such model, or `model` differs from the original.
+    """
+    if (folder := folder_of(Path(run))) is None:
+        return shrinking.restore(run, model, bound=bound, device=device)
+    from .._shrink.copies import unwrapped
+    from . import files
+
+    return files.read(folder, unwrapped(model), device)
+
+
+def _bounds(given: Mapping[str, Any]) -> dict[str, float]:
+    bounds = {measure: value for measure, value in given.items() if value is not None}
+    for measure, value in bounds.items():
+        least = 0 if measure == "latency_ms" else 1
+        if not (isinstance(value, numbers.Real) and least < float(value) < math.inf):
+            raise ConfigurationError(f"{measure} is {value!r:.80}. It must be one number: the most {_UNITS[measure]}.")
+    return {measure: float(value) for measure, value in bounds.items()}

@@ -1,0 +1,74 @@
+"""Writes the plain module of an architecture into a folder, and builds it again."""
+
+from __future__ import annotations
+
+import contextlib
+import io
+import json
+import logging
+from pathlib import Path
+from typing import Any
+
+import torch
+
+from .._client.launcher import ConfigurationError
+from .._shrink import export
+from .._shrink.restoring import read_tensors
+from .._shrink.tracing import Call
+from .._supernet.recipe import Choices
+from .._supernet.torch_tensors import bytes_of
+from .._supernet.weights_file import FILE, write_weights
+from .results import CHOICES
+from .space import ModelSpace
+
+
+def write(folder: Path, space: ModelSpace, choices: Choices, call: Call | None, latency_rows: int) -> None:
+    architecture = space.architecture(choices)
+    module = space.plain(architecture).cpu().eval()
+    write_weights(str(folder / FILE), module.state_dict(), bytes_of)
+    description = {
+        "choices": choices,
+        "places": space.places(architecture),
+        "latency_rows": latency_rows,
+        "export_failure": _export(module, call, folder / export.FILE) if call else "loss does not call model(...)",
+    }
+    (folder / CHOICES).write_text(json.dumps(description, indent=2) + "\n", encoding="utf-8")
+
+
+def _export(module: Any, call: Call, file: Path) -> str:
+    """Writes the file that loads without the user's code. Returns why it cannot, or an empty text."""
+    example = call.each(lambda one: one.cpu().clone())
+    shapes: Any = torch.export.ShapesCollection()  # type: ignore[no-untyped-call]
+    for tensor in example.tensors():
+        shapes[tensor] = {dim: torch.export.Dim.AUTO for dim, size in enumerate(tensor.shape) if size > 1}
+    disabled = logging.root.manager.disable
+    logging.disable()  # a failed export logs and prints whole graphs
+    try:
+        with contextlib.redirect_stderr(io.StringIO()):
+            export.write(module, example.args, example.kwargs, shapes, str(file))
+    except Exception as error:  # noqa: BLE001 - the module itself is the result, and may do what no graph can
+        file.unlink(missing_ok=True)
+        return f"torch.export raises {type(error).__name__}: {next(iter(str(error).splitlines()), ''):.150}"
+    finally:
+        logging.disable(disabled)
+    return ""
+
+
+def read(folder: Path, model: Any, device: Any) -> Any:
+    """Returns a module in evaluation mode that shares nothing with the model."""
+    module = frozen(model, json.loads((folder / CHOICES).read_text(encoding="utf-8"))["choices"])
+    try:
+        module.load_state_dict(read_tensors(folder / FILE))
+    except RuntimeError as error:
+        raise ConfigurationError(
+            f"model differs from the one in {folder}. Build it as you did for search_model(). {error!s:.400}"
+        ) from None
+    return module.to(device).eval()
+
+
+def frozen(model: Any, choices: Choices) -> Any:
+    space = ModelSpace(model)
+    try:
+        return space.plain(space.architecture(choices))
+    finally:
+        space.select(space.architecture({}))

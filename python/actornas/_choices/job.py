@@ -1,0 +1,156 @@
+"""The supernet of search_model(). A cluster's worker runs it with `python -m actornas._choices FILE`."""
+
+from __future__ import annotations
+
+import dataclasses
+import functools
+from collections.abc import Callable, Mapping
+from pathlib import Path
+from typing import Any
+
+import torch
+
+from .._runtime.channel import Channel
+from .._runtime.randomness import rows, seed_all
+from .._shrink.distillation import Task
+from .._shrink.job import Data
+from .._shrink.tracing import calls_of
+from .._supernet.recipe import Choices, Recipe
+from .._supernet.server import Server
+from .._supernet.split import Split
+from .._supernet.torch_tensors import to_device, worker_device
+from . import files
+from .costs import Estimate, Meter
+from .space import Branch, ModelSpace
+
+TRIALS_PER_EPOCH = 20
+# Batches for the statistics of batch normalization: few in a trial, and more where the numbers are reported.
+_IN_TRIALS, _IN_RESULTS = 1, 8
+
+
+@dataclasses.dataclass
+class Job:
+    """All that a worker needs.
+
+    Attributes:
+        model: a copy of the user's model on the CPU.
+        latency_rows: the rows of the batch with which costs are measured. None stands for a minibatch.
+        costs: those that each result has. A trial takes the estimate if there is one. All others are measured.
+        device: replaces the worker's device.
+    """
+
+    model: Any
+    task: Task
+    data: Data
+    optimizer: Callable[[Any], Any]
+    max_gradient_norm: float | None
+    latency_rows: int | None
+    costs: Mapping[str, Estimate | None] = dataclasses.field(default_factory=dict)
+    device: Any = None
+
+    def server(self, channel: Channel) -> Server:
+        return _Server(channel, self)
+
+
+class Supernet:
+    """Turns a job into the arguments of a supernet. They select the choices, which the user's functions do not get."""
+
+    def __init__(self, job: Job, device: Any, splits: Mapping[str, Split]) -> None:
+        self._job, self._device, self._train = job, device, splits["train"]
+        self.task = job.task
+        self.rows = job.latency_rows or len(self._train.rows_of(0, 0, job.data.batch_size))
+        self.space = ModelSpace(job.model)
+        self._selected: tuple[Choices, list[Branch]] | None = None
+        self.recipe = Recipe(
+            model=lambda: self.build().model,
+            optimizer=job.optimizer,
+            loss=lambda model, choices, batch: self.task.loss(self._with(model, choices), batch),
+            step=None,
+            evaluate=lambda model, choices, batch: self.task.numbers(self._with(model, choices), batch),
+            extract=None,
+            batch_size=job.data.batch_size,
+            eval_batch_size=2 * job.data.batch_size,
+            calibration_batches=_IN_RESULTS,
+            max_gradient_norm=job.max_gradient_norm,
+            evaluate_saved=job.task.numbers,
+            save=self._save,
+            device=device,
+            used=lambda choices: [module for branch in self.select(choices) for module in branch.modules],
+        )
+
+    def build(self) -> ModelSpace:
+        """Replaces the model by an untrained one."""
+        self.space = ModelSpace(self._job.model)  # frees the old model first
+        self._selected = None
+        self.space = ModelSpace(self.space.copy_on(self._device))
+        self.space.select(self.space.architecture({}))
+        return self.space
+
+    def select(self, choices: Choices) -> list[Branch]:
+        if self._selected is None or self._selected[0] != choices:
+            self._selected = choices, self.space.select(self.space.architecture(choices))
+        return self._selected[1]
+
+    def _with(self, model: Any, choices: Choices) -> Any:
+        self.select(choices)
+        return model
+
+    @functools.cached_property
+    def meter(self) -> Meter:
+        run = self.runner(self.space.model)
+        return Meter(lambda: run(self.space.model), self.rows, self._device)
+
+    def runner(self, model: Any) -> Callable[[Any], Any]:
+        """Returns the work whose cost counts: the first call of a model in loss, or all of loss if it has none."""
+        batch, call = self._example(model, self.rows)
+        return lambda one: one(*call.args, **call.kwargs) if call else self.task.loss(one, batch)
+
+    def _example(self, model: Any, count: int) -> tuple[Any, Any]:
+        """Returns a batch that is the same in all processes, and the call that loss makes with it."""
+        numbers, order = self._train.numbers(), rows(0, 0, self._train.size, count)
+        seed_all(0, 0)
+        batch = to_device(self._train.take([numbers[order[row % len(order)]] for row in range(count)]), self._device)
+        with calls_of(model) as calls, torch.no_grad():
+            self.task.loss(model, batch)
+        return batch, next(iter(calls), None)
+
+    def _save(self, model: Any, choices: Choices, folder: str) -> Any:
+        # torch.export fixes each size that is 1.
+        _, call = self._example(self._with(model, choices), max(3, self.rows))
+        files.write(Path(folder), self.space, choices, call, self.rows)
+        return files.read(Path(folder), self._job.model, self._device)
+
+
+class _Server(Server):
+    """Adds the costs to each result. The trials of an epoch read the same batch, so that they compare better."""
+
+    def __init__(self, channel: Channel, job: Job) -> None:
+        splits = job.data.splits()
+        self._job = job
+        self._net = Supernet(job, job.device or worker_device(), splits)
+        self._costs: dict[str, float] = {}
+        super().__init__(channel, self._net.recipe, splits)
+
+    def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
+        return _IN_TRIALS if is_trial else _IN_RESULTS
+
+    def _evaluate(self, choices: Choices, batch: int | None) -> dict[str, Any]:
+        job, net, is_trial = self._job, self._net, batch is not None
+        net.task = dataclasses.replace(job.task, evaluate=None)  # a second pass through the model would cost time
+        with self._evaluating(choices, is_trial):
+            net.task = net.task if is_trial else job.task
+            evaluate = functools.partial(self._learner.evaluate, choices)
+            numbers = self._measure(evaluate, "valid", batch and batch // TRIALS_PER_EPOCH)
+            measures = job.costs if is_trial else dict.fromkeys(job.costs)
+            for measure, estimate in measures.items():
+                known = estimate and round(estimate.of(net.space.architecture(choices)))
+                numbers[measure] = known or self._cost(measure, choices)
+        net.task = job.task
+        return {"numbers": numbers}
+
+    def _cost(self, measure: str, choices: Choices) -> float:
+        key = repr((measure, choices))
+        if key not in self._costs:
+            branches = self._net.select(choices)
+            self._costs[key] = self._net.meter.total(measure, branches)
+        return self._costs[key]

@@ -1,0 +1,187 @@
+"""Tries a model's choices before a search, and finds each reason against it at once."""
+
+from __future__ import annotations
+
+import functools
+import math
+import random
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+from time import monotonic
+from typing import Any
+
+import torch
+
+from .._client.launcher import ConfigurationError
+from .._job.table import short
+from .._shrink import export
+from .._supernet.torch_learner import TorchLearner
+from .._supernet.torch_tensors import to_device
+from . import files
+from .costs import FLOPS, LATENCY, PARAMETERS, Estimate, Probe
+from .job import Job, Supernet
+from .space import Architecture, ModelSpace, holds
+
+_LEAST_PROBES, _MOST_PROBES = 12, 150
+_PROBING_SECONDS = 5
+_DESCENTS = 10
+_TIMED_STEPS = 3
+_LATENCY_ROUNDS = 9
+
+
+def device_of(model: Any) -> Any:
+    """Checks that a model can be searched, and returns where it is."""
+    if not ModelSpace(model).options:
+        raise ConfigurationError(
+            "The model has nothing to choose. It needs a LayerChoice, InputChoice or Repeat of actornas.nn with "
+            "several options, as an attribute or in a container of torch.nn."
+        )
+    if any(map(torch.nn.parameter.is_lazy, model.parameters())):
+        raise ConfigurationError("The model has lazy layers, whose shapes could depend on a choice. Give their sizes.")
+    devices = {one.device for one in model.parameters()}
+    if len(devices) != 1:
+        raise ConfigurationError(f"The model has parameters on {len(devices)} devices. They must be on one.")
+    return devices.pop()
+
+
+class Preparation:
+    """Runs each candidate and block of a copy of the model.
+
+    Attributes:
+        estimates: the cost of any architecture, by measure.
+        step_seconds: the time of a training step, for an architecture within the bounds.
+        validation_seconds: the time of its pass over the validation data.
+    """
+
+    def __init__(self, job: Job, device: Any, bounds: Mapping[str, float]) -> None:
+        self._job, self._device, self._bounds = job, device, bounds
+        self._source = random.Random(0)
+        self.splits = job.data.splits()
+        self._net = Supernet(job, device, self.splits)
+        self.space = self._net.build()
+        self._measures = [FLOPS, PARAMETERS, *[LATENCY] * (LATENCY in bounds)]
+        self._check_functions()
+        self.estimates = self._estimate()
+        self._time(self.space.choices(self._within_bounds()))
+
+    def _check_functions(self) -> None:
+        self.space.model.eval()
+        [batch] = self.splits["valid"].minibatches(0, [0], self._job.data.batch_size)
+        try:
+            with torch.no_grad():
+                numbers = self._job.task.numbers(self.space.model, to_device(batch, self._device))
+        except Exception as error:
+            raise ConfigurationError(
+                f"loss or evaluate fails with the first choices: {error!r:.300}. "
+                "Each receives the model and one batch of the data, as in loss(model, batch)."
+            ) from error
+        if taken := numbers.keys() & {FLOPS, PARAMETERS, LATENCY}:
+            raise ConfigurationError(f"evaluate returns {min(taken)!r}, which the search measures. Use another name.")
+
+    def _estimate(self) -> dict[str, Estimate]:
+        probes = [self._probe(one) for one in self._covering()]
+
+        def fitted(count: int) -> dict[str, Estimate]:
+            end = monotonic() + _PROBING_SECONDS
+            while len(probes) < count and monotonic() < end:
+                probes.append(self._probe(self.space.draw(self._source)))
+            return {measure: Estimate(self.space, measure, probes) for measure in self._measures}
+
+        estimates = fitted(_LEAST_PROBES)
+        return estimates if all(estimates[measure].is_additive for measure in self._bounds) else fitted(_MOST_PROBES)
+
+    def _covering(self) -> Iterator[Architecture]:
+        """Yields a few architectures that run all branches between them."""
+        missing = [one.when for one in self.space.branches]
+        while missing:
+            self._source.shuffle(missing)
+            allowed = {name: frozenset(range(len(options))) for name, options in self.space.options.items()}
+            for when in missing:
+                if all(allowed[name] & places for name, places in when.items()):
+                    allowed |= {name: allowed[name] & places for name, places in when.items()}
+            architecture = {name: self._source.choice(sorted(places)) for name, places in allowed.items()}
+            missing = [when for when in missing if not holds(when, architecture)]
+            yield architecture
+
+    def _probe(self, architecture: Architecture) -> Probe:
+        try:
+            branches = self.space.select(architecture)
+            costs = {measure: self._net.meter.by_branch(measure, branches) for measure in self._measures}
+        except Exception as error:
+            raise self._failure(architecture, error) from error
+        return Probe(architecture, frozenset(self.space.choices(architecture)), costs)
+
+    def _failure(self, architecture: Architecture, error: Exception) -> ConfigurationError:
+        """Returns to the first choices wherever the model still fails with them, so that only the cause remains."""
+        for name in (name for name, place in architecture.items() if place):
+            try:
+                branches = self.space.select({**architecture, name: 0})
+                self._net.meter.total(FLOPS, branches)
+            except Exception as again:  # noqa: BLE001 - a wrong size may raise anything in the user's code
+                architecture, error = {**architecture, name: 0}, again
+        cause = {name: option for name, option in self.space.choices(architecture).items() if architecture[name]}
+        return ConfigurationError(
+            f"The model fails with the choices {cause}: {error!r:.300}. "
+            "All combinations must work. If two choices depend on each other, give them one label."
+        )
+
+    def _within_bounds(self) -> Architecture:
+        """Returns an architecture that really meets the bounds."""
+        closest: list[dict[str, float]] = []
+        for attempt in range(_DESCENTS):
+            # An estimate can be too low, so each further attempt goes as far as it can.
+            architecture = self._descend(self.space.draw(self._source), 0 if attempt else 1)
+            branches = self.space.select(architecture)
+            closest.append({measure: self._net.meter.total(measure, branches) for measure in self._bounds})
+            if self._load(closest[-1]) <= 1:
+                return architecture
+        raise ConfigurationError(
+            f"No architecture was found within {listed(self._bounds)}. "
+            f"The smallest one has {listed(min(closest, key=self._load))}. Choose a larger bound, or add cheaper options."
+        )
+
+    def _load(self, costs: Mapping[str, float]) -> float:
+        """Returns the highest ratio of a cost to its bound."""
+        return max((costs[measure] / bound for measure, bound in self._bounds.items()), default=0)
+
+    def _descend(self, architecture: Architecture, enough: float) -> Architecture:
+        def load_of(one: Architecture) -> float:
+            return self._load({measure: self.estimates[measure].of(one) for measure in self._bounds})
+
+        moves = [(name, place) for name, options in self.space.options.items() for place in range(len(options))]
+        before, load = math.inf, load_of(architecture)
+        while enough < load < before:
+            before = load
+            for name, place in self._source.sample(moves, len(moves)):
+                if load > enough and (lower := load_of({**architecture, name: place})) <= load:
+                    architecture, load = {**architecture, name: place}, lower
+        return architecture
+
+    def _time(self, choices: dict[str, Any]) -> None:
+        size, valid = self._job.data.batch_size, self.splits["valid"]
+        batches = self.splits["train"].minibatches(0, range(_TIMED_STEPS + 1), size)
+        try:
+            learner = TorchLearner(self._net.recipe, self.space.model, lambda doubt: None)
+            [self.step_seconds] = export.seconds_of(
+                [lambda: learner.train(choices, next(batches), 0.0)], self._device, _TIMED_STEPS
+            )
+        except Exception as error:
+            raise ConfigurationError(f"A step of training fails: {error}") from error
+        self.space.model.eval()
+        rows = valid.minibatches(0, range(2), size)
+        with torch.no_grad():
+            [seconds] = export.seconds_of([lambda: learner.evaluate(choices, next(rows))], self._device, 1)
+        self.validation_seconds = seconds * valid.size / len(valid.rows_of(0, 0, size))
+
+    @torch.no_grad()
+    def milliseconds(self, folders: list[Path]) -> list[float]:
+        """Measures the latency of trained models side by side."""
+        modules = [files.read(one, self._job.model, self._device) for one in folders]
+        run = self._net.runner(modules[0])
+        runs = [functools.partial(run, one) for one in modules]
+        return [1000 * one for one in export.seconds_of(runs, self._device, _LATENCY_ROUNDS)]
+
+
+def listed(costs: Mapping[str, float]) -> str:
+    units = {FLOPS: "FLOPs", PARAMETERS: "parameters", LATENCY: "ms"}
+    return " and ".join(f"{short(value)} {units[measure]}" for measure, value in costs.items())

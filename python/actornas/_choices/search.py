@@ -1,0 +1,135 @@
+"""Runs the search of search_model() through nas."""
+
+from __future__ import annotations
+
+import dataclasses
+import hashlib
+import re
+from collections.abc import Mapping
+from datetime import timedelta
+from pathlib import Path
+from time import monotonic
+from typing import Any
+
+from .._client import configuration
+from .._client.diagnostics import warn
+from .._client.fingerprint import fingerprint
+from .._client.results import Trials
+from .._job.launch import Kind, Launch, trained
+from .._job.table import with_shares
+from .._shrink import export
+from .._supernet.weights_file import FILE
+from .costs import LATENCY
+from .job import TRIALS_PER_EPOCH, Job
+from .preparation import Preparation, listed
+from .results import FoundModel
+
+_KIND = Kind("search_model", "actornas._choices", "training")
+# The shares of the time for the epochs, and for the validation of their final samples.
+_EPOCHS_SHARE, _SAMPLES_SHARE = 0.2, 0.03
+_STEPS_PER_TRIAL = 3
+_USUAL_EPOCH, _SHORTEST_EPOCH = 100, 10
+_MOST_EPOCHS = 50
+_LAST_RATE = 0.2
+
+
+class ModelSearch:
+    """One call of search_model()."""
+
+    def __init__(self, job: Job, device: Any, bounds: Mapping[str, float], quiet: bool) -> None:
+        self._prepared = Preparation(job, device, bounds)
+        self._space, self._bounds = self._prepared.space, bounds
+        estimates = self._prepared.estimates.items()
+        costs = {name: one if one.is_additive and name != LATENCY else None for name, one in estimates}
+        self._job = dataclasses.replace(job, costs=costs)
+        self._launch = Launch(_KIND, self._job, device, quiet)
+
+    def run(self, given: Mapping[str, Any], baseline: bool, deadline: float | None, cluster: str | None) -> FoundModel:
+        keys = self._keys(baseline) | dict(given)
+        stem = self._stem(keys, cluster)
+        keys["constraints"] = [*map(self._constraint, self._bounds), *keys.get("constraints", ())]
+        if deadline is None:
+            self._launch.fitted = _epochs(1.5 * keys["finals.minibatches"])
+        else:
+            seconds = max(1, round(deadline - monotonic()))
+            keys["budget.time"] = timedelta(seconds=seconds)
+            workers = count if isinstance(count := keys.get("workers.count"), int) else 1
+            self._launch.fitted = self._fitted(seconds * workers)
+        count = len(self._space.options)
+        scope = f"with {count} decision{'s' * (count > 1)}" + f" and at most {listed(self._bounds)}" * bool(self._bounds)
+        return self._result(self._launch.search(keys, stem, cluster, scope))
+
+    def _keys(self, baseline: bool) -> dict[str, Any]:
+        return {
+            "evaluation.kind": "supernet",
+            "search-space.decisions": self._space.decisions(),
+            "objectives": configuration.goals({"loss": "min"}),
+            **({"yardstick": self._space.choices(self._space.architecture({}))} if baseline else {}),
+            "search.controller-steps": TRIALS_PER_EPOCH,
+            "search.minibatches-per-lease": 50,
+            "memory-buffer.first-epoch": 1,
+            "finals.candidates": 4,
+            "finals.halving-share": 0.2,
+        }
+
+    def _constraint(self, measure: str) -> dict[str, Any]:
+        estimate = [
+            {"value": value, **({"when": self._space.when(when)} if when else {})}
+            for when, value in self._prepared.estimates[measure].terms
+            if value or not when
+        ]
+        return {"name": measure, "max": self._bounds[measure], "estimate": estimate}
+
+    def _fitted(self, seconds: float) -> dict[str, Any]:
+        samples = round(_SAMPLES_SHARE * seconds / self._prepared.validation_seconds)
+        steps = _EPOCHS_SHARE * seconds / self._prepared.step_seconds
+        return {**_epochs(steps), "search.final-samples": max(3, min(20, samples))}
+
+    def _stem(self, keys: Mapping[str, Any], cluster: str | None) -> str:
+        """Returns the beginning of the names of this call's runs. Initial weights differ at each start, and do not count."""
+        job = self._job
+        call = (
+            configuration.hocon({key: value for key, value in keys.items() if not key.startswith("workers.")}),
+            re.sub(r" at 0x\w+", "", repr(job.model)),
+            [list(one.shape) for one in job.model.parameters()],
+            [fingerprint(one) for one in (job.task.loss, job.optimizer)],
+            [split.fingerprint() for split in self._prepared.splits.values()],
+            (dict(self._bounds), job.data.batch_size, job.latency_rows, job.max_gradient_norm, cluster),
+        )
+        return f"model-{hashlib.sha256(repr(call).encode()).hexdigest()[:8]}-"
+
+    def _result(self, trials: Trials) -> FoundModel:
+        best, finals = trained(trials)
+        first = finals["yardstick"]
+        if LATENCY not in self._bounds:
+            times = self._prepared.milliseconds([best, *[best / "yardstick"] * bool(first)])
+            for numbers, time in zip([finals["winner"], first], times):
+                numbers[LATENCY] = time
+
+        def model(folder: Path, numbers: Mapping[str, float]) -> FoundModel:
+            path = folder / (export.FILE if (folder / export.FILE).exists() else FILE)
+            shares = with_shares(numbers, first or numbers)
+            return FoundModel(trials.folder, path, shares, finals["minibatches"], self._job.model)
+
+        found = model(best, finals["winner"])
+        if first:
+            found.baseline = model(best / "yardstick", first)
+            fits = all(first[measure] <= bound for measure, bound in self._bounds.items())
+            if fits and first["loss"] < found.numbers["loss"] and found.choices != found.baseline.choices:
+                warn(
+                    f"The first choices have a lower loss than the found model: {first['loss']:#.4g} against "
+                    f"{found.numbers['loss']:#.4g}. Use the result's baseline.load(), or search for longer."
+                )
+        return found
+
+
+def _epochs(steps: float) -> dict[str, Any]:
+    """Divides the time of some training steps into epochs of shared training and trials."""
+    trials = TRIALS_PER_EPOCH * _STEPS_PER_TRIAL
+    epochs = max(2, min(_MOST_EPOCHS, round(steps / (_USUAL_EPOCH + trials))))
+    return {
+        "search.epochs": epochs,
+        "search.shared-minibatches": max(_SHORTEST_EPOCH, min(100_000, round(steps / epochs - trials))),
+        "search.learning-rate.decay-after-epoch": epochs // 2,
+        "search.learning-rate.decay": round(_LAST_RATE ** (2 / max(epochs, 10)), 3),
+    }

@@ -1,0 +1,204 @@
+"""Reads the search space from the choices in a model, and sets the model to one of its architectures."""
+
+from __future__ import annotations
+
+import copy
+import dataclasses
+import json
+import random
+from collections.abc import Mapping
+from typing import Any
+
+import torch
+
+from .._client.launcher import ConfigurationError
+from .._shrink.copies import like, tensors_in
+from .._supernet.recipe import Choices
+from ..nn import _Choice
+
+Condition = dict[str, frozenset[int]]
+"""The places of the options that some decisions must have."""
+Architecture = dict[str, int]
+"""The place of each decision's option, whether the decision is active or not."""
+
+
+@dataclasses.dataclass(eq=False)
+class Branch:
+    """The whole model, a candidate or a block.
+
+    Attributes:
+        when: the condition under which it runs.
+        modules: its root and all modules in it, except those of inner branches.
+    """
+
+    path: str
+    when: Condition
+    modules: list[Any] = dataclasses.field(default_factory=list)
+
+
+@dataclasses.dataclass
+class Site:
+    """A choice at one place of the model."""
+
+    path: str
+    decision: str
+    choice: _Choice
+    branch: Branch
+
+
+def holds(condition: Condition, architecture: Architecture) -> bool:
+    return all(architecture[name] in places for name, places in condition.items())
+
+
+class ModelSpace:
+    """The decisions of one model.
+
+    Attributes:
+        options: those of each decision, in the order of the model. An outer choice comes before the inner ones.
+        branches: all that can run, beginning with the whole model.
+    """
+
+    def __init__(self, model: Any) -> None:
+        if not isinstance(model, torch.nn.Module):
+            raise ConfigurationError(f"model is {model!r:.80}. It must be an instance of torch.nn.Module.")
+        self.model = model
+        self.options: dict[str, list[Any]] = {}
+        self.branches = [Branch("", {})]
+        self._sites: list[Site] = []
+        self._names: dict[str, str] = {}
+        self._labels = {one.label for one in model.modules() if isinstance(one, _Choice)}
+        self._visit(model, "", self.branches[0])
+        self._alternatives: dict[str, list[Condition]] = {}
+        for name in self.options:
+            self._alternatives[name] = self._conditions_of(name)
+
+    def _visit(self, module: Any, path: str, branch: Branch) -> None:
+        branch.modules.append(module)
+        prefix = f"{path}." if path else ""
+        if not isinstance(module, _Choice):
+            for name, child in module._modules.items():
+                if child is not None:
+                    self._visit(child, prefix + name, branch)
+            return
+        site = Site(path or "model", self._name(module, path or "model"), module, branch)
+        self._add(site)
+        options = self.options.get(site.decision, module._options)
+        everything = frozenset(range(len(options)))
+        for name, part, own in module._parts():
+            places = branch.when.get(site.decision, everything) & {options.index(module._options[one]) for one in own}
+            if places:
+                when = branch.when if places == everything else {**branch.when, site.decision: places}
+                self.branches.append(Branch(prefix + name, when))
+                self._visit(part, prefix + name, self.branches[-1])
+
+    def _name(self, choice: _Choice, path: str) -> str:
+        if choice.label is None and choice._identity not in self._names:
+            while path in self._labels or path in self._names.values():
+                path += "_"
+            self._names[choice._identity] = path
+        return choice.label or self._names[choice._identity]
+
+    def _add(self, site: Site) -> None:
+        self._sites.append(site)
+        first = next(one for one in self._sites if one.decision == site.decision)
+        if sorted(map(json.dumps, first.choice._options)) != sorted(map(json.dumps, site.choice._options)):
+            raise ConfigurationError(
+                f"The label {site.decision!r} has the options {first.choice._options} at {first.path}, but "
+                f"{site.choice._options} at {site.path}. Choices with one label must have the same options."
+            )
+        if len(first.choice._options) > 1:
+            self.options[site.decision] = first.choice._options
+
+    def _conditions_of(self, name: str) -> list[Condition]:
+        """Returns the conditions of which one makes a decision active. One that would close a cycle is left out."""
+        merged: list[Condition] = []
+        for site in (one for one in self._sites if one.decision == name):
+            new = {other: places for other, places in site.branch.when.items() if not self._needs(other, name)}
+            # Strategies learn each alternative on its own, so there should be few.
+            while twins := [(old, union) for old in merged if (union := self._union(old, new)) is not None]:
+                old, new = twins[0]
+                merged.remove(old)
+            merged.append(new)
+        return merged
+
+    def _needs(self, name: str, other: str) -> bool:
+        parents = {parent for way in self._alternatives.get(name, ()) for parent in way}
+        return name == other or any(self._needs(parent, other) for parent in parents)
+
+    def _union(self, one: Condition, other: Condition) -> Condition | None:
+        """Returns the condition that holds if either does, if one condition can say that."""
+        for wide, narrow in ((one, other), (other, one)):
+            if all(name in narrow and narrow[name] <= wide[name] for name in wide):
+                return wide
+        if one.keys() != other.keys() or sum(one[name] != other[name] for name in one) > 1:
+            return None
+        return {name: both for name in one if len(both := one[name] | other[name]) < len(self.options[name])}
+
+    def when(self, condition: Condition) -> dict[str, list[Any]]:
+        """Returns a condition as the configuration has it."""
+        return {name: [self.options[name][place] for place in sorted(places)] for name, places in condition.items()}
+
+    def decisions(self) -> list[dict[str, Any]]:
+        """Returns the value of `search-space.decisions`."""
+        return [
+            {"name": name, "choices": self.options[name], **({"when": [*map(self.when, ways)]} if all(ways) else {})}
+            for name, ways in self._alternatives.items()
+        ]
+
+    def draw(self, source: random.Random) -> Architecture:
+        return {name: source.randrange(len(options)) for name, options in self.options.items()}
+
+    def choices(self, architecture: Architecture) -> Choices:
+        """Returns the options of the active decisions."""
+        return {
+            name: self.options[name][architecture[name]]
+            for name, ways in self._alternatives.items()
+            if any(holds(way, architecture) for way in ways)
+        }
+
+    def architecture(self, choices: Mapping[str, Any]) -> Architecture:
+        """A decision that the choices lack gets its first option."""
+        for name, option in choices.items():
+            if name not in self.options:
+                raise ConfigurationError(f"The model has no decision {name!r}. It has {list(self.options)!r:.300}.")
+            if option not in self.options[name]:
+                raise ConfigurationError(f"The choice for {name!r} is {option!r}. It must be in {self.options[name]}.")
+        return {name: own.index(choices[name]) if name in choices else 0 for name, own in self.options.items()}
+
+    def select(self, architecture: Architecture) -> list[Branch]:
+        """Makes the model compute an architecture. Returns the branches that then run."""
+        for site in self._sites:
+            if options := self.options.get(site.decision):
+                vars(site.choice)["_chosen"] = site.choice._options.index(options[architecture[site.decision]])
+        return [one for one in self.branches if holds(one.when, architecture)]
+
+    def plain(self, architecture: Architecture) -> Any:
+        """Returns a copy of the model in which the chosen layers replace each choice."""
+        running = self.select(architecture)
+        memo = _copied_tensors(self.model, None)
+        for site in reversed(self._sites):
+            if site.branch in running and id(site.choice) not in memo:
+                memo[id(site.choice)] = site.choice._plain(lambda module: copy.deepcopy(module, memo))
+        return copy.deepcopy(self.model, memo)
+
+    def copy_on(self, device: Any) -> Any:
+        """Returns a copy of the model with all its choices, and with the modes of its modules."""
+        return copy.deepcopy(self.model, _copied_tensors(self.model, device))
+
+    def places(self, architecture: Architecture) -> list[dict[str, str]]:
+        """Says what an architecture has at each place, beside the first choices. An absent place has an empty text."""
+
+        def texts(one: Architecture) -> list[str]:
+            running = self.select(one)
+            return [site.choice._text(site.choice._chosen) * (site.branch in running) for site in self._sites]
+
+        return [
+            {"path": site.path, "decision": site.decision, "chosen": chosen, "first": first}
+            for site, first, chosen in zip(self._sites, texts(self.architecture({})), texts(architecture))
+            if site.decision in self.options and (chosen or first)
+        ]
+
+
+def _copied_tensors(model: Any, device: Any) -> dict[int, Any]:
+    # deepcopy itself rejects a tensor that has a gradient function, such as a stored attention map.
+    return {id(one): like(one, one.detach().to(device, copy=True)) for one in tensors_in(model)}
