@@ -33,6 +33,7 @@ class Architecture(_Fields):
     """An architecture with its results. Repeats count by their mean."""
 
     # These are no fields, so that the tuple unpacks into four values.
+    row: int | None = None
     standard_error: float | None = None
     texts: Mapping[str, str] = MappingProxyType({})
     quotes: Mapping[str, str] = MappingProxyType({})
@@ -157,6 +158,7 @@ def _core(cluster: str | None) -> list[str]:
 
 def _architecture(shown: dict[str, Any]) -> Architecture:
     one = Architecture(*(copy.copy(shown[key]) for key in Architecture._fields))
+    one.row = shown.get("row")
     one.standard_error = shown.get("standard_error")
     one.texts, one.quotes = shown.get("texts", {}), shown.get("quotes", {})
     return one

@@ -86,6 +86,11 @@ public interface Presentation {
     return general;
   }
 
+  /** Says how a search could spend less on architectures beyond its constraints. */
+  default Optional<String> adviceOnBounds(RunSnapshot run) {
+    return Optional.empty();
+  }
+
   /** The work that a search has done, by its unit, such as {@code tokens}. */
   default Map<String, Long> amounts(Effort effort) {
     return Map.of();

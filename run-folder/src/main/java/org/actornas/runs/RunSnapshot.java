@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.TradeOffs;
@@ -19,7 +20,6 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Remarks;
-import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.Metric;
@@ -172,7 +172,8 @@ public record RunSnapshot(
 
   /** Says how many of the {@link #compared} architectures meet the constraints. */
   public Optional<String> feasibility() {
-    return TradeOffs.feasibility(objectives(), compared(), presentation().noun());
+    return TradeOffs.feasibility(objectives(), compared(), presentation().noun())
+        .map(text -> text + presentation().adviceOnBounds(this).map(" "::concat).orElse(""));
   }
 
   public Presentation presentation() {
@@ -244,16 +245,27 @@ public record RunSnapshot(
 
   /** The remarks of a ranked trial. For a mean, they are those of the first repeat that counts. */
   public Remarks remarksOf(Trial ranked) {
-    return history.stream()
+    return lineOf(ranked).map(line -> history.get(line).result().remarks()).orElse(Remarks.NONE);
+  }
+
+  /**
+   * The index of a ranked trial in the history. For a mean, it is that of the first repeat that
+   * counts.
+   */
+  Optional<Integer> lineOf(Trial ranked) {
+    return IntStream.range(0, history.size())
+        .boxed()
         .filter(
-            one ->
-                one.position().equals(ranked.position())
-                    && one.architecture().equals(ranked.architecture()))
-        .map(Trial::result)
-        .filter(one -> one.progress() == ranked.result().progress())
-        .findFirst()
-        .map(Report::remarks)
-        .orElse(Remarks.NONE);
+            line -> {
+              Trial one = history.get(line);
+              return one.position().equals(ranked.position())
+                  && one.architecture().equals(ranked.architecture())
+                  && one.result().progress() == ranked.result().progress()
+                  // a finalist has a line for each lease
+                  && (one.stage() != Phase.FINALS
+                      || Double.compare(one.reward(), ranked.reward()) == 0);
+            })
+        .findFirst();
   }
 
   /** The ten best architectures, best first. */

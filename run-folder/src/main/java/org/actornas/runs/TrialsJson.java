@@ -69,6 +69,7 @@ public final class TrialsJson {
   private static void describe(
       ObjectNode into, Trial trial, RunSnapshot run, List<Objective> objectives) {
     into.put("trial", trial.step()).put("feasible", run.objectives().accepts(trial.result()));
+    run.lineOf(trial).ifPresent(line -> into.put("row", line));
     addValues(into, trial, run, objectives);
     run.ranking().all().stream()
         .filter(entry -> entry.counted() > 1 && entry.architecture().equals(trial.architecture()))

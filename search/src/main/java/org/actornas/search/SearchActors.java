@@ -61,7 +61,7 @@ public record SearchActors(
    *
    * @param storage the files of the run; the recorder closes them
    * @param saved the last checkpoint without its weights; empty for a new search
-   * @param history a program's evaluations up to the checkpoint; empty without a program
+   * @param history the trials up to the checkpoint; empty without a program and without constraints
    * @param policy the strategy's learned state, restored from the checkpoint or an earlier run. It
    *     is empty if the strategy starts untrained
    * @param buffer the content of the memory buffer, from the checkpoint or from an earlier run
@@ -133,7 +133,9 @@ public record SearchActors(
           parts.workload().files().write(run, storage.fence());
         }
         List<Trial> history =
-            parts.supernet().isEmpty() || !parts.problem().resultRules().hasKnownScale()
+            parts.supernet().isEmpty()
+                    || !parts.problem().resultRules().hasKnownScale()
+                    || !parts.problem().objectives().constraints().isEmpty()
                 ? HistoryFile.read(RunFile.HISTORY.in(run), parts.config().space()).lines()
                 : List.of();
         OptionalInt keepFiles = parts.config().shipping().keepFiles();

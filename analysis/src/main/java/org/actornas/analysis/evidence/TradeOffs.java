@@ -14,6 +14,10 @@ import org.actornas.protocol.work.Report;
 
 /** Puts several objectives and constraints into words, alike for the terminal and the report. */
 public final class TradeOffs {
+  /** Says why a best value can be worse than the mean beside it. */
+  public static final String BEST_AND_MEAN =
+      "The constraints come first in the choice of the best. The mean also counts architectures that miss them.";
+
   private TradeOffs() {}
 
   /**

@@ -45,7 +45,8 @@ public sealed interface ControllerAction<W> {
       boolean isLast,
       List<Architecture> given,
       List<Architecture> running,
-      Optional<UntriedProposals> untried)
+      Optional<UntriedProposals> untried,
+      List<Architecture> kept)
       implements ControllerAction<W> {
     /** Asks the strategy, which may take long. */
     public List<SampledArchitecture> from(SearchStrategy strategy) {
@@ -55,6 +56,7 @@ public sealed interface ControllerAction<W> {
       long counter = firstCounter + given.size();
       if (isLast) {
         samples.addAll(strategy.best(counter, count - given.size()));
+        addKept(samples, strategy);
       } else if (untried.isPresent()) {
         int left = (int) untried.get().untried().stream().limit(count).count();
         samples.addAll(untried.get().from(strategy, counter, left - given.size()));
@@ -66,6 +68,18 @@ public sealed interface ControllerAction<W> {
         samples.addAll(strategy.propose(counter, count - given.size()));
       }
       return samples;
+    }
+
+    /** Puts each kept trial that is missing in the place of one of the strategy's last samples. */
+    private void addKept(List<SampledArchitecture> samples, SearchStrategy strategy) {
+      List<Architecture> drawn = samples.stream().map(SampledArchitecture::architecture).toList();
+      List<Architecture> missing = new ArrayList<>(kept);
+      missing.removeAll(drawn);
+      for (int at = drawn.size() - 1; at >= given.size() && !missing.isEmpty(); at--) {
+        if (!kept.contains(drawn.get(at)) || drawn.indexOf(drawn.get(at)) < at) {
+          samples.set(at, strategy.describe(missing.remove(0)));
+        }
+      }
     }
   }
 

@@ -34,7 +34,8 @@ final class StrategyRequests<W> {
           sample.purpose() == Next.Purpose.CANDIDATES,
           guidance.given(),
           guidance.running(),
-          guidance.untried());
+          guidance.untried(),
+          guidance.kept());
     } else if (next instanceof Next.Preparation preparation) {
       return new ControllerAction.Remember<>(preparation.counter(), preparation.remembered());
     }

@@ -37,6 +37,9 @@ public abstract sealed class FinalStage permits Finals, WinnerTraining {
   /** Marks the settings of a search's identity that are fixed only during this stage. */
   public static final String SETTING = "the finals' ";
 
+  /** A yardstick is timed on one of this many parts of its training. */
+  private static final int TIMED_PART = 100;
+
   final Subject subject;
   final Objectives objectives;
 
@@ -126,6 +129,14 @@ public abstract sealed class FinalStage permits Finals, WinnerTraining {
   /** Returns the plan with a further round. A budget of time plans each round when it begins. */
   abstract FinalsPlan extended();
 
+  /** The yardstick, if it must show its speed in a short lease before the candidates train. */
+  Optional<Finalist> untimed() {
+    return Optional.empty();
+  }
+
+  /** Takes note that this lease has ended. */
+  void timed(Finalist yardstick) {}
+
   /** The most minibatches of a lease. */
   abstract int leaseLength();
 
@@ -167,6 +178,14 @@ public abstract sealed class FinalStage permits Finals, WinnerTraining {
    * @param first the number of the first task
    */
   final List<Task> plan(long first) {
+    if (open.isEmpty() && untimed().isPresent()) {
+      long until = Math.max(1, plan.total() / TIMED_PART);
+      Task.ModelTraining task =
+          new Task.ModelTraining(
+              first, untimed().orElseThrow(), Math.min(until, leaseLength()), plan.total());
+      open.put(first, task);
+      return List.of(task);
+    }
     if (open.isEmpty() && plan.goal(round) < plan.total() && behind().isEmpty()) {
       endRound();
       round++;
@@ -221,7 +240,11 @@ public abstract sealed class FinalStage permits Finals, WinnerTraining {
             ? before.trained(trial, task.until())
             : before.restarted(
                 subject.resultRules().failureIsDivergence() ? before.trial() : trial);
+    boolean wasTimed = open.isEmpty() && untimed().filter(after::is).isPresent();
     all.replaceAll(one -> one.is(after) ? after : one);
+    if (wasTimed) {
+      timed(after);
+    }
     if (task.until() < planned.until()) {
       endedEarly(after.done());
     }

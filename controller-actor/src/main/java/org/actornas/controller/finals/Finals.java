@@ -1,5 +1,6 @@
 package org.actornas.controller.finals;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.actornas.controller.task.Subject;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Variants;
 
@@ -25,6 +27,12 @@ final class Finals extends FinalStage {
   /** The percentage if only the derivation follows the epochs. */
   private static final int PERCENT_BEFORE_DERIVATION = 85;
 
+  /**
+   * A number in the yardstick's result from its timing to its next lease, so that checkpoints have
+   * it.
+   */
+  private static final String SECONDS_PER_STEP = "nas.seconds_per_step";
+
   private final Variants variants;
   private final StageBudget budget;
   private final FinalsPace pace;
@@ -33,7 +41,12 @@ final class Finals extends FinalStage {
     super(subject);
     this.variants = variants;
     this.budget = budget;
-    this.pace = new FinalsPace(budget, subject.finalsRules().limits(), variants);
+    this.pace =
+        new FinalsPace(
+            budget,
+            subject.finalsRules().limits(),
+            variants,
+            plan.yardsticks() > 0 && subject.finalsRules().yardstick().isPresent());
   }
 
   @Override
@@ -98,7 +111,40 @@ final class Finals extends FinalStage {
 
   @Override
   FinalsPlan extended() {
-    return pace.extend(plan);
+    return pace.extend(
+        plan, yardsticks().findFirst().map(Finals::secondsPerStep).orElse(Double.NaN));
+  }
+
+  /** A user's yardstick may be many times slower than the candidates, and must train as long. */
+  @Override
+  Optional<Finalist> untimed() {
+    boolean isDue =
+        budget.hasTime()
+            && pace.hasOwnYardstick()
+            && all.stream()
+                .allMatch(one -> one.done() == 0 && (one.yardstick() || one.restarts() == 0));
+    return yardsticks().findFirst().filter(one -> isDue && Double.isNaN(secondsPerStep(one)));
+  }
+
+  private static double secondsPerStep(Finalist yardstick) {
+    return yardstick.trial().result().number(SECONDS_PER_STEP);
+  }
+
+  /**
+   * Plans the first round anew. The yardstick begins anew too, to get the winner's learning rates.
+   */
+  @Override
+  void timed(Finalist yardstick) {
+    if (yardstick.done() > 0) {
+      double seconds = budget.spent() - plan.plannedAt() - budget.validation();
+      double steps = budget.steps(List.of(yardstick.done()), models(), budget.workers());
+      List<Report.NamedNumber> numbers = new ArrayList<>(yardstick.trial().result().numbers());
+      numbers.add(new Report.NamedNumber(SECONDS_PER_STEP, seconds / steps));
+      Trial trial = yardstick.trial().with(Report.of(yardstick.trial().reward(), numbers));
+      all.set(all.indexOf(yardstick), yardstick.trained(trial, 0));
+    }
+    plan = plan.unplanned(plan.finalists());
+    plan = extended();
   }
 
   @Override

@@ -12,7 +12,8 @@ import org.actornas.runs.plan.Variants;
  * begins, at the speed of the round before. The winner's rounds get shorter, so the last one is
  * hardly off. Times are in seconds.
  */
-record FinalsPace(StageBudget budget, FinalsPlan.Limits limits, Variants variants) {
+record FinalsPace(
+    StageBudget budget, FinalsPlan.Limits limits, Variants variants, boolean hasOwnYardstick) {
   /**
    * Returns the plan with which finals begin.
    *
@@ -25,15 +26,20 @@ record FinalsPace(StageBudget budget, FinalsPlan.Limits limits, Variants variant
       return usual.withRoomFor(least).among(candidates).trying(tried);
     }
     for (int count = Math.max(least, Math.min(limits.finalists(), candidates)); ; count--) {
-      FinalsPlan plan = extend(usual.unplanned(count).trying(tried));
+      FinalsPlan plan = extend(usual.unplanned(count).trying(tried), Double.NaN);
       if (count == least || plan.goal(0) >= FinalsPlan.SHORTEST_ROUND) {
         return plan;
       }
     }
   }
 
-  /** Adds a round. If a resumed search has dropped its budget, the planned total stays. */
-  FinalsPlan extend(FinalsPlan plan) {
+  /**
+   * Adds a round. If a resumed search has dropped its budget, the planned total stays.
+   *
+   * @param yardstickPace the time of its step; NaN if it is unknown, or if the last round has
+   *     included it
+   */
+  FinalsPlan extend(FinalsPlan plan, double yardstickPace) {
     int round = plan.rounds().size();
     int last = Math.max(round, plan.halvings());
     long done = plan.goal(round - 1);
@@ -42,6 +48,7 @@ record FinalsPace(StageBudget budget, FinalsPlan.Limits limits, Variants variant
         round == 0
             ? budget.guessedPace(variants.cost())
             : budget.paceSince(plan, steps(plan, round - 1, plan.goal(round - 2), done, workers));
+    long slowness = budget.hasTime() && yardstickPace > pace ? Math.round(yardstickPace / pace) : 1;
     double tests =
         variants.closing() > 0
             ? variants.closing() * pace
@@ -54,7 +61,8 @@ record FinalsPace(StageBudget budget, FinalsPlan.Limits limits, Variants variant
     // the minibatches that fit into the rounds of the winner, one after another
     double room = left / pace * (1 - share * (plan.halvings() - round));
     double further =
-        (room - steps(plan, last, done, done, workers)) / steps(plan, last, 0, 1, workers);
+        (room - steps(plan, last, done, done, workers, slowness))
+            / steps(plan, last, 0, 1, workers, slowness);
     // even a late winner gets some minibatches in which its learning rate falls to 0
     long total =
         done + Math.max(Math.max(done / 10, FinalsPlan.SHORTEST_ROUND), Math.round(further));
@@ -62,9 +70,14 @@ record FinalsPace(StageBudget budget, FinalsPlan.Limits limits, Variants variant
     if (round < plan.halvings()) {
       goal =
           done + Math.max(1, Math.round(share * left / pace / steps(plan, round, 0, 1, workers)));
+      if (slowness > 1) { // the yardstick must be able to catch up
+        goal = Math.max(done + 1, Math.min(goal, total >> (plan.halvings() - round)));
+      }
       total = Math.max(total, 2 * goal);
     } else {
-      goal = budget.isLate(left) ? total : done + (total - done) / (round == 0 ? 8 : 2);
+      // a fast yardstick that has just caught up makes all steps look short
+      boolean isUnsure = hasOwnYardstick && plan.halvings() > 0 && round == plan.halvings() + 1;
+      goal = budget.isLate(left) ? total : done + (total - done) / (round == 0 || isUnsure ? 8 : 2);
     }
     return plan.plus(new FinalsPlan.Stretch(goal, total), budget.spent());
   }
@@ -78,9 +91,15 @@ record FinalsPace(StageBudget budget, FinalsPlan.Limits limits, Variants variant
 
   /** The steps of the busiest worker in a round. A yardstick that has waited must catch up. */
   private double steps(FinalsPlan plan, int round, long from, long goal, int workers) {
+    return steps(plan, round, from, goal, workers, 1);
+  }
+
+  private double steps(
+      FinalsPlan plan, int round, long from, long goal, int workers, long slowness) {
     boolean catchesUp = round > 0 && plan.yardsticksIn(round - 1) == 0;
     List<Long> lengths = new ArrayList<>(Collections.nCopies(plan.contenders(round), goal - from));
-    lengths.addAll(Collections.nCopies(plan.yardsticksIn(round), goal - (catchesUp ? 0 : from)));
+    lengths.addAll(
+        Collections.nCopies(plan.yardsticksIn(round), slowness * (goal - (catchesUp ? 0 : from))));
     return budget.steps(lengths, lengths.size(), workers);
   }
 }

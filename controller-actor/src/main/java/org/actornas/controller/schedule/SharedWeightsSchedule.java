@@ -10,6 +10,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.actornas.controller.finals.ClosingPhases;
+import org.actornas.controller.finals.FeasibleTrials;
 import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.finals.StageBudget;
 import org.actornas.controller.finals.StagesLeft;
@@ -19,6 +20,7 @@ import org.actornas.controller.task.SearchEvent;
 import org.actornas.controller.task.StartingPoint;
 import org.actornas.controller.task.Subject;
 import org.actornas.controller.task.Task;
+import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Phase;
@@ -58,6 +60,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   private final ClosingPhases closing;
   private final Spending spending;
   private final ColdStart coldStart;
+  private final FeasibleTrials feasible;
 
   /**
    * Creates the schedule of a new search.
@@ -84,6 +87,8 @@ public final class SharedWeightsSchedule implements SearchSchedule {
             firstPhase());
     this.policy = progress.policy();
     this.training = new SharedTraining(settings, new CursorPool(subject.starts()));
+    this.feasible =
+        new FeasibleTrials(subject.objectives(), subject.finalsRules().limits().front().bounds());
     this.stageBudget = new StageBudget(settings);
     this.finalStage = FinalStage.of(subject, stageBudget);
     this.closing = new ClosingPhases(settings, subject, finalStage);
@@ -124,7 +129,9 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     } else if (event instanceof SearchEvent.StepSampled sampled) {
       return planSteps(sampled);
     } else if (event instanceof SearchEvent.RewardAccepted accepted) {
-      return progress.acceptReward(accepted, UnaryOperator.identity());
+      Effects effects = progress.acceptReward(accepted, UnaryOperator.identity());
+      feasible.add(effects.history());
+      return effects;
     } else if (event instanceof SearchEvent.PolicyUpdated updated) {
       return finishUpdate(updated);
     } else if (event instanceof SearchEvent.MemoryStored stored) {
@@ -287,13 +294,16 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   @Override
   public Next.Guidance guidance(Next.Sample sample) {
     if (sample.purpose() == Next.Purpose.CANDIDATES) {
-      return Next.Guidance.beginningWith(
+      List<Architecture> given =
           Stream.concat(
                   finalStage.requiredCandidates().stream(),
                   StartingPoint.architecturesOf(subject.named(), sample.count()).stream())
               .distinct()
               .limit(sample.count())
-              .toList());
+              .toList();
+      // While the weights train, the order of the trials is only a hint, so several get a place.
+      int places = settings.hasFixedWeights() ? 1 : (sample.count() - given.size() + 1) / 2;
+      return new Next.Guidance(given, List.of(), Optional.empty(), feasible.best(places));
     }
     boolean leads = sample.purpose() == Next.Purpose.STEP && settings.hasFixedWeights();
     return Next.Guidance.beginningWith(
@@ -518,6 +528,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   @Override
   public void restore(SearchSnapshot snapshot, List<Trial> history) {
     progress.restore(snapshot, history);
+    feasible.add(history);
     training.restore(snapshot.phases().training());
     spending.started(snapshot.trials(settings));
     spending.review(snapshot.effort().time(), progress.best());

@@ -140,13 +140,15 @@ public final class TrialSchedule implements SearchSchedule {
   public Next.Guidance guidance(Next.Sample sample) {
     List<Architecture> running = progress.running();
     if (sample.purpose() != Next.Purpose.STEP || sample.confirmed().isPresent()) {
-      return new Next.Guidance(sample.confirmed().stream().toList(), running, Optional.empty());
+      return new Next.Guidance(
+          sample.confirmed().stream().toList(), running, Optional.empty(), List.of());
     }
     List<Architecture> given = coverage.startingPoints(sample.count());
     return new Next.Guidance(
         given,
         running,
-        coverage.proposals(Stream.concat(running.stream(), given.stream()).toList()));
+        coverage.proposals(Stream.concat(running.stream(), given.stream()).toList()),
+        List.of());
   }
 
   @Override

@@ -3,6 +3,7 @@ package org.actornas.controller.steering;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
@@ -12,11 +13,9 @@ import org.jspecify.annotations.Nullable;
  * Moves architectures into the bounds by small random changes, and stops as soon as they are met.
  */
 public final class Repair {
-  /** A descent ends after this many useless changes in a row for each decision. */
-  private static final int PATIENCE = 4;
 
   /** The number of descents that look for the {@link #anchor()}. */
-  private static final int STARTS = 16;
+  private static final int STARTS = 8;
 
   /** One in this many changes that drop decisions is taken, or most networks would end shallow. */
   private static final int DROPS = 4;
@@ -26,11 +25,16 @@ public final class Repair {
   private final CounterRandom random;
   private @Nullable Architecture anchor;
 
+  /** The useless changes in a row that end a descent: about one for each choice. */
+  private final int patience;
+
   public Repair(
       SearchSpace space, List<ToDoubleFunction<Architecture>> violations, CounterRandom random) {
     this.space = space;
     this.violations = violations;
     this.random = random;
+    int choices = IntStream.range(0, space.size()).map(space::choices).sum();
+    this.patience = Math.max(32, Math.min(choices, 64 * space.size()));
   }
 
   /** How far an architecture is expected to be beyond the bounds; 0 if it meets all. */
@@ -43,15 +47,17 @@ public final class Repair {
   }
 
   /**
-   * Returns a similar architecture within the bounds. If none is found, it is as near to them as
-   * any found.
+   * Returns a similar architecture within the bounds. If none is found, it only comes nearer. The
+   * estimates may be wrong then, and only varied trials correct them.
    */
   public Architecture of(Architecture proposal, long counter) {
     RandomGenerator draws = random.at(CounterRandom.Purpose.REPAIR, counter);
-    Architecture reached = descend(proposal, PATIENCE, draws);
-    double least = violation(reached) == 0 ? 0 : violation(anchor());
+    if (violation(anchor()) > 0) {
+      return descend(proposal, patience / 8, draws);
+    }
+    Architecture reached = descend(proposal, patience, draws);
     int[] levels = reached.decisions();
-    while (violation(reached) > least) {
+    while (violation(reached) > 0) {
       int step = draws.nextInt(levels.length);
       levels[step] = anchor().decision(step);
       reached = space.architecture(levels);
@@ -59,11 +65,11 @@ public final class Repair {
     return reached;
   }
 
-  private Architecture descend(Architecture start, int patience, RandomGenerator draws) {
+  private Architecture descend(Architecture start, int tries, RandomGenerator draws) {
     Architecture reached = start;
     double left = violation(start);
     int useless = 0;
-    while (left > 0 && useless++ < patience * space.size()) {
+    while (left > 0 && useless++ < tries) {
       Architecture changed = space.mutate(reached, draws);
       double violation = violation(changed);
       if (violation < left
@@ -90,7 +96,7 @@ public final class Repair {
       RandomGenerator draws = random.at(CounterRandom.Purpose.REPAIR, -1);
       Architecture best = space.draw(draws);
       for (int i = 0; i < STARTS && violation(best) > 0; i++) {
-        Architecture next = descend(space.draw(draws), 8 * PATIENCE, draws);
+        Architecture next = descend(space.draw(draws), 4 * patience, draws);
         best = violation(next) < violation(best) ? next : best;
       }
       anchor = best;

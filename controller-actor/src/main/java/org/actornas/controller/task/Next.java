@@ -31,11 +31,15 @@ public sealed interface Next {
    * @param given the first architectures, which the strategy does not choose
    * @param running the architectures that programs are evaluating
    * @param untried the source of the other architectures; empty if the strategy may repeat itself
+   * @param kept earlier trials that must be among the final candidates
    */
   record Guidance(
-      List<Architecture> given, List<Architecture> running, Optional<UntriedProposals> untried) {
+      List<Architecture> given,
+      List<Architecture> running,
+      Optional<UntriedProposals> untried,
+      List<Architecture> kept) {
     public static Guidance beginningWith(List<Architecture> given) {
-      return new Guidance(given, List.of(), Optional.empty());
+      return new Guidance(given, List.of(), Optional.empty(), List.of());
     }
   }
 

@@ -56,6 +56,20 @@ record SmallFinals(FinalsPlan.Limits limits, Variants variants, ResultRules rule
       Optional<Architecture> yardstick,
       Objectives objectives,
       FinalsPlan plan) {
+    return of(
+        starts,
+        yardstick,
+        objectives,
+        plan,
+        new StageBudget(SmallSchedule.of(1, 1, 1, 1, new SearchSettings.Candidates(9, 1, 0))));
+  }
+
+  Finals of(
+      List<Architecture> starts,
+      Optional<Architecture> yardstick,
+      Objectives objectives,
+      FinalsPlan plan,
+      StageBudget budget) {
     Subject subject =
         new Subject(
             objectives,
@@ -66,10 +80,7 @@ record SmallFinals(FinalsPlan.Limits limits, Variants variants, ResultRules rule
             rules,
             new FinalsRules(
                 limits, variants, yardstick.map(SmallFinals::named), TaskSizes.UNKNOWN));
-    return new Finals(
-        subject,
-        variants,
-        new StageBudget(SmallSchedule.of(1, 1, 1, 1, new SearchSettings.Candidates(9, 1, 0))));
+    return new Finals(subject, variants, budget);
   }
 
   private static StartingPoint named(Architecture architecture) {

@@ -16,6 +16,7 @@ import org.actornas.runs.plan.StrategyName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Searches under shared weights whose training changes the loss more than any decision does. */
 class DriftingRewardsTest {
@@ -120,6 +121,32 @@ class DriftingRewardsTest {
           .filteredOn(trial -> DriftingSearch.flaws(trial.architecture()) == 0)
           .extracting(Trial::epoch)
           .contains(2, 3, 4);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void the_few_trials_that_met_a_bound_are_final_candidates(boolean isDisturbed) {
+    Objectives bounded =
+        new Objectives(
+            Objective.REWARD,
+            Objectives.Span.STAGE,
+            List.of(),
+            List.of(new Constraint("size", 0, 0.45)));
+    try (DriftingSearch search = new DriftingSearch(StrategyName.RANDOM, bounded, 1)) {
+      search.epochs = 4;
+      search.isDisturbed = isDisturbed;
+      List<Architecture> candidates =
+          search.play(
+              (one, epoch) ->
+                  Report.of(
+                      epoch, List.of(new Report.NamedNumber("size", DriftingSearch.flaws(one)))));
+
+      assertThat(candidates).hasSize(20);
+      assertThat(search.history)
+          .filteredOn(one -> bounded.accepts(one.result()))
+          .isNotEmpty()
+          .allMatch(one -> candidates.contains(one.architecture()));
     }
   }
 }

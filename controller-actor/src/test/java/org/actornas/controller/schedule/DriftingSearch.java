@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import org.actornas.controller.core.ControllerAction;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.task.FinalsRules;
@@ -97,7 +98,11 @@ final class DriftingSearch implements AutoCloseable {
         state.restore(saved, history);
       }
     }
-    return strategy.best(1_000_000, 20).stream().map(SampledArchitecture::architecture).toList();
+    List<Architecture> kept =
+        state.guidance(new Next.Sample(Next.Purpose.CANDIDATES, 0, 20)).kept();
+    return new ControllerAction.Draw<>(
+            1_000_000, 20, true, List.of(), List.of(), Optional.empty(), kept)
+        .from(strategy).stream().map(SampledArchitecture::architecture).toList();
   }
 
   private SharedWeightsSchedule newState() {

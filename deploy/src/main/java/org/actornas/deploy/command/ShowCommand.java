@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ResultTable;
+import org.actornas.analysis.evidence.TradeOffs;
 import org.actornas.deploy.terminal.Numbers;
 import org.actornas.deploy.terminal.RemarkLines;
 import org.actornas.deploy.terminal.ResultTables;
@@ -145,6 +146,9 @@ final class ShowCommand implements Callable<Integer> {
         record.history().stream().findFirst().flatMap(tables::caption).ifPresent(console::println);
       }
       TextTable.lines(epochs(record)).forEach(console::println);
+      if (!record.objectives().constraints().isEmpty()) {
+        probe.wrapped(List.of(TradeOffs.BEST_AND_MEAN)).forEach(console::println);
+      }
     }
     if (record.presentation().notation().isEmpty() && !record.top().isEmpty() && own.isEmpty()) {
       console.println();

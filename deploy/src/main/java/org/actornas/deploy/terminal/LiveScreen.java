@@ -3,6 +3,7 @@ package org.actornas.deploy.terminal;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
+import org.actornas.analysis.evidence.TradeOffs;
 import org.actornas.runs.Summary;
 import org.actornas.runs.results.Metric;
 import org.actornas.search.lifecycle.Progress;
@@ -72,10 +73,12 @@ public final class LiveScreen implements Screen {
               || !lastEpoch.standing().objectives().equals(end.standing().objectives())) {
             needsHeading = true;
             columns = ProgressView.columns(end, style.width());
+            String caption = ProgressView.caption(end);
+            if (!end.standing().objectives().constraints().isEmpty()) {
+              caption = (TradeOffs.BEST_AND_MEAN + " " + caption).strip();
+            }
             terminal.print(
-                WordWrap.lines(ProgressView.caption(end), style.width(), 0).stream()
-                    .map(style::dim)
-                    .toList());
+                WordWrap.lines(caption, style.width(), 0).stream().map(style::dim).toList());
           }
           if (needsHeading) {
             terminal.print(List.of(style.dim(ProgressView.heading(end, columns))));

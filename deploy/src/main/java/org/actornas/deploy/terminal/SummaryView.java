@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import org.actornas.analysis.evidence.FinalsTable;
+import org.actornas.analysis.evidence.TradeOffs;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.Note;
@@ -148,7 +149,22 @@ final class SummaryView {
   private void tradeOffs() {
     RunSnapshot result = summary.result();
     if (!result.missesConstraints()) { // otherwise it is a doubt
-      result.feasibility().ifPresent(text -> paragraphs("Constraints", List.of(text)));
+      boolean trailsMean =
+          result
+              .compared()
+              .best()
+              .filter(
+                  best ->
+                      summary.objective().cost(summary.objective().of(best.report()))
+                          > summary.objective().cost(summary.samples().values().mean()))
+              .isPresent();
+      result
+          .feasibility()
+          .ifPresent(
+              text ->
+                  paragraphs(
+                      "Constraints",
+                      trailsMean ? List.of(text, TradeOffs.BEST_AND_MEAN) : List.of(text)));
     }
     List<String> front = new ResultTables(result, summary.run().folder()).front();
     if (!front.isEmpty()) {

@@ -11,8 +11,11 @@ import java.util.stream.Stream;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.NumberText;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Note;
@@ -25,8 +28,10 @@ public final class SupernetModels {
    * What the user has asked the finals for.
    *
    * @param bounds the values of the second objective that should each have a model
+   * @param steering the names of the constraints that steer
    */
-  public record Wishes(Optional<Architecture> yardstick, List<Double> bounds) {}
+  public record Wishes(
+      Optional<Architecture> yardstick, List<Double> bounds, List<String> steering) {}
 
   /** A line of the table. Its folder is empty if the model was not exported. */
   private record Row(
@@ -207,6 +212,31 @@ public final class SupernetModels {
             objective.name(),
             objective.text(value),
             objective.text(other));
+  }
+
+  /** Names steer = true if most trials have missed the constraints that could steer. */
+  static Optional<String> adviceOnBounds(RunSnapshot run, Wishes wishes) {
+    List<Constraint> plain =
+        run.objectives().constraints().stream()
+            .filter(
+                one ->
+                    !wishes.steering().contains(one.name())
+                        && !one.name().equals(run.objectives().main().name()))
+            .toList();
+    List<Report> trials =
+        run.history().stream()
+            .filter(one -> one.stage() == Phase.CONTROLLER && run.objectives().succeeded(one))
+            .map(Trial::result)
+            .toList();
+    long missed =
+        trials.stream()
+            .filter(trial -> plain.stream().anyMatch(one -> one.violation(one.of(trial)) > 0))
+            .count();
+    return 2 * missed <= trials.size()
+        ? Optional.empty()
+        : Optional.of(
+            "%d of %d trials missed a bound. If its number follows from the architecture alone, give the constraint steer = true in a new search."
+                .formatted(missed, trials.size()));
   }
 
   /** Names each wish that the finals have not met. */

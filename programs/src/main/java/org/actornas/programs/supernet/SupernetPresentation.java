@@ -135,6 +135,11 @@ public final class SupernetPresentation implements Presentation {
             .orElse("");
   }
 
+  @Override
+  public Optional<String> adviceOnBounds(RunSnapshot run) {
+    return isShrink ? Optional.empty() : SupernetModels.adviceOnBounds(run, wishes);
+  }
+
   private static long sum(RunSnapshot run, Metric count) {
     return run.epochs().stream().mapToLong(epoch -> (long) epoch.value(count)).sum();
   }

@@ -1,6 +1,7 @@
 package org.actornas.programs.supernet;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -33,6 +34,7 @@ import org.actornas.worker.engine.Workload;
  * @param supervisors returns the supervisor of a worker's program
  * @param limits the size of the finals
  * @param yardstick reads the architecture with which the user wants the result compared
+ * @param steering the names of the constraints that steer
  */
 public record SupernetProblem(
     ProgramSearch search,
@@ -40,7 +42,8 @@ public record SupernetProblem(
     Function<Seat, Supervisor> supervisors,
     Training training,
     FinalsPlan.Limits limits,
-    Optional<Supplier<Architecture>> yardstick)
+    Optional<Supplier<Architecture>> yardstick,
+    List<String> steering)
     implements Problem, Workload {
   /**
    * How the program trains.
@@ -147,7 +150,7 @@ public record SupernetProblem(
     return new SupernetPresentation(
         command,
         SupernetWords.of(shared.pretrained(), shared.minibatches() > 0),
-        new SupernetModels.Wishes(yardstick.map(Supplier::get), limits.front().bounds()));
+        new SupernetModels.Wishes(yardstick.map(Supplier::get), limits.front().bounds(), steering));
   }
 
   @Override

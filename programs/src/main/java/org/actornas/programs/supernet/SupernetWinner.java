@@ -29,7 +29,22 @@ record SupernetWinner(int finalists, long minibatches, List<Report.NamedNumber> 
         .map(
             one ->
                 new SupernetWinner(
-                    one.finalists, one.minibatches, withObjective(run, one.numbers)));
+                    one.finalists,
+                    one.minibatches,
+                    withObjective(run, one.numbers).stream()
+                        .filter(number -> !one.repeatsSize(number, run))
+                        .toList()));
+  }
+
+  /**
+   * Whether a number of the test, such as test_flops, is the same for other data and other weights.
+   */
+  private boolean repeatsSize(Report.NamedNumber tested, RunSnapshot run) {
+    String name = tested.name().replaceFirst("^test_", "");
+    return !name.equals(tested.name())
+        && !name.equals(run.objectives().main().name())
+        && number(name) == tested.value()
+        && run.candidates().anyMatch(one -> one.result().number(name) == tested.value());
   }
 
   /** Puts the main objective of a run's best trial first. A reward is not among its numbers. */

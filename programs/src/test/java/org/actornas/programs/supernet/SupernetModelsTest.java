@@ -80,7 +80,7 @@ class SupernetModelsTest {
                     400,
                     Map.of("loss", 0.7, "size", 8.0),
                     0.7))),
-        new SupernetModels.Wishes(Optional.of(Architecture.of(0)), List.of(bound)));
+        new SupernetModels.Wishes(Optional.of(Architecture.of(0)), List.of(bound), List.of()));
   }
 
   @Test

@@ -31,7 +31,8 @@ class SupernetProblemTest {
         new SupernetProblem.Training(1, 500, true),
         new FinalsPlan.Limits(
             2, 0.5f, 1, 1000, OptionalInt.empty(), List.of(), new FinalsPlan.Front(3, List.of())),
-        yardstick);
+        yardstick,
+        List.of());
   }
 
   private static FinalsPlan finals(

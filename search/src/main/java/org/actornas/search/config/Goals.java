@@ -76,6 +76,13 @@ public record Goals(
     return goals(constraintEntries);
   }
 
+  public List<String> steeringNames() {
+    return constraintEntries.stream()
+        .filter(entry -> entry.steering().isPresent())
+        .map(Entry::name)
+        .toList();
+  }
+
   /** The constraints that steer the search. */
   public List<SteeringBound> steering(SearchSpace space) {
     return constraintEntries.stream()

@@ -180,7 +180,8 @@ public final class ProblemKinds {
           config.finals(),
           config
               .ownYardstick()
-              .map(any -> () -> config.yardstickPoint().orElseThrow().architecture()));
+              .map(any -> () -> config.yardstickPoint().orElseThrow().architecture()),
+          config.goals().steeringNames());
     }
   }
 
