@@ -236,6 +236,8 @@ def run(
 def _stem(objective: object, keys: Mapping[str, object]) -> str:
     """Returns the beginning that the names of all runs of the same call share."""
     fixed = {key: value for key, value in keys.items() if not key.startswith(("budget.", "workers."))}
+    if isinstance(bounds := fixed.get("constraints"), list):  # a continued search may bring other estimates
+        fixed["constraints"] = [{**one, "estimate": []} if "estimate" in one else one for one in bounds]
     call = configuration.hocon(fixed) + (fingerprint(objective) if callable(objective) else "")
     label = re.sub(r"[^A-Za-z0-9]+", "-", getattr(objective, "__name__", "")).strip("-")[:30] or "search"
     return f"{label}-{zlib.crc32(call.encode()):08x}-"

@@ -107,6 +107,23 @@ print([row["n"] for row in trials])"""
         self.assertLess(len(widths), 29)
         self.assertEqual(list(map(float, told.read_text().split())), widths)
 
+    def test_tpe_learns_under_a_bound_that_steers(self) -> None:
+        space = {str(i): [0, 1, 2, 3] for i in range(8)}
+        costs = [{"value": size, "when": {name: size}} for name, sizes in space.items() for size in sizes]
+        trials = actornas.search(
+            lambda c: {"loss": -sum(int(name) for name in c if c[name]), "flops": sum(c.values())},
+            space,
+            constraints={"flops": {"max": 5, "estimate": costs}},
+            strategy=optuna.samplers.TPESampler(),
+            evaluations=100,
+            workers=1,
+            seed=1,
+            quiet=True,
+        )
+
+        self.assertTrue(all(row["feasible"] for row in trials))
+        self.assertLess(sum(row["loss"] for row in trials[50:]) / 50, -14)  # random search has about -11
+
     def test_a_study_compares_the_example_under_one_name(self) -> None:
         shutil.copytree(EXAMPLES, "examples")
         ended = call(

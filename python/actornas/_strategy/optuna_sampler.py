@@ -85,7 +85,10 @@ class SamplerStrategy:
             for result in results:
                 self.observe(result)
         for choices, old in list(self._open):
-            if old.number < self._newest - _PATIENCE and choices not in space.running:
+            is_rejected = choices in space._rejected
+            if is_rejected:
+                self._discourage(old)
+            if is_rejected or (old.number < self._newest - _PATIENCE and choices not in space.running):
                 self._open.remove((choices, old))
                 self._study.tell(old, state=self._optuna.trial.TrialState.FAIL)
         self._seed(random)
@@ -94,6 +97,18 @@ class SamplerStrategy:
         self._open.append((choices, trial))
         self._newest = trial.number
         return choices
+
+    def _discourage(self, trial: Any) -> None:
+        """TPE ignores failed trials, and would keep proposing the unexplored choices beyond a bound."""
+        if isinstance(self._study.sampler, self._optuna.samplers.TPESampler):
+            # A copy, because tell() would call a constraints_func that expects the numbers of a result.
+            pruned = self._optuna.trial.create_trial(
+                state=self._optuna.trial.TrialState.PRUNED,
+                params=trial.params,
+                distributions=trial.distributions,
+                system_attrs={"constraints": [1.0]},
+            )
+            self._study.add_trial(pruned)
 
     def _suggest(self, trial: Any, decision: Mapping[str, Any]) -> object:
         name = self._names[id(decision)]

@@ -67,6 +67,7 @@ def _answer(channel: Channel, given: object) -> None:
             if result.state == "stopped":
                 result.reward = min(result._measured, float(request["stopped_limit"]))
         space.running = request["running"]
+        space._rejected = request.get("rejected", [])
         with _limited(setup["timeout"]):
             for result in new:
                 observe(result)

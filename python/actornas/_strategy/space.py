@@ -50,6 +50,7 @@ class Space:
         self._ask = ask
         self._conditional = [one["conditional"] for one in decisions]
         self._decisions = [{"name": one["name"], **_values(one)} for one in decisions]
+        self._rejected: list[dict[str, Any]] = []
         self.choices: dict[str, list[Any]] = {one["name"]: one["choices"] for one in decisions if "choices" in one}
         self.ranges = {one["name"]: _values(one) for one in decisions if "range" in one}
         self.running: list[dict[str, Any]] = []

@@ -37,6 +37,9 @@ public interface Explorer {
     return Optional.empty();
   }
 
+  /** See {@link SearchStrategy#rejected}. */
+  default void rejected(Architecture proposal) {}
+
   /** Releases native memory, if the explorer has any. */
   default void close() {}
 }

@@ -87,6 +87,11 @@ final class PopulationStrategy implements SearchStrategy {
   }
 
   @Override
+  public void rejected(Architecture proposal) {
+    explorer.rejected(proposal);
+  }
+
+  @Override
   public SampledArchitecture describe(Architecture architecture) {
     return shares.describe(architecture);
   }

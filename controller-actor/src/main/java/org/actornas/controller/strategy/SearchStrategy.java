@@ -134,6 +134,9 @@ public interface SearchStrategy extends AutoCloseable {
   /** Makes the {@link #best} architectures new proposals, if they would be earlier results. */
   default void endWithProposals() {}
 
+  /** Takes note that a proposal was beyond a bound, and so will get no result. */
+  default void rejected(Architecture proposal) {}
+
   /** Lets an untrained policy prefer these first choices. Other strategies ignore them. */
   default void favour(Architecture choices) {}
 

@@ -76,6 +76,9 @@ public final class SteeredStrategy implements SearchStrategy {
         IntStream.range(0, proposed.size())
             .mapToObj(i -> repair().of(proposed.get(i), firstCounter + i))
             .toList();
+    IntStream.range(0, proposed.size())
+        .filter(i -> !proposed.get(i).equals(repaired.get(i)))
+        .forEach(i -> strategy.rejected(proposed.get(i)));
     return repaired.equals(proposed) ? proposals : strategy.describeAll(repaired);
   }
 

@@ -50,7 +50,7 @@ class SlowYardstickTest {
                 plain.asynchrony(),
                 plain.memory(),
                 plain.candidates(),
-                new Budget(0, Duration.ofSeconds(600), OptionalDouble.empty(), false)));
+                new Budget(0, Duration.ofMinutes(10), OptionalDouble.empty(), false)));
     SmallFinals small =
         new SmallFinals(new FinalsPlan.Limits(1, 0.3f, finalists, 1000), Variants.NONE);
     Optional<Architecture> yardstick = Optional.of(Architecture.of(0));

@@ -349,7 +349,8 @@ class RangeSearchTest {
       List<Architecture> running = new ArrayList<>();
       for (int i = 0; i < 8; i++) {
         running.add(
-            new ControllerAction.Draw<String>(i, 1, false, List.of(), running, Optional.empty())
+            new ControllerAction.Draw<String>(
+                    i, 1, false, List.of(), running, Optional.empty(), List.of())
                 .from(strategy)
                 .get(0)
                 .architecture());

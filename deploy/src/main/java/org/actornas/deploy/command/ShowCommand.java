@@ -146,7 +146,7 @@ final class ShowCommand implements Callable<Integer> {
         record.history().stream().findFirst().flatMap(tables::caption).ifPresent(console::println);
       }
       TextTable.lines(epochs(record)).forEach(console::println);
-      if (!record.objectives().constraints().isEmpty()) {
+      if (record.ranksAllTrials() && !record.objectives().constraints().isEmpty()) {
         probe.wrapped(List.of(TradeOffs.BEST_AND_MEAN)).forEach(console::println);
       }
     }

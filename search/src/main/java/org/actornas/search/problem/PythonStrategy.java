@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ final class PythonStrategy implements Explorer {
   private final Path run;
   private final StrategyMessages messages;
   private final StrategyFolder code;
+  private final List<Architecture> rejected = new ArrayList<>();
   private @Nullable SupernetChannel channel;
   private int unsent = OwnStrategy.RESULTS;
 
@@ -82,11 +84,19 @@ final class PythonStrategy implements Explorer {
     return Optional.of(proposal(population, context.running(), random));
   }
 
+  @Override
+  public void rejected(Architecture proposal) {
+    rejected.add(proposal);
+  }
+
   private Architecture proposal(
       List<Member> population, List<Architecture> running, RandomGenerator random) {
     try {
       JsonNode answer =
-          ask(started(), messages.request(population, unsent, running, random.nextLong()));
+          ask(
+              started(),
+              messages.request(population, unsent, running, rejected, random.nextLong()));
+      rejected.clear();
       unsent = 0;
       return messages.architecture(answer);
     } catch (ExplainedFailureException

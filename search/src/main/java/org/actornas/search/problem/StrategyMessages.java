@@ -59,12 +59,19 @@ final class StrategyMessages {
    * Asks for a proposal.
    *
    * @param unsent how many of the newest members the process does not know yet
+   * @param rejected the proposals that a bound has changed since the last request
    */
-  ObjectNode request(List<Member> population, int unsent, List<Architecture> running, long seed) {
+  ObjectNode request(
+      List<Member> population,
+      int unsent,
+      List<Architecture> running,
+      List<Architecture> rejected,
+      long seed) {
     ObjectNode request =
         ControlSocket.message("propose")
             .put("seed", seed)
             .put("stopped_limit", OwnStrategy.belowComplete(population))
+            .putPOJO("rejected", rejected.stream().map(space::choicesOf).toList())
             .putPOJO("running", running.stream().map(space::choicesOf).toList());
     ArrayNode results = request.putArray("results");
     for (Member member :

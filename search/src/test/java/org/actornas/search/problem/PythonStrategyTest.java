@@ -76,7 +76,10 @@ class PythonStrategyTest {
     assertThat(messages.setup().path("goals")).isEqualTo(json("{'speed':'max'}"));
     assertThat(
             json(
-                messages.request(List.of(old, latest), 1, List.of(), 0).path("results").toString()))
+                messages
+                    .request(List.of(old, latest), 1, List.of(), List.of(), 0)
+                    .path("results")
+                    .toString()))
         .isEqualTo(
             json(
                 "[{'choices':{'kind':'a'},'reward':-2.0,'stopped':false,'violation':0.5,'numbers':{'speed':5.0,'size':15.0}}]"));
