@@ -10,6 +10,7 @@ from typing import Any
 import torch
 
 from .dimensions import Dim
+from .packing import PACKED_RECURRENT
 from .tracing import BATCH_NORM, RECURRENT, Step
 
 Dims = list[Dim]
@@ -65,13 +66,14 @@ def _operation(step: Step) -> Any:
     return getattr(getattr(getattr(torch.ops, space), name), overload)
 
 
-def apply(step: Step, args: list[Any], kwargs: dict[str, Any], result: Any, basic: bool) -> Effects:
+def apply(step: Step, args: list[Any], kwargs: dict[str, Any], result: Any, basic: bool, indexing: bool) -> Effects:
     """Unifies the dimensions of a step. Its tensors are given as Traced. What it does not understand stays whole.
 
     Args:
         basic: whether to apply only the rules of the first search space, which stored runs may have.
+        indexing: whether to apply the rules of the third one too.
     """
-    rule = (_Rule if basic else _FullRule)(step, args, kwargs, result)
+    rule = (_Rule if basic else _IndexingRule if indexing else _FullRule)(step, args, kwargs, result)
     try:
         rule.find()()
     except _Unknown:
@@ -411,3 +413,45 @@ class _FullRule(_Rule):
             before.pop().unify(_repeated(part, count.size))
             return part, after.pop(0)
         return super()._outermost(before, after)
+
+
+class _IndexingRule(_FullRule):
+    """Adds the rules that the second search space lacks, for operations that pick rows and leave their channels."""
+
+    def find(self) -> Callable[[], None]:
+        rules = {
+            **dict.fromkeys(PACKED_RECURRENT, self._recurrent),
+            "aten._pack_padded_sequence.default": lambda: self._trailing(len(self.x) - 2),
+            "aten._pad_packed_sequence.default": lambda: self._trailing(len(self.x) - 1),
+            "aten.embedding_bag.default": lambda: self._trailing(1),
+            "aten.embedding_bag.padding_idx": lambda: self._trailing(1),
+            "aten.max.dim": self._along_one,
+            "aten.min.dim": self._along_one,
+        }
+        return rules.get(self._step.target) or super().find()
+
+    def _trailing(self, count: int) -> None:
+        """The first tensor and the first result share their last dimensions. All others stay whole."""
+        (first, *arguments), (result, *others) = _tensors(self._args), _tensors(self._result)
+        start, result_start = len(first.dims) - count, len(result.dims) - count
+        _unify(first.dims[start:], result.dims[result_start:])
+        for dim in first.dims[:start]:
+            dim.lock("" if self._step.kind == "embedding_bag" else self._step.kind)
+        for dims in result.dims[:result_start], *(tensor.dims for tensor in (*arguments, *others)):
+            self.lock(dims)
+
+    def _rule_index(self) -> None:
+        # A mask covers as many dimensions as it has, but the rules know no types.
+        covered = sum(1 if one is None else max(1, len(one.dims)) for one in self._named["indices"])
+        self._trailing(max(0, len(self.x) - covered))
+
+    def _rule_index_select(self) -> None:
+        self._along_one()
+        self.lock(self._named["index"].dims)
+
+    def _rule_gather(self) -> None:
+        changed = (place for place, dim in enumerate(self.x) if dim.size != self.y[place].size)
+        if any(place != self._named["dim"] % len(self.x) for place in changed):
+            raise _Unknown
+        self._along_one()
+        _unify(self._named["index"].dims, self.y)

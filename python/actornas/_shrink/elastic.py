@@ -52,11 +52,11 @@ class Elastic:
 
     kept: frozenset[str] = frozenset()
 
-    def __init__(self, program: Program, call: Call, basic: bool = False) -> None:
-        """With `basic`, the groups and blocks are those of the first search space, which stored runs may have."""
+    def __init__(self, program: Program, call: Call, basic: bool = False, indexing: bool = True) -> None:
+        """With `basic` or without `indexing`, the search space is an earlier one, which stored runs may have."""
         self.program = program
         self.whole: dict[str, list[str]] = {}
-        dims, effects, flops = self._follow(call, basic)
+        dims, effects, flops = self._follow(call, basic, indexing)
         names = self._name_groups(dims, basic)
         self.groups = {name: group.size for group, name in names.items()}
 
@@ -109,7 +109,7 @@ class Elastic:
         return [name for name in self.program.tensors if name in self.program.parameters]
 
     def _follow(
-        self, call: Call, basic: bool
+        self, call: Call, basic: bool, indexing: bool
     ) -> tuple[dict[str, Any], dict[str, channel_rules.Effects], dict[str, int]]:
         """Runs the program once, and applies the rule of each step."""
         program = self.program
@@ -128,7 +128,7 @@ class Elastic:
                 else:
                     kwargs = {key: substitute(one, dims.__getitem__) for key, one in step.kwargs.items()}
                     dims[step.name] = _traced(values[step.name])
-                    effects[step.name] = channel_rules.apply(step, args, kwargs, dims[step.name], basic)
+                    effects[step.name] = channel_rules.apply(step, args, kwargs, dims[step.name], basic, indexing)
                 for name in dead:
                     del values[name]
         outputs = [name for name in names_in(program.outputs) if getattr(dims[name], "dims", ())]

@@ -44,7 +44,8 @@ def widths(model: Any, traced: Collection[str]) -> Iterator[tuple[str, tuple[str
     for path, layer in model.named_modules():
         # Conv1D is the linear layer of GPT-2.
         is_second = (
-            isinstance(layer, (nn.Embedding, nn.modules.conv._ConvTransposeNd)) or type(layer).__name__ == "Conv1D"
+            isinstance(layer, (nn.Embedding, nn.EmbeddingBag, nn.modules.conv._ConvTransposeNd))
+            or type(layer).__name__ == "Conv1D"
         )
         for name, dim in (
             *((one, int(is_second)) for one in ("weight", "weight_v", "parametrizations.weight.original1")),

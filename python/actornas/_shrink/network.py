@@ -10,6 +10,7 @@ from typing import Any
 import torch
 from torch.utils import _pytree as pytree
 
+from .packing import traced_as
 from .tracing import BATCH_NORM, RECURRENT, Call, Program, Step, names_in, substitute
 
 
@@ -109,7 +110,7 @@ class Network(torch.nn.Module):
         kwargs = {key: substitute(one, values.__getitem__) for key, one in step.kwargs.items()}
         if "device" in kwargs:
             kwargs["device"] = next(self.parameters()).device
-        return _function(step.target)(*args, **kwargs)
+        return traced_as(_function(step.target))(*args, **kwargs)
 
     def cut(self, variant: Variant) -> Iterator[tuple[str, Any]]:
         """Yields the variant's part of each tensor, by name."""

@@ -26,6 +26,7 @@ from . import (
     expressible,
     layers,
     modes,
+    packing,
     reloading,
 )
 from .blueprints import Blueprint
@@ -67,6 +68,7 @@ class Wishes:
     Attributes:
         basic: whether the space must be the first one, which a stored run has.
         reloads: whether the space may be restricted to what from_pretrained loads. A stored run's may be wider.
+        indexing: whether channels shrink through indexing and bags of embeddings. In a stored run they may not.
     """
 
     bounds: Sequence[float] = ()
@@ -75,6 +77,12 @@ class Wishes:
     mode: str | None = None
     basic: bool = False
     reloads: bool = True
+    indexing: bool = True
+
+    def earlier(self) -> list[Wishes]:
+        """Returns the wishes that give the search spaces of stored runs, from the latest to the first."""
+        older = functools.partial(dataclasses.replace, self, indexing=False)
+        return [older(), older(reloads=False), older(reloads=False, basic=True)]
 
 
 class Preparation:
@@ -112,7 +120,8 @@ class Preparation:
         self.distinctions = [*["train"] * bool(self._training), *filter(None, [self._wishes.multiple_of])]
         self.original = self.as_traced(self.pristine, self.device)
         try:
-            self._prepare(measure, latency_rows)
+            with packing.explained(self.original):
+                self._prepare(measure, latency_rows)
         except ConfigurationError as error:
             if not self._training:
                 raise
@@ -188,7 +197,7 @@ class Preparation:
         if self._wishes.reloads and (frozen := reloading.unsaved(self.pristine) & program.parameters):
             program = dataclasses.replace(program, frozen=frozenset(frozen))
             self.distinctions.append("frozen")
-        elastic = Elastic(program, example, self._wishes.basic)
+        elastic = Elastic(program, example, self._wishes.basic, self._wishes.indexing)
         self.tracing_seconds = monotonic() - began
         return elastic
 

@@ -70,7 +70,7 @@ def correct_sizes(layer: Any, before: Any) -> bool:
         layer.num_channels = shape[0]
     elif isinstance(layer, (nn.LayerNorm, nn.RMSNorm)) and shape:
         layer.normalized_shape = tuple(shape)
-    elif isinstance(layer, nn.Embedding):
+    elif isinstance(layer, (nn.Embedding, nn.EmbeddingBag)):
         layer.embedding_dim = shape[1]
     elif isinstance(layer, nn.PReLU):
         layer.num_parameters = shape[0]

@@ -6,7 +6,8 @@ import contextlib
 import dataclasses
 import io
 import operator
-import re
+import os
+import traceback
 import warnings
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
@@ -16,6 +17,7 @@ from torch.export.graph_signature import InputKind, OutputKind
 from torch.utils import _pytree as pytree
 
 from .._client.launcher import ConfigurationError
+from . import packing
 from .copies import identity_of
 
 BATCH_NORM = "batch_norm"
@@ -164,12 +166,14 @@ class _Flat(torch.nn.Module):
         return self.model(*args, **kwargs)
 
     def forward(self, tensors: list[Any]) -> list[Any]:
-        return [leaf for leaf in pytree.tree_leaves(self.result(tensors)) if torch.is_tensor(leaf)]
+        with packing.StandIns():
+            return [leaf for leaf in pytree.tree_leaves(self.result(tensors)) if torch.is_tensor(leaf)]
 
 
 def trace(model: Any, calls: list[Call]) -> Program:
     """Traces a model on the CPU. The sizes that differ between the calls stay variable, and so do those of tokens."""
     first = calls[0].each(torch.Tensor.cpu)
+    packing.drop_checks(model)
     flat, example = _Flat(model, first), [one.clone() for one in first.tensors()]
     with torch.no_grad():
         leaves, output_form = pytree.tree_flatten(flat.result(example))
@@ -212,18 +216,20 @@ def _export(flat: _Flat, example: list[Any], dynamic: list[set[int]]) -> Any:
         # After a failure, PyTorch prints its whole graph.
         with warnings.catch_warnings(), contextlib.redirect_stderr(io.StringIO()):
             warnings.simplefilter("ignore")
+            exported = torch.export.export(flat, (example,), dynamic_shapes=(shapes,), strict=False)
             # The empty table removes operations in place, and decomposes no others.
-            return torch.export.export(flat, (example,), dynamic_shapes=(shapes,), strict=False).run_decompositions({})
+            return packing.with_real_operations(exported.run_decompositions({}))
     except Exception as error:
         raise ConfigurationError(f"torch.export cannot trace the model: {_reason(error)}") from error
 
 
 def _reason(error: Exception) -> str:
     first = str(error).strip().partition("\n")[0][:300]
-    place = re.search(r'The following call raised this error:\s+(File ".*)\n\s*(.*)', str(error))
     if "DataDependent" in type(error).__name__:
         first = "its Python code depends on the value of a tensor"
-    return first + (f" ({place[1]}: {place[2]})" if place else "")
+    libraries = tuple(os.path.dirname(file) + os.sep for file in (torch.__file__, __file__))
+    users = [one for one in traceback.extract_tb(error.__traceback__) if not one.filename.startswith(libraries)]
+    return first + "".join(f' (File "{one.filename}", line {one.lineno}: {one.line})' for one in users[-1:])
 
 
 def _placeholders(exported: Any) -> tuple[list[str], dict[str, Any], frozenset[str], dict[Any, Any]]:
@@ -267,6 +273,8 @@ def _steps(exported: Any, values: dict[Any, Any]) -> list[Step]:
         if is_normalized or (target in _IDENTITIES and not (target == "aten.dropout.default" and args[2])):
             values[node] = args[0]
             continue
+        if isinstance(target, str) and "embedding" in target:  # neither slices nor AdamW take sparse gradients
+            args = tuple(False if own.name == "sparse" else one for own, one in zip(node.target._schema.arguments, args))
         target = BATCH_NORM if target in _BATCH_NORMS else "aten.reshape.default" if target in _VIEWS else target
         values[node] = Ref("%" + node.name)
         steps.append(Step("%" + node.name, target, args, {key: converted(one) for key, one in node.kwargs.items()}))
