@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import dataclasses
 import functools
 import numbers
 import os
@@ -110,7 +109,7 @@ def shrink(
     with own_generators():
         prepared = prepare(wishes)
         if stored and stored != set(prepared.job.space.decisions(bounds)):
-            earlier = (prepare(dataclasses.replace(wishes, reloads=False, basic=basic)) for basic in (False, True))
+            earlier = map(prepare, wishes.earlier())
             prepared = next((one for one in earlier if stored == set(one.job.space.decisions(bounds))), prepared)
         return Shrinking(prepared, bounds, learning_rate, quiet).run(keys, deadline, cluster)
 

@@ -18,6 +18,7 @@ from torch.export.passes import move_to_device_pass
 from torch.utils import _pytree as pytree
 
 from .network import Network
+from .packing import with_real_operations
 from .tracing import RECURRENT, Call, Program
 
 FILE = "model.pt2"
@@ -48,7 +49,7 @@ def write(module: Any, args: tuple[Any, ...], kwargs: dict[str, Any], shapes: An
         warnings.simplefilter("ignore")
         exported = torch.export.export(module, args, kwargs, dynamic_shapes=shapes, strict=False)
         exported.example_inputs = None  # they are the user's data
-        torch.export.save(exported, path)
+        torch.export.save(with_real_operations(exported), path)
 
 
 @contextlib.contextmanager
