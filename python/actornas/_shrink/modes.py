@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import itertools
 import math
 import random
 import sys
@@ -12,6 +13,7 @@ import torch
 
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
+from .._runtime.randomness import seed_all
 from .._supernet.recipe import as_number
 from .copies import own_generators, working_copy
 
@@ -28,11 +30,16 @@ def training_classes(model: Any, loss: Callable[[Any], Any], device: Any, mode: 
         mode: the user's choice, if any.
     """
 
+    def on_same_draws(copy: Any) -> float:
+        with own_generators(), torch.no_grad():
+            return as_number(loss(copy), "The result of loss")
+
     @torch.no_grad()
     def losses(classes: frozenset[type]) -> list[float] | Exception:
         copy = working_copy(model, classes, device)
+        _give_own_draws(copy)
         try:
-            return [as_number(loss(copy), "The result of loss") for _ in range(2)]
+            return [on_same_draws(copy) for _ in range(2)]
         except Exception as error:  # noqa: BLE001 - the user's code may raise anything in the wrong mode
             return error
 
@@ -46,7 +53,7 @@ def training_classes(model: Any, loss: Callable[[Any], Any], device: Any, mode: 
             return _generators(device)
 
     def is_unsteady(found: list[float] | Exception) -> bool:
-        return isinstance(found, list) and _differ(*found)
+        return isinstance(found, list) and differ(*found)
 
     if mode == "eval":
         return frozenset()
@@ -54,14 +61,14 @@ def training_classes(model: Any, loss: Callable[[Any], Any], device: Any, mode: 
     classes = own = frozenset(type(one) for one in model.modules() if _is_users(one))
     has_changed = False
     evaluated, trained = losses(frozenset()), losses(classes)
-    if is_unsteady(trained):  # as with stochastic depth
+    if is_unsteady(trained) and not is_unsteady(evaluated):  # as with stochastic depth
         classes = frozenset(one for one in classes if not is_unsteady(losses(frozenset([one]))))
         trained = losses(classes)
     # At a low rate, two calls often drop nothing. They still draw random numbers.
     if (usual := draws(frozenset())) is not None and draws(classes) not in (None, usual):
         classes = frozenset(one for one in classes if draws(frozenset([one])) in (None, usual))
         before, trained = trained, losses(classes)
-        has_changed = isinstance(before, list) and isinstance(trained, list) and _differ(before[0], trained[0], _CLEAR)
+        has_changed = isinstance(before, list) and isinstance(trained, list) and differ(before[0], trained[0], _CLEAR)
     if has_changed or (mode == "train" and _is_users(model) and type(model) not in classes):
         warn(
             f"The forward of {', '.join(sorted(one.__name__ for one in own - classes))} is random in training mode, so "
@@ -73,13 +80,26 @@ def training_classes(model: Any, loss: Callable[[Any], Any], device: Any, mode: 
         return frozenset()
     if mode == "train" or isinstance(evaluated, Exception):
         return classes
-    if _differ(trained[0], evaluated[0]) and not is_unsteady(evaluated):
+    if differ(trained[0], evaluated[0]) and not is_unsteady(evaluated):
         warn(
             f"Apart from dropout, loss is {trained[0]:#.4g} in training mode and {evaluated[0]:#.4g} in evaluation "
             "mode, as when a model applies softmax only for predictions. shrink uses evaluation mode. "
             'If loss is that of your training loop, pass mode="train". Otherwise pass mode="eval".'
         )
     return frozenset()
+
+
+def _give_own_draws(model: Any) -> None:
+    """Gives each call of a working copy new random numbers, while those of the loss around it stay the same."""
+    inner, calls = model.forward, itertools.count()
+
+    def forward(*args: Any, **kwargs: Any) -> Any:
+        has_gradients = torch.is_grad_enabled()
+        with own_generators(), torch.set_grad_enabled(has_gradients):
+            seed_all(0, next(calls))
+            return inner(*args, **kwargs)
+
+    vars(model)["forward"] = forward
 
 
 def _generators(device: Any) -> Any:
@@ -94,5 +114,5 @@ def _is_users(module: Any) -> bool:
     return not type(module).forward.__module__.startswith("torch.") and not hasattr(module, "running_mean")
 
 
-def _differ(one: float, other: float, share: float = _ROUNDING) -> bool:
+def differ(one: float, other: float, share: float = _ROUNDING) -> bool:
     return not math.isclose(one, other, rel_tol=share, abs_tol=1e-7) and not (math.isnan(one) and math.isnan(other))
