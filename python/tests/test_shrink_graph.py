@@ -123,15 +123,16 @@ class GroupsTest(unittest.TestCase):
         )
 
         self.assertEqual(prepared.job.space.elastic.groups, {"layers.1": 12})
-        self.assertEqual(prepared.whole(), "Because of sort, channels stay whole in layers.0, layers.1.")
+        self.assertEqual(prepared.whole(), "Because of sort, channels stay whole in layers.0.")
         with self.assertRaisesRegex(actornas.ConfigurationError, r"0.1 cannot be met.* 0.413 of the flops.*sort"):
             prepared.yardsticks(0.1)
 
     def test_a_model_that_cannot_be_traced_gets_the_reason(self):
         for reason, forward in {
-            "depends on the value of a tensor": lambda x, layer: layer(x) if x.sum() > 0 else -layer(x),
+            "value of a tensor .*test_shrink_graph.py": lambda x, layer: layer(x) if x.sum() > 0 else -layer(x),
             "does not reproduce": lambda x, layer: layer(x) + torch.rand(3),
             "batch of another size": lambda x, layer: layer(x).view(len(x), 3),
+            "differs .* not from len": lambda x, layer: layer(x) / len(x),
         }.items():
             with self.subTest(reason), self.assertRaisesRegex(actornas.ConfigurationError, reason):
                 custom(forward, nn.Linear(8, 3))

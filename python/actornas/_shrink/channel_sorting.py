@@ -17,18 +17,20 @@ from .tracing import Call, Program
 
 # An output may differ by this share of its largest value, because sums have another order.
 _ROUNDING = 1e-3
+_SIZES = "Its code must take sizes from tensor.shape or tensor.size(), and not from len(tensor) or a constant."
 
 
 def require_same(elastic: Elastic, examples: list[tuple[Call, list[Any]]]) -> None:
-    """Checks the whole program against the model's outputs for some calls."""
+    """Checks the whole program against the model's outputs for some calls. The first has the traced sizes."""
     for call, expected in examples:
         try:
             is_same = agree(_run(elastic, elastic.program, elastic.full(), call), expected)
         except Exception as error:
             raise ConfigurationError(
-                f"The traced model fails on a batch of another size, with {error!r:.200}. "
-                "Its code must take sizes from tensor.shape or tensor.size(), and not from len(tensor) or a constant."
+                f"The traced model fails on a batch of another size, with {error!r:.200}. {_SIZES}"
             ) from error
+        if not is_same and any(a.shape != b.shape for a, b in zip(call.tensors(), examples[0][0].tensors())):
+            raise ConfigurationError(f"The traced model differs from the model on a batch of another size. {_SIZES}")
         if not is_same:
             raise ConfigurationError(
                 "The traced model does not reproduce the model's output. In evaluation mode, the model must draw no "
@@ -44,7 +46,7 @@ def require_same_sizes(elastic: Elastic, model: Any, samples: Mapping[str, Call]
         except ConfigurationError as error:
             raise ConfigurationError(
                 f"The traced model differs from the model on a batch of {name}. Its code must take sizes from "
-                "tensor.shape, without int() or a loop over them. Otherwise pad or crop all batches to one size."
+                "tensor.shape, without len(), int() or a loop over them. Otherwise pad or crop all batches to one size."
             ) from error
 
 

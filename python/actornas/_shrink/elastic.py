@@ -221,6 +221,17 @@ class Elastic:
     def groups_of(self, tensor: str) -> set[str]:
         return {group for dim in self._layouts[tensor] for group, _, _ in dim if group in self.groups}
 
+    def can_narrow(self, tensor: str, dim: int) -> bool:
+        return any(group in self.groups for group, _, _ in self._layouts[tensor][dim])
+
+    def channels(self, group: str, width: int) -> int:
+        """Returns a width in channels of its first layer, if it counts the groups of a normalization or convolution."""
+        counts = (own[key] for own in self._sizes.values() for key in ("groups", "num_groups") if key in own)
+        if not any(part[0] == group for dim in counts for part in dim):
+            return width
+        parts = (part for name, dims in self._layouts.items() if _layer(name) == group for dim in dims for part in dim)
+        return width * next((each for name, _, each in parts if name == group), self.elements(group))
+
     def elements(self, group: str) -> int:
         """Returns the number of elements that a channel of a group has at least, such as the size of a head."""
         parts = (part for dims in self._layouts.values() for dim in dims for part in dim)

@@ -49,6 +49,7 @@ def widths(model: Any, traced: Collection[str]) -> Iterator[tuple[str, tuple[str
         )
         for name, dim in (
             *((one, int(is_second)) for one in ("weight", "weight_v", "parametrizations.weight.original1")),
+            *((one, int(is_second)) for one in ("weight_orig", "parametrizations.weight.original")),
             ("weight_hh_l0", 1),
             ("weight_hh", 1),
         ):

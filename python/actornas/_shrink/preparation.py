@@ -143,7 +143,7 @@ class Preparation:
         example, rows = (calls[0], rows) if rows > 1 else (calls[4], 3)
         elastic = self._trace(example, [*calls, *samples.values()])
         examples = [(call, outputs(self.original, call)) for call in (calls[2], calls[4])]
-        channel_sorting.require_same(elastic, examples)
+        channel_sorting.require_same(elastic, [(example, outputs(self.original, example)), *examples])
         channel_sorting.require_same_sizes(elastic, self.original, samples)
         self._require_usable(elastic, batches[2])
         self._warn_of_own_draws()
@@ -253,8 +253,8 @@ class Preparation:
             return one.share(one.narrowest(one.elastic.blocks))
 
         if least(space) > bound >= least(free):
-            share = f"{least(space):.3g}"
-            self.obstacle = f"the smallest such module has a share of {share}. {_whole(space.elastic)}".rstrip(". ")
+            share, whole = f"{least(space):.3g}", self._whole(space.elastic)
+            self.obstacle = f"the smallest such module has a share of {share}. {whole}".rstrip(". ")
             return free, None
         if change and self._wishes.reloads:
             safe = expressible.restrict(free, subject, reloads=True)
@@ -374,7 +374,23 @@ class Preparation:
         return latency_share(self._network.eval(), variant, self.timed) + self.job.latency_offset
 
     def whole(self) -> str:
-        return _whole(self._space.elastic)
+        return self._whole(self._space.elastic)
+
+    def whole_layers(self, elastic: Elastic) -> dict[str, list[str]]:
+        """Returns the layers whose width cannot shrink, by the reason. It omits those that only keep their inputs."""
+        widths = layers.widths(self.pristine, elastic.program.tensors)
+        free = {layer for layer, (tensor, dim) in widths if elastic.can_narrow(tensor, dim)}
+        found = {reason: [one for one in listed if one not in free] for reason, listed in elastic.whole.items()}
+        return {reason: listed for reason, listed in found.items() if listed}
+
+    def _whole(self, elastic: Elastic) -> str:
+        """Lists the layers that have channels which cannot shrink."""
+        fixed = self.whole_layers(elastic)
+        return " ".join(
+            f"Because of {reason}, channels stay whole in {'a part of ' * (reason not in fixed)}{', '.join(listed[:4])}"
+            + (f" and {len(listed) - 4} more." if len(listed) > 4 else ".")
+            for reason, listed in (elastic.whole | fixed).items()
+        )
 
     def learning_rate(self, choices: Choices) -> float:
         """Returns the rate that suits a short training. It climbs from a usual one."""
@@ -403,12 +419,3 @@ class Preparation:
         # The lowest point of a parabola through the three results lies between two of the rates.
         offset = (below - above) / curvature / 2 if 0 < curvature < math.inf else 0
         return float(f"{_RATES[place] * 10 ** (offset / 2):.2g}")
-
-
-def _whole(elastic: Elastic) -> str:
-    """Lists the layers that have channels which cannot shrink."""
-    return " ".join(
-        f"Because of {reason}, channels stay whole in {', '.join(layers[:4])}"
-        + (f" and {len(layers) - 4} more layers." if len(layers) > 4 else ".")
-        for reason, layers in elastic.whole.items()
-    )

@@ -17,6 +17,7 @@ from typing import Any
 
 import torch
 from torch import nn
+from torch.nn.utils.prune import BasePruningMethod
 from torch.nn.utils.weight_norm import WeightNorm
 
 from .copies import copy_of, identity_of, like
@@ -51,7 +52,7 @@ def rebuild(original: Any, tensors: Mapping[str, Any], recipe: Mapping[str, Any]
 def correct_sizes(layer: Any, before: Any) -> bool:
     """Derives the sizes of one of PyTorch's layers from its tensors. Returns False for any other module."""
     for hook in layer._forward_pre_hooks.values():
-        if isinstance(hook, WeightNorm):
+        if isinstance(hook, (WeightNorm, BasePruningMethod)):
             with torch.no_grad():
                 hook(layer, None)
     weight: Any = getattr(layer, "weight", None)
