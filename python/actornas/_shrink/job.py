@@ -95,6 +95,7 @@ class Job:
         elastic = self.space.elastic
         widths = {group: shape.widths[group] for group in elastic.groups_in(shape.skipped)}
         described: dict[str, Any] = {"widths": widths, "skipped": sorted(shape.skipped)}
+        described["channels"] = {group: elastic.channels(group, width) for group, width in widths.items()}
         if self.original:
             untraced = self.original["numbers"]["parameters"] - elastic.cost("parameters", elastic.full())
             described |= {

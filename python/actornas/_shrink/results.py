@@ -36,7 +36,7 @@ class SmallerModel:
         self.path = path
         self.method = method
         self.numbers = numbers
-        self.widths: dict[str, int] = layers["widths"]
+        self.widths: dict[str, int] = layers.get("channels", layers["widths"])
         self.skipped: list[str] = layers["skipped"]
         self._load = load
 

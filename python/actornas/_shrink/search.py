@@ -191,8 +191,9 @@ class Shrinking:
                 for one in entrants
                 if one.get("name") and one["bracket"] == winner["bracket"] and one["minibatches"] and not one["folder"]
             )
+        whole = prepared.whole_layers(self._elastic)
         return SmallerModels(
-            models, with_shares({**prepared.quality, **costs[0]}, costs[0]), self._elastic.whole, trials.folder, notes
+            models, with_shares({**prepared.quality, **costs[0]}, costs[0]), whole, trials.folder, notes
         )
 
     def _builder(self, folder: Path, graph: Any) -> Callable[[Any], Any] | None:
