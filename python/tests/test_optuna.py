@@ -148,6 +148,7 @@ class OptunaTest(SearchCase):
             trials = actornas.search(objective, space, evaluations=15, constraints=limits, settings=first, quiet=True)
 
         self.assertEqual([(row["state"], row["invalid"]) for row in trials[:2]], [("stopped", False), ("failed", True)])
+        self.assertEqual([one.state.name for one in trials.to_optuna().trials[:2]], ["PRUNED"] * 2)
         self.assertEqual(trials.best.choices["kind"], "good")
         self.assertNotIn("Traceback", " ".join(str(one.message) for one in raised))
 
@@ -197,6 +198,23 @@ class TranslationTest(SearchCase):
         of_optuna = frame.add_prefix("params_").rename(columns={"params_loss": "value"})
         self.assertEqual(self.entries(of_optuna, objectives=[{"name": "loss", "goal": "min"}]), expected)
         self.assertRaisesRegex(actornas.ConfigurationError, "value needs a goal", self.entries, of_optuna)
+
+    def test_a_named_constraint_of_optuna_5_excludes_its_trial(self):
+        study = optuna.create_study()
+        space = {"größe": CategoricalDistribution([8, 16]), "optimizer": CategoricalDistribution(["adam"])}
+        for size, limits in (8, {"constraints:a": -1.0, "constraints:b": 0.5}), (16, {"constraints:a": -1.5}):
+            params = {"größe": size, "optimizer": "adam"}
+            study.add_trial(optuna.create_trial(params=params, distributions=space, value=0.25, system_attrs=limits))
+        frame = study.trials_dataframe()
+        frame.to_csv("plain.csv")
+        frame.to_csv("german.csv", sep=";", decimal=",")
+        short = frame.rename(columns=lambda name: name.replace("system_attrs_constraints:", "constraints_"))
+
+        for results in study, frame, short, "plain.csv", "german.csv":
+            with warnings.catch_warnings(record=True, action="always") as raised:
+                entries = self.entries(results, objectives=[{"name": "loss", "goal": "min"}])
+            self.assertEqual([one["größe"] for one in entries], [16])
+            self.assertRegex(" ".join(str(one.message) for one in raised), "Infeasible.* this search has none")
 
     def test_lists_in_a_column_do_not_decide_the_decimal_sign(self):
         rows = ["größe,optimizer,hidden,loss", '8,adam,"64,32",1.234', '16,adam,"32,16",0.95']

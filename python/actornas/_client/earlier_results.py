@@ -8,7 +8,7 @@ import numbers
 import os
 import re
 import statistics
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -119,7 +119,8 @@ class _Reader:
                 **{f"params_{name}": value for name, value in one.params.items()},
                 **dict(zip(names, one.values or ())),
                 "state": one.state.name,
-                _OPTUNAS_CONSTRAINTS: one.system_attrs.get("constraints"),
+                _OPTUNAS_CONSTRAINTS: None,
+                **{f"system_attrs_{name}": value for name, value in one.system_attrs.items() if "constraints" in name},
             }
             for one in study.get_trials(deepcopy=False)
         }
@@ -150,7 +151,7 @@ class _Reader:
             if (number := _number(value)) is None:
                 raise _Misfit(f"No number for {name}", *[value] * (not _is_empty(value)))
             found[name] = number
-        if _violates(row.get(_OPTUNAS_CONSTRAINTS)) and self._accepts(found):
+        if any(_violates(row[column]) for column in _constraints(row)) and self._accepts(found):
             raise _Misfit("Infeasible by Optuna's constraints")
         self._readmitted |= str(row.get("feasible")).lower() == "false" and self._accepts(found)
         return found
@@ -172,8 +173,8 @@ class _Reader:
             )
         if self._limits and self._readmitted:
             yield "results has rows that were not feasible, but meet these constraints. One of them may be the best."
-        marks = (_OPTUNAS_CONSTRAINTS, "feasible")
-        if not self._limits and any(not _is_empty(row.get(mark)) for row in rows for mark in marks):
+        marks = (row.get(column) for row in rows for column in (*_constraints(row), "feasible"))
+        if not self._limits and not all(map(_is_empty, marks)):
             yield (
                 "results comes from a search with constraints, and this search has none. To keep them, let the "
                 'function return their numbers, and pass them as in constraints={"params": {"max": 1e6}}.'
@@ -187,7 +188,7 @@ class _Reader:
         columns = list(dict.fromkeys(str(column) for row in rows for column in row))
         marked = [column for column in columns if column.startswith(_PARAMETERS)]
         has_marks = not own.isdisjoint(marked)
-        own.update([*_COLUMNS_OF_NAS.split(), _OPTUNAS_CONSTRAINTS, *_INDICES], *map(self._numbers, self.wanted))
+        own.update([*_COLUMNS_OF_NAS.split(), *_constraints(columns), *_INDICES], *map(self._numbers, self.wanted))
         if has_marks:
             return [column.partition("_")[2] for column in marked if column not in own]
         return [one for one in columns if one not in own and not all(_is_empty(row.get(one)) for row in rows)]
@@ -217,8 +218,20 @@ def _conditions_first(decisions: Sequence[Row]) -> Iterator[Row]:
         yield waiting.pop(next((n for n, one in enumerate(waiting) if not named(one.get("when", {})) & names), 0))
 
 
+def _constraints(columns: Collection[str]) -> list[str]:
+    """Returns the columns of Optuna's constraints: one with a list, or since version 5 one for each name."""
+    # trials_dataframe(attrs=[..., "constraints"]) has a shorter prefix, which another table may use otherwise.
+    is_frame = _OPTUNAS_CONSTRAINTS not in columns and any(str(one).startswith("params_") for one in columns)
+    prefixes = (f"{_OPTUNAS_CONSTRAINTS}:", *["constraints_"] * is_frame)
+    return [one for one in columns if one == _OPTUNAS_CONSTRAINTS or str(one).startswith(prefixes)]
+
+
 def _violates(constraints: Any) -> bool:
     """Optuna's constraints are violated above 0. A file has them as a text."""
+    if isinstance(constraints, tables.Cell) and constraints.number is not None:
+        constraints = constraints.number
+    if isinstance(constraints, numbers.Real):
+        return float(constraints) > 0
     if isinstance(constraints, str):
         constraints = re.findall(r"(?<![\w.])-?(?:\d+\.?\d*(?:e[-+]?\d+)?|inf)", constraints)
     return isinstance(constraints, Iterable) and any(float(one) > 0 for one in constraints)

@@ -10,6 +10,8 @@ from datetime import timedelta
 from typing import Any
 
 _STATES = {"complete": "COMPLETE", "stopped": "PRUNED", "failed": "FAIL"}
+# A run stores such a trial as invalid, and only this failure tells it from one whose result was NaN.
+_PRUNED_AT_ONCE = "The program has pruned the trial before it had a result."
 
 
 def study(shown: Mapping[str, Any], rows: Sequence[Mapping[str, Any]], storage: Any, name: str) -> Any:
@@ -29,7 +31,7 @@ def study(shown: Mapping[str, Any], rows: Sequence[Mapping[str, Any]], storage: 
     for row, record in zip(rows, shown["records"]):
         values = [record["numbers"][one] for one in objectives]
         trial = optuna.trial.create_trial(
-            state=optuna.trial.TrialState[_STATES[row["state"]]],
+            state=optuna.trial.TrialState["PRUNED" if row["failure"] == _PRUNED_AT_ONCE else _STATES[row["state"]]],
             values=None if row["state"] == "failed" or None in values else values,
             params={key: _plain(value) for key, value in record["choices"].items()},
             distributions={key: distributions[key] for key in record["choices"]},

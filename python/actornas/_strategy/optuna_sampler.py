@@ -38,12 +38,14 @@ class SamplerStrategy:
         self._optuna.logging.set_verbosity(self._optuna.logging.WARNING)
         warnings.simplefilter("ignore", self._optuna.exceptions.ExperimentalWarning)
         self._random = Random(str(setup["seed"]))
+        # Optuna 5 has replaced constraints_func.
+        self._sets_constraint = setup["constrained"] and hasattr(self._optuna.Trial, "set_constraint")
         if isinstance(sampler, type):
             taken = inspect.signature(sampler).parameters
             arguments: dict[str, object] = {"seed": self._random.getrandbits(31)} if "seed" in taken else {}
             if sampler is self._optuna.samplers.GridSampler:
                 arguments["search_space"] = space.choices
-            if setup["constrained"] and "constraints_func" in taken:
+            if setup["constrained"] and "constraints_func" in taken and not self._sets_constraint:
                 arguments["constraints_func"] = lambda trial: [trial.user_attrs["violation"]]
             sampler = sampler(**arguments)
         self._unused = sampler
@@ -130,6 +132,8 @@ class SamplerStrategy:
         trial = self._adopt(result.choices) if place is None else self._open.pop(place)[1]
         for name, value in {**result.numbers, "violation": result.violation}.items():
             trial.set_user_attr(name, value)
+        if self._sets_constraint and not math.isnan(result.violation):
+            trial.set_constraint("violation", result.violation)
         values = [result.reward, *(result.numbers[name] for name in self._goals)]
         if all(map(math.isfinite, values)):
             self._study.tell(trial, values)
