@@ -13,6 +13,13 @@ from .diagnostics import warn
 
 # The doubts at the end of the search say these in one sentence.
 _SUMMARIZED = ("evaluation-failed", "evaluation-repeated", "result-poor")
+# The names of the other events say enough.
+_TITLES = {
+    "winner-missing": "The search has no winner",
+    "training-unstable": "Many minibatches were skipped, because their loss or gradient was not finite",
+    "step-dropped": "A worker has skipped minibatches whose loss or gradient was not finite",
+    "policy-collapsed": "The controller proposes nearly the same architecture each time",
+}
 _COMMON_KEYS = {"time", "level", "event", "message", "logger", "thread", "role", "node", "run", "actor"}
 _LOGGED = re.compile(r"\d\d:\d\d:\d\d warn (\S+)")
 
@@ -44,8 +51,7 @@ class NasWarnings:
             if event == "setting-doubtful":
                 self._raise(entry["reason"], f"{entry['setting']}: {entry['reason']}")
             elif event and event not in _SUMMARIZED:
-                fields = " ".join(f"{key}={value}" for key, value in entry.items() if key not in _COMMON_KEYS)
-                self._raise(event, f"nas warns of {event}: {fields}")
+                self._raise(event, _sentences(entry))
 
     def raise_doubts(self, doubts: Iterable[str]) -> None:
         """Raises the doubts about a result, except those that trials have raised on the way."""
@@ -70,3 +76,12 @@ class NasWarnings:
                     with contextlib.suppress(ValueError):
                         entries += [json.loads(line)] if b'"level":"warn"' in line.lower() else []
         return entries
+
+
+def _sentences(entry: dict[str, str]) -> str:
+    """Words an event, as in "Lease lost (task 3, worker a). The worker has left."."""
+    fields = {key: value for key, value in entry.items() if key not in _COMMON_KEYS}
+    texts = [str(fields.pop(key, "")) for key in ("reason", "remedy")]
+    details = ", ".join(f"{key.replace('_', ' ')} {value}" for key, value in fields.items())
+    title = _TITLES.get(entry["event"], entry["event"].replace("-", " ")) + (f" ({details})" if details else "")
+    return " ".join(text[0].upper() + text[1:].removesuffix(".") + "." for text in (title, *texts) if text)
