@@ -2,6 +2,8 @@
 
 import os
 import signal
+import sys
+import warnings
 from datetime import datetime
 from unittest import mock
 
@@ -26,7 +28,7 @@ class SearchTest(SearchCase):
         self.assertEqual((trials.best.choices, trials.best.numbers), ({"value": values[3]}, {"loss": 1 / 13}))
         self.assertIsInstance(trials[0]["started"], datetime)
         self.assertIsNone(trials[seen.index(None)]["loss"])
-        self.assertIn("TypeError", trials[seen.index(None)]["failure"])
+        self.assertRegex(trials[seen.index(None)]["failure"], "^The function raised an exception .*TypeError")
         self.assertEqual(dict(os.environ), variables)
 
     def test_several_workers_are_processes_whose_crash_costs_one_trial(self):
@@ -45,6 +47,29 @@ class SearchTest(SearchCase):
         self.assertEqual(trials.files(), output.parent)
         self.assertEqual((trials.files(out="copy") / output.name).read_text(), output.read_text())
         self.assertEqual(output.read_text(), 'size is 4\n{"acc": 0.4, "cost": 4}\n')
+
+    def test_an_exit_ends_only_its_trial_unless_a_signal_has_asked_for_it(self):
+        signals = [signal.SIGTERM]
+        self.addCleanup(signal.signal, signal.SIGTERM, signal.getsignal(signal.SIGTERM))
+
+        def objective(choices):
+            if signals:
+                signal.signal(signal.SIGTERM, lambda *_: None)
+                signal.raise_signal(signals.pop())
+            if choices["status"] is None:
+                actornas.report(loss=1)
+            sys.exit(choices["status"])
+
+        def search():
+            with warnings.catch_warnings(action="ignore"):
+                return actornas.search(objective, {"status": [None, 0, 2, "odd"]}, name="run", quiet=True)
+
+        self.assertRaises(SystemExit, search)
+        failures = {trial["status"]: trial["failure"] for trial in search()}
+
+        self.assertIsNone(failures[None])
+        for code in 0, 2, "odd":
+            self.assertIn(f"sys.exit({code!r})", failures[code])
 
     def test_a_mistake_that_nas_finds_is_an_exception_with_its_message(self):
         with self.assertRaisesRegex(actornas.ConfigurationError, "evaluation.timeout") as raised:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import math
+import os
 import sys
 import traceback
 from collections.abc import Callable, Mapping
@@ -12,6 +13,7 @@ from typing import Any, TextIO, cast
 from .._client.choice_encoding import DeclaredChoices
 from .._client.diagnostics import Notes
 from .._runtime.trial import Current, TrialEnded, mark, report, trials
+from .exits import requests_to_end
 
 
 class Calls:
@@ -54,6 +56,8 @@ class Calls:
                         stack.enter_context(contextlib.redirect_stderr(cast(TextIO, _Tee(sys.stderr, err))))
                     self._call(choices, out, err)
             except Exception as error:  # noqa: BLE001 - any failure of the user's function is that of one trial
+                with contextlib.suppress(OSError):
+                    _tell("raise", out)
                 return self.failed(error, err)
 
     def failed(self, error: Exception, err: TextIO) -> int:
@@ -67,7 +71,7 @@ class Calls:
         Current.reported = {}
         _tell("hold" if Current.holds else "read", out, err)
         try:
-            result = self._named(self.function(choices))
+            result = self._named(self._result(choices))
         except Exception as error:
             if not isinstance(error, getattr(sys.modules.get("optuna"), "TrialPruned", ())):
                 raise
@@ -91,6 +95,20 @@ class Calls:
             _tell("match", out, err)
         if result:
             report(result)
+
+    def _result(self, choices: dict[str, Any]) -> object:
+        """Calls the function. As for a program, an exit with the code 0 is a normal end."""
+        process = os.getpid()
+        with requests_to_end() as is_requested:
+            try:
+                return self.function(choices)
+            except SystemExit as end:
+                if is_requested() or os.getpid() != process:
+                    raise
+                if end.code in (None, 0) and (Current.reported or self.has_patterns):
+                    return None
+                error = RuntimeError(f"The function called sys.exit({end.code!r})")
+                raise error.with_traceback(end.__traceback__) from end.__context__
 
     def _named(self, result: Any) -> Mapping[str, Any]:
         if isinstance(result, Mapping):

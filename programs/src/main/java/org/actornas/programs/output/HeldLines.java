@@ -15,11 +15,13 @@ public final class HeldLines implements Consumer<String> {
   private static final String READ = "\0nas:read";
   private static final String RELEASE = "\0nas:release";
   private static final String PRUNE = "\0nas:prune";
+  private static final String RAISE = "\0nas:raise";
 
   /** Also begins each line that is passed on only for the patterns. */
   static final String MATCH = "\0nas:match";
 
-  public static final List<String> CONTROLS = List.of(LOAD, HOLD, READ, RELEASE, MATCH, PRUNE);
+  public static final List<String> CONTROLS =
+      List.of(LOAD, HOLD, READ, RELEASE, MATCH, PRUNE, RAISE);
 
   private static final int MOST_CHARACTERS = 4 << 20;
 
@@ -45,7 +47,7 @@ public final class HeldLines implements Consumer<String> {
       while (characters > MOST_CHARACTERS) {
         removeOldest();
       }
-    } else if (!isLoading() && !isPruned()) {
+    } else if (!isLoading() && !isPruned() && !hasRaised()) {
       reader.accept(line);
     }
   }
@@ -58,6 +60,11 @@ public final class HeldLines implements Consumer<String> {
   /** Whether the program has given its trial up. */
   public boolean isPruned() {
     return control.equals(PRUNE);
+  }
+
+  /** Whether the program runs a function, which has raised an exception. */
+  public boolean hasRaised() {
+    return control.equals(RAISE);
   }
 
   private String removeOldest() {

@@ -106,7 +106,10 @@ public final class AttemptOutput {
     Report result =
         exitCode == 0
             ? reading.result().ofNormalEnd()
-            : Report.failed(ProgramExit.explain(exitCode));
+            : Report.failed(
+                printed.hasRaised()
+                    ? "The function raised an exception"
+                    : ProgramExit.explain(exitCode));
     return result.hasFailed()
         ? result.explained(
             result.failure()

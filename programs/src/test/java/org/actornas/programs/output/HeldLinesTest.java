@@ -15,6 +15,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 class HeldLinesTest {
   @Test
+  void nothing_is_read_after_a_function_has_raised_an_exception() {
+    List<String> read = new ArrayList<>();
+    HeldLines lines = new HeldLines(read::add);
+
+    List.of("loss 1", "\0nas:raise", "loss 2").forEach(lines);
+
+    assertThat(lines.hasRaised()).isTrue();
+    assertThat(read).containsExactly("loss 1");
+  }
+
+  @Test
   void control_lines_choose_what_is_read_and_are_not_saved(@TempDir Path folder)
       throws IOException {
     byte[] bytes =
