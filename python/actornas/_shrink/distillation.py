@@ -67,7 +67,8 @@ class Teacher:
         self._task = task
         self._rows: dict[bytes, Any] = {}
         self._bytes = 0
-        self._may_remember = True
+        # Unpacking pads a row to the longest one of its batch.
+        self._may_remember = not any(step.kind == "_pad_packed_sequence" for step in program.steps)
 
     def step(self, student: Part, batch: Any, optimizer: Any) -> Any:
         """Trains on a batch. The learning rate rises over the first steps, while Adam's moments are still rough."""

@@ -98,6 +98,10 @@ def _is_packed(name: str, args: Any) -> bool:
     return name in (_PACK, _PAD) or (name in _LAYERS and torch.is_tensor(args[1]) and not args[1].is_floating_point())
 
 
+def is_sequence(value: Any) -> bool:
+    return isinstance(value, nn.utils.rnn.PackedSequence)
+
+
 def drop_checks(model: Any) -> None:
     """Keeps the recurrent layers of a working copy from checking their state, which would fix the number of rows."""
     for module in model.modules():
@@ -111,7 +115,7 @@ def explained(model: Any) -> Iterator[None]:
     readers = set()
 
     def note(layer: Any, args: Any, result: Any) -> None:
-        if isinstance(result, tuple) and isinstance(result[0], nn.utils.rnn.PackedSequence):
+        if isinstance(result, tuple) and is_sequence(result[0]):
             if not result[0].data.is_cpu:  # a graph has one device, but PyTorch needs the lengths on the CPU
                 raise ConfigurationError("A model with packed sequences shrinks only on the CPU. Pass model.cpu().")
             readers.add(layer)

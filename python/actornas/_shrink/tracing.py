@@ -141,7 +141,7 @@ def call_of(model: Any, function: Callable[[Any, Any], Any], batch: Any) -> Call
         function(model, batch)
     if not calls:
         raise ConfigurationError("loss does not call model(...). Only that call is traced, and no other method.")
-    for leaf in calls[0].leaves()[0]:
+    for leaf in pytree.tree_leaves((calls[0].args, calls[0].kwargs), packing.is_sequence):
         if not torch.is_tensor(leaf) and not isinstance(leaf, _PLAIN):
             raise ConfigurationError(
                 f"loss passes a {type(leaf).__name__} to the model. "
@@ -176,7 +176,7 @@ def trace(model: Any, calls: list[Call]) -> Program:
     packing.drop_checks(model)
     flat, example = _Flat(model, first), [one.clone() for one in first.tensors()]
     with torch.no_grad():
-        leaves, output_form = pytree.tree_flatten(flat.result(example))
+        leaves, output_form = pytree.tree_flatten(flat.result(example), packing.is_sequence)
     for leaf in leaves:
         if not torch.is_tensor(leaf) and not isinstance(leaf, _PLAIN):
             raise ConfigurationError(
@@ -274,7 +274,8 @@ def _steps(exported: Any, values: dict[Any, Any]) -> list[Step]:
             values[node] = args[0]
             continue
         if isinstance(target, str) and "embedding" in target:  # neither slices nor AdamW take sparse gradients
-            args = tuple(False if own.name == "sparse" else one for own, one in zip(node.target._schema.arguments, args))
+            named = zip(node.target._schema.arguments, args)
+            args = tuple(False if own.name == "sparse" else one for own, one in named)
         target = BATCH_NORM if target in _BATCH_NORMS else "aten.reshape.default" if target in _VIEWS else target
         values[node] = Ref("%" + node.name)
         steps.append(Step("%" + node.name, target, args, {key: converted(one) for key, one in node.kwargs.items()}))
