@@ -1,5 +1,7 @@
 package org.actornas.controller.steering;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
@@ -10,7 +12,7 @@ import org.actornas.protocol.random.CounterRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves architectures into the bounds by small random changes, and stops as soon as they are met.
+ * Moves architectures into the bounds by small random changes, and keeps only the necessary ones.
  */
 public final class Repair {
 
@@ -61,6 +63,33 @@ public final class Repair {
       int step = draws.nextInt(levels.length);
       levels[step] = anchor().decision(step);
       reached = space.architecture(levels);
+    }
+    return restored(reached, proposal, draws);
+  }
+
+  /**
+   * Takes back each change that the bounds do not need. A descent also lowers the cheap decisions,
+   * and its last step may save far too much.
+   */
+  private Architecture restored(
+      Architecture repaired, Architecture proposal, RandomGenerator draws) {
+    boolean[] proposed = space.active(proposal.decisions());
+    List<Integer> changed =
+        new ArrayList<>(
+            IntStream.range(0, space.size())
+                .filter(
+                    step -> proposed[step] && repaired.decision(step) != proposal.decision(step))
+                .boxed()
+                .toList());
+    Architecture reached = repaired;
+    while (!changed.isEmpty()) {
+      int undone = changed.remove(draws.nextInt(changed.size()));
+      int[] levels = reached.decisions();
+      boolean[] active = space.active(levels);
+      Arrays.setAll(
+          levels, step -> active[step] && step != undone ? levels[step] : proposal.decision(step));
+      Architecture nearer = space.architecture(levels);
+      reached = violation(nearer) == 0 ? nearer : reached;
     }
     return reached;
   }
