@@ -23,6 +23,8 @@ class InterfacesTest(unittest.TestCase):
     def setUp(self):
         self.listed = {line for line in LIST.read_text(encoding="utf-8").splitlines() if line.startswith("python ")}
         self.found = {f"python {line}" for name in actornas.__all__ for line in describe(name, getattr(actornas, name))}
+        for name in actornas.nn.__all__:
+            self.found |= {f"python {line}" for line in describe(f"nn.{name}", getattr(actornas.nn, name))}
 
     def test_the_package_has_every_listed_interface(self):
         lost = [line for line in self.listed if not any(implies(found, line) for found in self.found)]

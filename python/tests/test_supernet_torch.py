@@ -267,6 +267,21 @@ class TrainingTest(unittest.TestCase):
         for change in {"model": other}, {"optimizer": optim.SGD}:
             self.assertNotEqual(worker(**change).description, worker().description)
 
+    def test_an_architecture_without_weights_takes_steps_that_change_nothing(self):
+        def optional(model, choices, batch):
+            return (model(batch[0]) if choices["layer"] else batch[0]).square().mean()
+
+        def own_step(model, choices, batch, optimizer):
+            (value := optional(model, choices, batch)).backward()
+            optimizer.step()
+            return value.item()
+
+        for change in {"loss": optional}, {"loss": None, "step": own_step}:
+            program = worker(model=lambda: nn.Linear(4, 4), **change)
+            self.assertEqual((program.train(0, layer=False)["dropped"], program.sent), (0, []))
+            program.train(1, layer=True)
+            self.assertIn("weight", program.sent)
+
     def test_mistakes_are_explained(self):
         net = Net()
         for message, change in {

@@ -40,7 +40,8 @@ def _export(module: Any, call: Call, file: Path) -> str:
     example = call.each(lambda one: one.cpu().clone())
     shapes: Any = torch.export.ShapesCollection()  # type: ignore[no-untyped-call]
     for tensor in example.tensors():
-        shapes[tensor] = {dim: torch.export.Dim.AUTO for dim, size in enumerate(tensor.shape) if size > 1}
+        sizes = tensor.shape[: 1 if tensor.dim() > 3 else None]  # tracing images of any size takes far longer
+        shapes[tensor] = {dim: torch.export.Dim.AUTO for dim, size in enumerate(sizes) if size > 1}
     disabled = logging.root.manager.disable
     logging.disable()  # a failed export logs and prints whole graphs
     try:

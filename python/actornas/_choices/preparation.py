@@ -14,7 +14,7 @@ import torch
 
 from .._client.launcher import ConfigurationError
 from .._job.table import short
-from .._shrink import export
+from .._shrink import export, modes
 from .._supernet.torch_learner import TorchLearner
 from .._supernet.torch_tensors import to_device
 from . import files
@@ -64,12 +64,14 @@ class Preparation:
         self.estimates = self._estimate()
         self._time(self.space.choices(self._within_bounds()))
 
+    @torch.no_grad()
+    def _numbers(self, model: Any, split: str = "valid") -> dict[str, float]:
+        [batch] = self.splits[split].minibatches(0, [0], self._job.data.batch_size)
+        return self._job.task.numbers(model.eval(), to_device(batch, self._device))
+
     def _check_functions(self) -> None:
-        self.space.model.eval()
-        [batch] = self.splits["valid"].minibatches(0, [0], self._job.data.batch_size)
         try:
-            with torch.no_grad():
-                numbers = self._job.task.numbers(self.space.model, to_device(batch, self._device))
+            numbers = self._numbers(self.space.model)
         except Exception as error:
             raise ConfigurationError(
                 f"loss or evaluate fails with the first choices: {error!r:.300}. "
@@ -77,6 +79,14 @@ class Preparation:
             ) from error
         if taken := numbers.keys() & {FLOPS, PARAMETERS, LATENCY}:
             raise ConfigurationError(f"evaluate returns {min(taken)!r}, which the search measures. Use another name.")
+        modes.warn_of_own_draws(functools.partial(self._numbers, self.space.model), self.splits)
+        try:
+            self._numbers(self.space.plain(self.space.architecture({})))
+        except Exception as error:
+            raise ConfigurationError(
+                f"The model fails when the chosen layers replace its choices: {error!r:.300}. "
+                "Call a choice, and do not read its candidates, blocks or label."
+            ) from error
 
     def _estimate(self) -> dict[str, Estimate]:
         probes = [self._probe(one) for one in self._covering()]

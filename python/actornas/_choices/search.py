@@ -26,11 +26,16 @@ from .results import FoundModel
 
 _KIND = Kind("search_model", "actornas._choices", "training")
 # The shares of the time for the epochs, and for the validation of their final samples.
-_EPOCHS_SHARE, _SAMPLES_SHARE = 0.2, 0.03
+_EPOCHS_SHARE, _SAMPLES_SHARE = 0.15, 0.03
 _STEPS_PER_TRIAL = 3
-_USUAL_EPOCH, _SHORTEST_EPOCH = 100, 10
+# The minibatches of an epoch for each candidate of a choice. With fewer, the controller learns to prefer the candidates
+# that happen to have trained most.
+_STEPS_PER_OPTION = 40
+_MOST_OPTIONS = 16
+_SHORTEST_EPOCH = 10
 _MOST_EPOCHS = 50
-_LAST_RATE = 0.2
+_LAST_RATE = 0.3
+_CLOSING_SECONDS = 3
 
 
 class ModelSearch:
@@ -46,12 +51,14 @@ class ModelSearch:
 
     def run(self, given: Mapping[str, Any], baseline: bool, deadline: float | None, cluster: str | None) -> FoundModel:
         keys = self._keys(baseline) | dict(given)
+        if keys.get("run.strategy", "enas-memory") == "enas-memory":
+            keys.setdefault("memory-buffer.reconstruct-samples", 16)  # more would take longer than a small model's trial
         stem = self._stem(keys, cluster)
         keys["constraints"] = [*map(self._constraint, self._bounds), *keys.get("constraints", ())]
         if deadline is None:
-            self._launch.fitted = _epochs(1.5 * keys["finals.minibatches"])
+            self._launch.fitted = self._epochs(1.5 * keys["finals.minibatches"])
         else:
-            seconds = max(1, round(deadline - monotonic()))
+            seconds = max(1, round(deadline - monotonic() - _CLOSING_SECONDS))
             keys["budget.time"] = timedelta(seconds=seconds)
             workers = count if isinstance(count := keys.get("workers.count"), int) else 1
             self._launch.fitted = self._fitted(seconds * workers)
@@ -60,14 +67,15 @@ class ModelSearch:
         return self._result(self._launch.search(keys, stem, cluster, scope))
 
     def _keys(self, baseline: bool) -> dict[str, Any]:
+        first = self._space.choices(self._space.architecture({}))
         return {
             "evaluation.kind": "supernet",
             "search-space.decisions": self._space.decisions(),
             "objectives": configuration.goals({"loss": "min"}),
-            **({"yardstick": self._space.choices(self._space.architecture({}))} if baseline else {}),
+            **({"yardstick": first} if baseline else {}),
+            "start-with": [first],
             "search.controller-steps": TRIALS_PER_EPOCH,
-            "search.minibatches-per-lease": 50,
-            "memory-buffer.first-epoch": 1,
+            "search.minibatches-per-lease": 100,
             "finals.candidates": 4,
             "finals.halving-share": 0.2,
         }
@@ -83,7 +91,19 @@ class ModelSearch:
     def _fitted(self, seconds: float) -> dict[str, Any]:
         samples = round(_SAMPLES_SHARE * seconds / self._prepared.validation_seconds)
         steps = _EPOCHS_SHARE * seconds / self._prepared.step_seconds
-        return {**_epochs(steps), "search.final-samples": max(3, min(20, samples))}
+        return {**self._epochs(steps), "search.final-samples": max(3, min(20, samples))}
+
+    def _epochs(self, steps: float) -> dict[str, Any]:
+        """Divides the time of some training steps into epochs of shared training and trials."""
+        trials = TRIALS_PER_EPOCH * _STEPS_PER_TRIAL
+        training = _STEPS_PER_OPTION * min(_MOST_OPTIONS, max(map(len, self._space.options.values())))
+        epochs = max(2, min(_MOST_EPOCHS, round(steps / (training + trials))))
+        return {
+            "search.epochs": epochs,
+            "search.shared-minibatches": max(_SHORTEST_EPOCH, min(100_000, round(steps / epochs - trials))),
+            "search.learning-rate.decay-after-epoch": epochs // 2,
+            "search.learning-rate.decay": round(_LAST_RATE ** (1 / (epochs - epochs // 2)), 3),
+        }
 
     def _stem(self, keys: Mapping[str, Any], cluster: str | None) -> str:
         """Returns the beginning of the names of this call's runs. Initial weights differ at each start, and do not count."""
@@ -121,15 +141,3 @@ class ModelSearch:
                     f"{found.numbers['loss']:#.4g}. Use the result's baseline.load(), or search for longer."
                 )
         return found
-
-
-def _epochs(steps: float) -> dict[str, Any]:
-    """Divides the time of some training steps into epochs of shared training and trials."""
-    trials = TRIALS_PER_EPOCH * _STEPS_PER_TRIAL
-    epochs = max(2, min(_MOST_EPOCHS, round(steps / (_USUAL_EPOCH + trials))))
-    return {
-        "search.epochs": epochs,
-        "search.shared-minibatches": max(_SHORTEST_EPOCH, min(100_000, round(steps / epochs - trials))),
-        "search.learning-rate.decay-after-epoch": epochs // 2,
-        "search.learning-rate.decay": round(_LAST_RATE ** (2 / max(epochs, 10)), 3),
-    }

@@ -14,7 +14,6 @@ from typing import Any
 
 import torch
 
-from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
 from .._supernet.recipe import Choices
 from .._supernet.torch_tensors import to_device
@@ -54,7 +53,6 @@ UNIFORM, SHALLOW = "uniform pruning", "fewer blocks"
 SIZES = [float(f"{0.88**power:.2g}") for power in range(40, 0, -1)]
 _IMPORTANCE_BATCHES = 12
 _SAMPLES = 4
-_READINGS = 3
 _PROBE_STEPS = 25
 _RATES = [1e-5, 3e-5, 1e-4, 3e-4, 1e-3, 3e-3, 1e-2, 3e-2]
 # Measured times vary, so a yardstick aims below its bound.
@@ -146,7 +144,9 @@ class Preparation:
         channel_sorting.require_same(elastic, [(example, outputs(self.original, example)), *examples])
         channel_sorting.require_same_sizes(elastic, self.original, samples)
         self._require_usable(elastic, batches[2])
-        self._warn_of_own_draws()
+        modes.warn_of_own_draws(
+            lambda name: task.numbers(self.original, *self._batches(name, [0])), self.splits
+        )
         elastic.keep([name for name in elastic.program.tensors if self._is_kept(name)])
         important = self._batches("train", range(_IMPORTANCE_BATCHES))
         orders = channel_sorting.orders(elastic, task.loss, important, examples[0])
@@ -192,19 +192,6 @@ class Preparation:
             samples |= own
         self.measuring_seconds = monotonic() - began
         return numbers, samples
-
-    @torch.no_grad()
-    def _warn_of_own_draws(self) -> None:
-        """Each batch seeds the global generators, so only another one can change the numbers of a repeated batch."""
-        for name in ("valid", "test") if "test" in self.splits else ("valid",):
-            first, *others = (self._task.numbers(self.original, *self._batches(name, [0])) for _ in range(_READINGS))
-            if changed := [key for key in first if any(modes.differ(first[key], one[key]) for one in others)]:
-                warn(
-                    f"The same model gives different values of {changed[0]} on the same batch of {name}, so noise "
-                    "affects the comparison of the models. If loss, evaluate or the data draw random numbers, take "
-                    "them from the global generators of torch, numpy.random or random, which shrink seeds."
-                )
-                return
 
     def _trace(self, example: Call, calls: list[Call]) -> Elastic:
         began, copy = monotonic(), self.as_traced(self.pristine)

@@ -29,7 +29,7 @@ class Recipe:
     device: Any = None
     """Replaces the worker's device."""
     used: Callable[[Choices], list[Any]] | None = None
-    """Returns the modules that an architecture runs. The others need no guarding against changes."""
+    """Returns the modules that an architecture runs. The others do not train, and need no guard against changes."""
 
     def __post_init__(self) -> None:
         for name, example in {

@@ -62,7 +62,7 @@ class TorchLearner:
         self._state = OptimizerState(self._optimizer, self._parameters)
         # As a hook, the check also guards a step that the user wrote.
         self._optimizer.register_step_pre_hook(functools.partial(_check_and_clip, recipe.max_gradient_norm))
-        self._clear_gradients()
+        _clear_gradients(self._parameters)
         self.facts = {"optimizer": type(self._optimizer).__name__}
 
     def layout(self) -> dict[str, str]:
@@ -97,11 +97,12 @@ class TorchLearner:
     def train(self, choices: Choices, batch: Any, rate: float) -> float:
         before = self._snapshot(choices)
         self._state.set_rate(rate)
-        try:
-            loss = self._step(choices, to_device(batch, self._device))
-        except _GradientNotFinite:
-            loss = math.nan
-        self._clear_gradients()
+        with self._narrowed(choices) as parameters:
+            try:
+                loss = self._step(choices, to_device(batch, self._device))
+            except _GradientNotFinite:
+                loss = math.nan
+            _clear_gradients(parameters)
         if not math.isfinite(loss):
             _restore(before)
         self._round()
@@ -122,7 +123,7 @@ class TorchLearner:
             yield
         self._train_in(modes)
         _restore(before)
-        self._clear_gradients()
+        _clear_gradients(self._parameters)
         for name, mark in self._marks(choices).items():
             if mark != marks[name]:
                 raise RuntimeError(f"evaluate or extract changed the weight {name}. Change a copy instead.")
@@ -176,6 +177,23 @@ class TorchLearner:
     def _used(self, choices: Choices) -> list[Any]:
         return self._recipe.used(choices) if self._recipe.used else self._modules
 
+    @contextmanager
+    def _narrowed(self, choices: Choices) -> Iterator[list[Any]]:
+        """Hides the parameters of unused modules from the optimizer, whose loops over them would slow a small model."""
+        if not self._recipe.used:
+            yield self._parameters
+            return
+        used = {id(p): p for module in self._used(choices) for p in module._parameters.values() if p is not None}
+        _clear_gradients(used.values())  # a penalty on all parameters has also reached them while they were unused
+        whole = [(group, group["params"]) for group in self._optimizer.param_groups]
+        for group, parameters in whole:
+            group["params"] = [p for p in parameters if id(p) in used]
+        try:
+            yield list(used.values())
+        finally:
+            for group, parameters in whole:
+                group["params"] = parameters
+
     def _marks(self, choices: Choices) -> dict[str, tuple[int, int]]:
         """Returns numbers that change with each parameter. Its version alone misses edits through .data."""
         restored = {module.weight for module in self._renormed}
@@ -192,11 +210,6 @@ class TorchLearner:
             for name, buffer in module._buffers.items()
             if buffer is not None and name not in module._non_persistent_buffers_set
         ] + [(module._parameters, "weight", module.weight, module.weight.detach().clone()) for module in self._renormed]
-
-    def _clear_gradients(self) -> None:
-        # With a gradient of zero, momentum and weight decay would move the blocks that an architecture does not use.
-        for parameter in self._parameters:
-            parameter.grad = None
 
     def _round(self) -> None:
         """Drops the bits that the store lacks, so that a restart changes nothing."""
@@ -225,6 +238,12 @@ def _check_and_clip(max_norm: float | None, optimizer: Any, *_: Any) -> None:
         total = torch.nn.utils.clip_grad_norm_(used, max_norm)
     if not math.isfinite(total.item()):
         raise _GradientNotFinite
+
+
+def _clear_gradients(parameters: Iterable[Any]) -> None:
+    # With a gradient of zero, momentum and weight decay would move the blocks that an architecture does not use.
+    for parameter in parameters:
+        parameter.grad = None
 
 
 def _restore(snapshot: list[tuple[Any, str, Any, Any]]) -> None:

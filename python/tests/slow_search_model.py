@@ -1,0 +1,73 @@
+"""Searches the choices of a model after an interruption, in a notebook, and on a cluster."""
+
+import shutil
+import signal
+import sys
+import threading
+from pathlib import Path
+
+import choices_case
+import nbclient
+import nbformat
+import torch
+from actornas.nn import LayerChoice
+from choices_case import X, search
+from cluster_case import ClusterCase
+from search_case import SearchCase
+from torch import nn
+
+
+class SlowSearchModelTest(SearchCase):
+    def test_the_same_call_continues_after_an_interruption(self):
+        def interrupt():
+            files = "runs/*/history.jsonl"
+            self.wait_until(lambda: any(one.read_bytes().count(b"\n") > 25 for one in self.folder.glob(files)))
+            signal.pthread_kill(threading.main_thread().ident, signal.SIGINT)
+
+        self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, signal.default_int_handler))
+        threading.Thread(target=interrupt, daemon=True).start()
+        self.assertRaises(KeyboardInterrupt, search)
+        with self.assertWarnsRegex(UserWarning, "This call continues"):
+            continued = search()
+
+        self.assertTrue(torch.equal(continued.load()(X), search(name="whole").load()(X)))
+
+    def test_a_finished_search_with_a_name_returns_its_model_again(self):
+        first = search(time="15s", latency_ms=1000, name="kept", baseline=False)
+
+        with self.assertWarnsRegex(UserWarning, "Nothing was evaluated"):
+            second = search(time="15s", latency_ms=1000, name="kept", baseline=False)
+
+        self.assertEqual((second.numbers, second.baseline), (first.numbers, None))
+
+    def test_a_frozen_model_that_no_graph_can_express_gets_an_adapter(self):
+        class Branching(nn.Sequential):
+            def forward(self, x):
+                return super().forward(x if x.sum() < 1e9 else -x)
+
+        frozen = nn.Linear(4, 2).requires_grad_(False)
+        adapter = nn.Sequential(nn.Linear(4, 16), nn.ReLU(), nn.Linear(16, 4))
+
+        found = search(Branching(LayerChoice([nn.Identity(), adapter]), frozen))
+
+        self.assertEqual((found.choices, found.baseline.choices), ({"0": 1}, {"0": 0}))
+        self.assertTrue(torch.equal(found.load()[1].weight, frozen.weight))
+        self.assertIn("There is no model.pt2", repr(found))
+
+    def test_two_workers_search_a_class_of_a_notebook(self):
+        cells = [Path(choices_case.__file__).read_text("utf-8"), "print(type(search(workers=2).load()) is Net)"]
+        notebook = nbformat.v4.new_notebook(cells=[*map(nbformat.v4.new_code_cell, cells)])
+
+        nbclient.execute(notebook, timeout=200)
+
+        self.assertEqual([one["text"] for one in notebook.cells[1].outputs], ["True\n"])
+
+
+class ClusterSearchModelTest(ClusterCase):
+    def test_a_node_gets_the_file_of_the_model_with_the_search(self):
+        shutil.copy(choices_case.__file__, self.folder)
+
+        found = search(cluster=self.cluster, settings={"evaluation.command": sys.executable})
+
+        self.assertLess(found.numbers["loss"], found.baseline.numbers["loss"] / 3)
+        self.assertEqual(found.load()(X).shape, (900, 2))
