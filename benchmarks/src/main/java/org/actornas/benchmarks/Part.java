@@ -44,6 +44,7 @@ enum Part {
   SUPERNET_OVERHEAD,
   SUPERNET_MEMORY,
   SHRINK,
+  CHOICES,
   SUPERNET_OPTUNA;
 
   /** A mixture and a profile take up to a minute a round, so they have fewer rounds. */
@@ -64,6 +65,7 @@ enum Part {
           SUPERNET_OVERHEAD,
           SUPERNET_MEMORY,
           SHRINK,
+          CHOICES,
           SUPERNET_OPTUNA ->
           List.of();
     };
