@@ -266,6 +266,7 @@ class DocumentationTest {
   @Test
   void the_guide_to_supernets_ends_with_a_result() throws Exception {
     runAll(SUPERNET);
+    assertThat(folder.resolve("digits.pt")).isNotEmptyFile();
 
     assertThat(folder.resolve("runs/net/best/weights.safetensors")).isNotEmptyFile();
   }
@@ -293,7 +294,7 @@ class DocumentationTest {
     assertThat(lines).isNotEmpty();
     saveFiles(document);
     for (String line : lines) {
-      if (line.contains("net.conf")) {
+      if (line.contains("digits.py")) {
         assumeTrue(!PYTORCH.isEmpty(), "NAS_PYTORCH names no Python with PyTorch");
       } else if (line.contains("tune.conf")) {
         assumeTrue(
@@ -355,6 +356,8 @@ class DocumentationTest {
         "-Xbootclasspath/a:%s -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 %s"
             .formatted(folder.resolve("conf"), String.join(" ", ChildJvm.OPTIONS)));
     environment.put("NAS_HOME", folder.toString());
+    environment.put("PYTHONPATH", folder.resolve("python").toString());
+    environment.put("PYTHONDONTWRITEBYTECODE", "1");
     if (!PYTORCH.isEmpty()) {
       environment.put("PATH", Path.of(PYTORCH).getParent() + ":" + environment.get("PATH"));
     }
