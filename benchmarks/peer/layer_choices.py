@@ -25,7 +25,8 @@ WIDTH, SIDES, DEPTHS = 32, [8, 4, 2], [1, 2, 3]
 OPTIONS = {f"{kernel}x{kernel}, 1/{part}": (kernel, part) for kernel in (3, 1, 5) for part in (4, 8, 2, 1)}
 BOUND = 260_000
 BATCH_SIZE = 64
-RATE, UNIFORM_RATE = 1e-2, 1e-2
+RATE = 1e-2
+# The best of the designs on the validation data, with seed 0.
 UNIFORM = "3x3, 1/8", 1
 
 
@@ -87,7 +88,7 @@ def main(method: str, seed: int, seconds: float, folder: Path) -> None:
         for design in [UNIFORM] if method == "uniform" else itertools.product(OPTIONS, DEPTHS):
             if size(model := uniform(*design)) <= BOUND:
                 start = time.monotonic()
-                train(model, data[0], BATCH_SIZE, UNIFORM_RATE, lasting(seconds), None)
+                train(model, data[0], BATCH_SIZE, RATE, lasting(seconds), None)
                 report(model, data, start, design=design, share=share_within_bound())
         return
     start = time.monotonic()

@@ -2,11 +2,14 @@
 
 import itertools
 import pickle
+import tempfile
 import unittest
+from pathlib import Path
 
 import actornas
 import torch
-from actornas._choices.job import Job
+from actornas._choices import files
+from actornas._choices.job import Job, Supernet
 from actornas._choices.preparation import Preparation
 from actornas._choices.space import ModelSpace
 from actornas._shrink.distillation import Task
@@ -46,10 +49,13 @@ def loss(model, batch):
     return model(batch).pow(2).mean()
 
 
-def prepared(model, rows=X, loss=loss, **bounds):
+def job_of(model, rows=X, loss=loss):
     data = Data({"train": rows, "valid": rows}, 4, None)
-    job = Job(model, Task(loss, None, None), data, torch.optim.Adam, None, None)
-    return Preparation(job, torch.device("cpu"), bounds)
+    return Job(model, Task(loss, None, None), data, torch.optim.Adam, None, None)
+
+
+def prepared(model, rows=X, loss=loss, is_local=True, **bounds):
+    return Preparation(job_of(model, rows, loss), torch.device("cpu"), bounds, is_local)
 
 
 def conditions(model):
@@ -105,22 +111,20 @@ class ModulesTest(unittest.TestCase):
 
 class SpaceTest(unittest.TestCase):
     def test_an_inner_choice_is_active_only_if_it_runs(self):
-        inner = {"body.0.1.1": [{"body.0": [1]}], "body.1.1.1": [{"body": [2], "body.1": [1]}]}
+        inner = {"body.0.1.1": {"body.0": [1]}, "body.1.1.1": {"body": [2], "body.1": [1]}}
 
-        self.assertEqual(conditions(Nested()), {"body": None, "body.0": None, "body.1": [{"body": [2]}], **inner, "join": None})
+        self.assertEqual(conditions(Nested()), {"body": None, "body.0": None, "body.1": {"body": [2]}, **inner, "join": None})
 
     def test_the_copies_of_a_block_choose_together(self):
-        self.assertEqual(conditions(Repeat(wide(8), (0, 3), label="depth")), {"depth": None, "0.1": [{"depth": [1, 2, 3]}]})
+        self.assertEqual(conditions(Repeat(wide(8), (0, 3), label="depth")), {"depth": None, "0.1": {"depth": [1, 2, 3]}})
 
     def test_a_label_is_active_if_any_of_its_places_runs(self):
         def outer(*last):
             return LayerChoice([activation("kind"), activation("kind"), *last])
 
         self.assertIsNone(conditions(outer())["kind"])
-        self.assertEqual(conditions(outer(nn.Identity()))["kind"], [{"model": [0, 1]}])
-        self.assertEqual(
-            conditions(nn.Sequential(outer(nn.Identity()), outer(nn.Identity())))["kind"], [{"0": [0, 1]}, {"1": [0, 1]}]
-        )
+        self.assertEqual(conditions(outer(nn.Identity()))["kind"], {"model": [0, 1]})
+        self.assertIsNone(conditions(nn.Sequential(outer(nn.Identity()), outer(nn.Identity())))["kind"])
 
     def test_labels_that_contain_each_other_make_no_cycle(self):
         def nested(outer, inner):
@@ -128,7 +132,7 @@ class SpaceTest(unittest.TestCase):
 
         model = LayerChoice([nested("a", "b"), nested("b", "a"), nested("a", "a")], label="top")
 
-        self.assertNotIn("'a'", repr(conditions(model)["b"]))
+        self.assertEqual(conditions(model), {"top": None, "a": None, "b": {"top": [0, 1]}})
         self.assertIsInstance(actornas.freeze(model, {"top": 1, "a": 1}), nn.Tanh)
 
 
@@ -155,6 +159,48 @@ class CostsTest(unittest.TestCase):
 
         self.assertEqual(ready.estimates["flops"].of(ready.space.architecture({})), 32)
 
+    def test_a_latency_that_this_device_misses_is_left_to_other_workers(self):
+        self.assertRaisesRegex(actornas.ConfigurationError, "smallest one", prepared, Nested(), latency_ms=1e-9)
+        self.assertIn("latency_ms", prepared(Nested(), is_local=False, latency_ms=1e-9).estimates)
+
+
+class Features(nn.Module):
+    def __init__(self):
+        super().__init__()
+        self.basis = torch.randn(4, 4)
+        self.register_buffer("shift", torch.randn(4), persistent=False)
+        self.backbone = nn.Linear(4, 4)
+        self.adapter = LayerChoice([nn.Identity(), nn.Linear(4, 4)])
+
+    def forward(self, x):
+        with torch.no_grad():
+            x = self.backbone(x @ self.basis + self.shift)
+        return self.adapter(x)
+
+
+class FixedPartsTest(unittest.TestCase):
+    def test_tensors_outside_the_state_dict_are_restored_on_the_device(self):
+        model = Features()
+        with tempfile.TemporaryDirectory() as folder:
+            files.write(Path(folder), ModelSpace(model), {}, None, 1)
+
+            torch.testing.assert_close(actornas.restore(folder, Features())(X), model(X))
+            self.assertTrue(actornas.restore(folder, Features(), device="meta").basis.is_meta)
+
+    def test_only_tensors_that_never_train_tell_two_searches_apart(self):
+        for build, count in (Nested, 1), (Features, 2), (lambda: Nested().requires_grad_(False), 2):
+            self.assertEqual(len({job_of(build()).fixed_tensors() for _ in range(2)}), count)
+
+    def test_a_backbone_without_gradients_may_have_no_adapter(self):
+        self.assertGreater(prepared(Features()).step_seconds, 0)
+
+    def test_frozen_normalization_of_a_model_in_evaluation_mode_keeps_its_statistics(self):
+        job = job_of(nn.Sequential(nn.BatchNorm1d(4).requires_grad_(False), nn.BatchNorm1d(4), activation()).eval())
+
+        built = Supernet(job, "cpu", job.data.splits()).build().model
+
+        self.assertEqual([built.training, built[0].training, built[1].training], [True, False, True])
+
 
 class MistakesTest(unittest.TestCase):
     def test_each_mistake_is_named_before_a_search(self):
@@ -162,10 +208,14 @@ class MistakesTest(unittest.TestCase):
             return lambda: actornas.search_model(model or Nested(), **{"loss": loss, "train": X, "valid": X, **arguments})
 
         narrow = nn.Sequential(wide(8), LayerChoice({"ok": nn.Identity(), "narrow": nn.Linear(4, 3)}), wide(8))
+        hidden = Nested()
+        hidden.extra = [activation()]
         for message, mistake in {
             r"fails with the choices {'1': 'narrow'}: .*shapes": search(narrow),
             "within 39 parameters. The smallest one has 40 parameters": search(parameters=39),
             "flops is 0.5. It must be one number": search(flops=0.5),
+            "calls your original model": search(narrow, loss=lambda _, batch: loss(narrow, batch)),
+            "plain list or dict": search(hidden),
             "nothing to choose": search(nn.Linear(4, 4)),
             "must be an instance": search(Nested),
             "lazy layers": search(LayerChoice([nn.LazyLinear(4), nn.ReLU()])),

@@ -100,7 +100,7 @@ def search_model(
     from .._shrink.copies import own_generators, unwrapped
     from .._shrink.job import Data
     from .job import Job
-    from .preparation import device_of
+    from .preparation import device_of, guarded
     from .search import ModelSearch
     from .space import ModelSpace
 
@@ -114,7 +114,9 @@ def search_model(
         latency_batch_size,
     )
     with own_generators():
-        found = ModelSearch(job, device, bounds, quiet).run(keys, baseline, deadline, cluster)
+        with guarded(model):
+            search = ModelSearch(job, device, bounds, cluster is None and "workers.devices" not in keys, quiet)
+        found = search.run(keys, baseline, deadline, cluster)
     if not quiet:
         print(found, flush=True)
     return found

@@ -66,7 +66,7 @@ class Meter:
                 entered.pop()
 
         with contextlib.ExitStack() as hooks:
-            for branch in branches[1:]:
+            for branch in (one for one in branches[1:] if not isinstance(one.modules[0], torch.jit.ScriptModule)):
                 hooks.enter_context(branch.modules[0].register_forward_pre_hook(functools.partial(turn, branch)))
                 hooks.enter_context(branch.modules[0].register_forward_hook(functools.partial(turn, None)))
             last = read()

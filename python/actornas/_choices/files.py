@@ -13,7 +13,9 @@ import torch
 
 from .._client.launcher import ConfigurationError
 from .._shrink import export
+from .._shrink.copies import copy_of
 from .._shrink.restoring import read_tensors
+from .._shrink.results import CONSTANTS
 from .._shrink.tracing import Call
 from .._supernet.recipe import Choices
 from .._supernet.torch_tensors import bytes_of
@@ -24,8 +26,10 @@ from .space import ModelSpace
 
 def write(folder: Path, space: ModelSpace, choices: Choices, call: Call | None, latency_rows: int) -> None:
     architecture = space.architecture(choices)
-    module = space.plain(architecture).cpu().eval()
+    module = copy_of(space.plain(architecture), torch.Tensor.cpu)
     write_weights(str(folder / FILE), module.state_dict(), bytes_of)
+    if constants := constants_of(module):
+        write_weights(str(folder / CONSTANTS), constants, bytes_of)
     description = {
         "choices": choices,
         "places": space.places(architecture),
@@ -35,6 +39,18 @@ def write(folder: Path, space: ModelSpace, choices: Choices, call: Call | None, 
     (folder / CHOICES).write_text(json.dumps(description, indent=2) + "\n", encoding="utf-8")
 
 
+def constants_of(model: Any) -> dict[str, Any]:
+    """Returns the tensors that the state_dict lacks, by name. They may be random, as Fourier features are."""
+    saved = model.state_dict()
+    return {
+        name: value
+        for path, module in model.named_modules()
+        for own, value in (vars(module) | dict(module.named_buffers(recurse=False))).items()
+        if type(value) is torch.Tensor and value.layout == torch.strided and value.dtype != torch.complex128
+        if (name := f"{path}.{own}".lstrip(".")) not in saved
+    }
+
+
 def _export(module: Any, call: Call, file: Path) -> str:
     """Writes the file that loads without the user's code. Returns why it cannot, or an empty text."""
     example = call.each(lambda one: one.cpu().clone())
@@ -42,6 +58,7 @@ def _export(module: Any, call: Call, file: Path) -> str:
     for tensor in example.tensors():
         sizes = tensor.shape[: 1 if tensor.dim() > 3 else None]  # tracing images of any size takes far longer
         shapes[tensor] = {dim: torch.export.Dim.AUTO for dim, size in enumerate(sizes) if size > 1}
+    module.register_forward_hook(lambda _, args, result: export.plain_result(result))  # a class would need its library
     disabled = logging.root.manager.disable
     logging.disable()  # a failed export logs and prints whole graphs
     try:
@@ -60,11 +77,14 @@ def read(folder: Path, model: Any, device: Any) -> Any:
     module = frozen(model, json.loads((folder / CHOICES).read_text(encoding="utf-8"))["choices"])
     try:
         module.load_state_dict(read_tensors(folder / FILE))
-    except RuntimeError as error:
+        for name, tensor in read_tensors(folder / CONSTANTS).items() if (folder / CONSTANTS).exists() else ():
+            path, _, own = name.rpartition(".")
+            setattr(module.get_submodule(path), own, tensor)
+    except (RuntimeError, AttributeError) as error:
         raise ConfigurationError(
             f"model differs from the one in {folder}. Build it as you did for search_model(). {error!s:.400}"
         ) from None
-    return module.to(device).eval()
+    return copy_of(module, lambda tensor: tensor.to(device))
 
 
 def frozen(model: Any, choices: Choices) -> Any:

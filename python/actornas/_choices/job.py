@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import dataclasses
 import functools
+import hashlib
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
@@ -18,7 +19,7 @@ from .._shrink.tracing import calls_of
 from .._supernet.recipe import Choices, Recipe
 from .._supernet.server import Server
 from .._supernet.split import Split
-from .._supernet.torch_tensors import to_device, worker_device
+from .._supernet.torch_tensors import bytes_of, to_device, worker_device
 from . import files
 from .costs import Estimate, Meter
 from .space import Branch, ModelSpace
@@ -48,6 +49,14 @@ class Job:
     costs: Mapping[str, Estimate | None] = dataclasses.field(default_factory=dict)
     device: Any = None
 
+    def fixed_tensors(self) -> str:
+        """Returns a digest of the tensors that no training changes. A continued search must have the same ones."""
+        digest = hashlib.sha256()
+        frozen = (one for one in self.model.parameters() if not one.requires_grad)
+        for tensor in (*frozen, *files.constants_of(self.model).values()):
+            digest.update(bytes_of(tensor))
+        return digest.hexdigest()[:12]
+
     def server(self, channel: Channel) -> Server:
         return _Server(channel, self)
 
@@ -58,13 +67,14 @@ class Supernet:
     def __init__(self, job: Job, device: Any, splits: Mapping[str, Split]) -> None:
         self._job, self._device, self._train = job, device, splits["train"]
         self.task = job.task
+        self.has_gradient = False
         self.rows = job.latency_rows or len(self._train.rows_of(0, 0, job.data.batch_size))
         self.space = ModelSpace(job.model)
         self._selected: tuple[Choices, list[Branch]] | None = None
         self.recipe = Recipe(
             model=lambda: self.build().model,
             optimizer=job.optimizer,
-            loss=lambda model, choices, batch: self.task.loss(self._with(model, choices), batch),
+            loss=self._loss,
             step=None,
             evaluate=lambda model, choices, batch: self.task.numbers(self._with(model, choices), batch),
             extract=None,
@@ -84,12 +94,22 @@ class Supernet:
         self._selected = None
         self.space = ModelSpace(self.space.copy_on(self._device))
         self.space.select(self.space.architecture({}))
+        if not self.space.model.training:  # as from_pretrained returns it
+            for module in self.space.model.train().modules():
+                if hasattr(module, "running_mean") and {one.requires_grad for one in module.parameters()} == {False}:
+                    module.eval()
         return self.space
 
     def select(self, choices: Choices) -> list[Branch]:
         if self._selected is None or self._selected[0] != choices:
             self._selected = choices, self.space.select(self.space.architecture(choices))
         return self._selected[1]
+
+    def _loss(self, model: Any, choices: Choices, batch: Any) -> Any:
+        """Any architecture may have nothing to train. The preparation checks that some have."""
+        loss = self.task.loss(self._with(model, choices), batch)
+        self.has_gradient |= getattr(loss, "requires_grad", False)
+        return torch.as_tensor(loss).float().requires_grad_()
 
     def _with(self, model: Any, choices: Choices) -> Any:
         self.select(choices)
@@ -130,6 +150,7 @@ class _Server(Server):
         self._net = Supernet(job, job.device or worker_device(), splits)
         self._costs: dict[str, float] = {}
         super().__init__(channel, self._net.recipe, splits)
+        self._facts["frozen tensors"] = job.fixed_tensors()
 
     def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
         return _IN_TRIALS if is_trial else _IN_RESULTS

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import math
 import random
@@ -11,12 +12,15 @@ from time import monotonic
 from typing import Any
 
 import torch
+from torch.utils import _pytree as pytree
 
 from .._client.launcher import ConfigurationError
 from .._job.table import short
 from .._shrink import export, modes
+from .._supernet.torch_gradients import NO_GRADIENT
 from .._supernet.torch_learner import TorchLearner
 from .._supernet.torch_tensors import to_device
+from ..nn import _Choice
 from . import files
 from .costs import FLOPS, LATENCY, PARAMETERS, Estimate, Probe
 from .job import Job, Supernet
@@ -31,17 +35,40 @@ _LATENCY_ROUNDS = 9
 
 def device_of(model: Any) -> Any:
     """Checks that a model can be searched, and returns where it is."""
-    if not ModelSpace(model).options:
+    space, known = ModelSpace(model), set(model.modules())
+    for module in (one for owner in known for one in pytree.tree_leaves(vars(owner))):
+        if isinstance(module, torch.nn.Module) and module not in known and ModelSpace(module).options:
+            raise ConfigurationError("The model keeps a choice in a plain list or dict. Use nn.ModuleList or ModuleDict.")
+    if not space.options:
         raise ConfigurationError(
             "The model has nothing to choose. It needs a LayerChoice, InputChoice or Repeat of actornas.nn with "
             "several options, as an attribute or in a container of torch.nn."
         )
     if any(map(torch.nn.parameter.is_lazy, model.parameters())):
         raise ConfigurationError("The model has lazy layers, whose shapes could depend on a choice. Give their sizes.")
+    if any(one._forward_hooks or one._forward_pre_hooks for one in model.modules() if isinstance(one, _Choice)):
+        raise ConfigurationError("A choice has a hook, which the result would lose. Register it on the candidates.")
     devices = {one.device for one in model.parameters()}
     if len(devices) != 1:
         raise ConfigurationError(f"The model has parameters on {len(devices)} devices. They must be on one.")
     return devices.pop()
+
+
+@contextlib.contextmanager
+def guarded(model: Any) -> Iterator[None]:
+    """Rejects each call of the choices in the user's own model, because the search trains only copies of it."""
+
+    def reject(*_: Any) -> None:
+        raise ConfigurationError(
+            "loss, evaluate or forward calls your original model, but the search trains a copy. Let both functions use "
+            "the model that they receive. In the model, replace each lambda or closure that uses self by a method."
+        )
+
+    with contextlib.ExitStack() as hooks:
+        for module in model.modules():
+            if module is model or isinstance(module, _Choice):
+                hooks.enter_context(module.register_forward_pre_hook(reject))
+        yield
 
 
 class Preparation:
@@ -50,11 +77,14 @@ class Preparation:
     Attributes:
         estimates: the cost of any architecture, by measure.
         step_seconds: the time of a training step, for an architecture within the bounds.
-        validation_seconds: the time of its pass over the validation data.
+        baseline_seconds: that for the first choices.
+        validation_seconds: the time of a pass over the validation data.
     """
 
-    def __init__(self, job: Job, device: Any, bounds: Mapping[str, float]) -> None:
-        self._job, self._device, self._bounds = job, device, bounds
+    def __init__(self, job: Job, device: Any, bounds: Mapping[str, float], is_local: bool = True) -> None:
+        self._job, self._device = job, device
+        # Workers on other devices may meet a latency that this one misses.
+        self._bounds = {measure: bound for measure, bound in bounds.items() if is_local or measure != LATENCY}
         self._source = random.Random(0)
         self.splits = job.data.splits()
         self._net = Supernet(job, device, self.splits)
@@ -72,6 +102,8 @@ class Preparation:
     def _check_functions(self) -> None:
         try:
             numbers = self._numbers(self.space.model)
+        except ConfigurationError:
+            raise
         except Exception as error:
             raise ConfigurationError(
                 f"loss or evaluate fails with the first choices: {error!r:.300}. "
@@ -169,14 +201,23 @@ class Preparation:
 
     def _time(self, choices: dict[str, Any]) -> None:
         size, valid = self._job.data.batch_size, self.splits["valid"]
-        batches = self.splits["train"].minibatches(0, range(_TIMED_STEPS + 1), size)
+        covering = [*map(self.space.choices, self._covering())]
+        batches = self.splits["train"].minibatches(0, range(len(covering) + 2 * (_TIMED_STEPS + 1)), size)
+
+        def step(one: dict[str, Any]) -> None:
+            learner.train(one, next(batches), 0.0)
+
         try:
             learner = TorchLearner(self._net.recipe, self.space.model, lambda doubt: None)
-            [self.step_seconds] = export.seconds_of(
-                [lambda: learner.train(choices, next(batches), 0.0)], self._device, _TIMED_STEPS
-            )
+            for one in covering:
+                step(one)
+            steps = [functools.partial(step, one) for one in (choices, self.space.choices(self.space.architecture({})))]
+            self.step_seconds, self.baseline_seconds = export.seconds_of(steps, self._device, _TIMED_STEPS)
         except Exception as error:
-            raise ConfigurationError(f"A step of training fails: {error}") from error
+            hint = " Use sparse=False, or pass your own optimizer." * ("sparse gradients" in str(error))
+            raise ConfigurationError(f"A step of training fails: {str(error).rstrip('.')}.{hint}") from error
+        if not self._net.has_gradient:
+            raise ConfigurationError(NO_GRADIENT)
         self.space.model.eval()
         rows = valid.minibatches(0, range(2), size)
         with torch.no_grad():

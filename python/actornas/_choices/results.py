@@ -28,6 +28,7 @@ class FoundModel:
     def __init__(self, folder: Path, path: Path, numbers: dict[str, float], minibatches: int, model: Any) -> None:
         self._description = json.loads(path.with_name(CHOICES).read_text(encoding="utf-8"))
         self._model = model
+        self._notes: list[str] = []
         self.choices: dict[str, Any] = self._description["choices"]
         self.numbers = numbers
         self.minibatches = minibatches
@@ -49,7 +50,8 @@ class FoundModel:
 
     def __repr__(self) -> str:
         places = [one for one in self._description["places"] if one["chosen"]]
-        named = [("first choices", self.baseline), ("first choices" if self._is_first(places) else "found", self)]
+        is_first = all(one["chosen"] == one["first"] for one in places)
+        named = [("first choices", self.baseline), ("found" if self.baseline or not is_first else "first choices", self)]
         failure, rows = self._description["export_failure"], self._description["latency_rows"]
         return "\n".join(
             [
@@ -57,12 +59,11 @@ class FoundModel:
                 "",
                 *table.of_models(["model"], [([name], one.numbers, one.path) for name, one in named if one]),
                 f"Trained for {self.minibatches:,} minibatches. FLOPs are per row, and latency is for a batch of {rows}.",
+                *["The search has found nothing better than the first choices."] * bool(is_first and self.baseline),
+                *self._notes,
                 *[f"There is no model.pt2, because {failure}"] * bool(failure),
             ]
         )
-
-    def _is_first(self, places: list[dict[str, str]]) -> bool:
-        return self.baseline is None and all(one["chosen"] == one["first"] for one in places)
 
 
 def _place(one: dict[str, str]) -> str:

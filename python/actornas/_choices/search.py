@@ -36,13 +36,14 @@ _SHORTEST_EPOCH = 10
 _MOST_EPOCHS = 50
 _LAST_RATE = 0.3
 _CLOSING_SECONDS = 3
+_SLOW_BASELINE = 2.5
 
 
 class ModelSearch:
     """One call of search_model()."""
 
-    def __init__(self, job: Job, device: Any, bounds: Mapping[str, float], quiet: bool) -> None:
-        self._prepared = Preparation(job, device, bounds)
+    def __init__(self, job: Job, device: Any, bounds: Mapping[str, float], is_local: bool, quiet: bool) -> None:
+        self._prepared = Preparation(job, device, bounds, is_local)
         self._space, self._bounds = self._prepared.space, bounds
         estimates = self._prepared.estimates.items()
         costs = {name: one if one.is_additive and name != LATENCY else None for name, one in estimates}
@@ -52,7 +53,9 @@ class ModelSearch:
     def run(self, given: Mapping[str, Any], baseline: bool, deadline: float | None, cluster: str | None) -> FoundModel:
         keys = self._keys(baseline) | dict(given)
         if keys.get("run.strategy", "enas-memory") == "enas-memory":
-            keys.setdefault("memory-buffer.reconstruct-samples", 16)  # more would take longer than a small model's trial
+            # A short search may have one epoch, and more samples would take longer than a small model's trial.
+            buffer = {"first-epoch": 0, "reconstruct-from-epoch": 1, "reconstruct-samples": 16}
+            keys = configuration.flat({"memory-buffer": buffer}) | keys
         stem = self._stem(keys, cluster)
         keys["constraints"] = [*map(self._constraint, self._bounds), *keys.get("constraints", ())]
         if deadline is None:
@@ -62,6 +65,11 @@ class ModelSearch:
             keys["budget.time"] = timedelta(seconds=seconds)
             workers = count if isinstance(count := keys.get("workers.count"), int) else 1
             self._launch.fitted = self._fitted(seconds * workers)
+            if baseline and (ratio := self._prepared.baseline_seconds / self._prepared.step_seconds) > _SLOW_BASELINE:
+                warn(
+                    f"The first choices train {ratio:.0f} times as slowly as a model within the bounds, so they will take "
+                    "most of the time. Pass baseline=False to give it to the found model, or list cheaper choices first."
+                )
         count = len(self._space.options)
         scope = f"with {count} decision{'s' * (count > 1)}" + f" and at most {listed(self._bounds)}" * bool(self._bounds)
         return self._result(self._launch.search(keys, stem, cluster, scope))
@@ -106,7 +114,7 @@ class ModelSearch:
         }
 
     def _stem(self, keys: Mapping[str, Any], cluster: str | None) -> str:
-        """Returns the beginning of the names of this call's runs. Initial weights differ at each start, and do not count."""
+        """Returns the beginning of the names of this call's runs. Trainable weights may differ at each start."""
         job = self._job
         call = (
             configuration.hocon({key: value for key, value in keys.items() if not key.startswith("workers.")}),
@@ -114,7 +122,7 @@ class ModelSearch:
             [list(one.shape) for one in job.model.parameters()],
             [fingerprint(one) for one in (job.task.loss, job.optimizer)],
             [split.fingerprint() for split in self._prepared.splits.values()],
-            (dict(self._bounds), job.data.batch_size, job.latency_rows, job.max_gradient_norm, cluster),
+            (dict(self._bounds), job.data.batch_size, job.latency_rows, job.max_gradient_norm, job.fixed_tensors(), cluster),
         )
         return f"model-{hashlib.sha256(repr(call).encode()).hexdigest()[:8]}-"
 
@@ -135,7 +143,9 @@ class ModelSearch:
         if first:
             found.baseline = model(best / "yardstick", first)
             fits = all(first[measure] <= bound for measure, bound in self._bounds.items())
-            if fits and first["loss"] < found.numbers["loss"] and found.choices != found.baseline.choices:
+            if not fits:
+                found._notes.append("The first choices are beyond the bounds.")
+            elif found.choices != found.baseline.choices and first["loss"] < found.numbers["loss"]:
                 warn(
                     f"The first choices have a lower loss than the found model: {first['loss']:#.4g} against "
                     f"{found.numbers['loss']:#.4g}. Use the result's baseline.load(), or search for longer."

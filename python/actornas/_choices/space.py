@@ -68,9 +68,7 @@ class ModelSpace:
         self._names: dict[str, str] = {}
         self._labels = {one.label for one in model.modules() if isinstance(one, _Choice)}
         self._visit(model, "", self.branches[0])
-        self._alternatives: dict[str, list[Condition]] = {}
-        for name in self.options:
-            self._alternatives[name] = self._conditions_of(name)
+        self._conditions = {name: self._condition_of(name) for name in self.options}
 
     def _visit(self, module: Any, path: str, branch: Branch) -> None:
         branch.modules.append(module)
@@ -109,30 +107,12 @@ class ModelSpace:
         if len(first.choice._options) > 1:
             self.options[site.decision] = first.choice._options
 
-    def _conditions_of(self, name: str) -> list[Condition]:
-        """Returns the conditions of which one makes a decision active. One that would close a cycle is left out."""
-        merged: list[Condition] = []
-        for site in (one for one in self._sites if one.decision == name):
-            new = {other: places for other, places in site.branch.when.items() if not self._needs(other, name)}
-            # Strategies learn each alternative on its own, so there should be few.
-            while twins := [(old, union) for old in merged if (union := self._union(old, new)) is not None]:
-                old, new = twins[0]
-                merged.remove(old)
-            merged.append(new)
-        return merged
-
-    def _needs(self, name: str, other: str) -> bool:
-        parents = {parent for way in self._alternatives.get(name, ()) for parent in way}
-        return name == other or any(self._needs(parent, other) for parent in parents)
-
-    def _union(self, one: Condition, other: Condition) -> Condition | None:
-        """Returns the condition that holds if either does, if one condition can say that."""
-        for wide, narrow in ((one, other), (other, one)):
-            if all(name in narrow and narrow[name] <= wide[name] for name in wide):
-                return wide
-        if one.keys() != other.keys() or sum(one[name] != other[name] for name in one) > 1:
-            return None
-        return {name: both for name in one if len(both := one[name] | other[name]) < len(self.options[name])}
+    def _condition_of(self, name: str) -> Condition:
+        """Returns what all places of a decision require. Exact alternatives would each become a decision of their own."""
+        ways = [one.branch.when for one in self._sites if one.decision == name]
+        common = (other for other in ways[0] if all(other in way for way in ways))
+        allowed = {other: frozenset(place for way in ways for place in way[other]) for other in common}
+        return {other: places for other, places in allowed.items() if len(places) < len(self.options[other])}
 
     def when(self, condition: Condition) -> dict[str, list[Any]]:
         """Returns a condition as the configuration has it."""
@@ -141,8 +121,8 @@ class ModelSpace:
     def decisions(self) -> list[dict[str, Any]]:
         """Returns the value of `search-space.decisions`."""
         return [
-            {"name": name, "choices": self.options[name], **({"when": [*map(self.when, ways)]} if all(ways) else {})}
-            for name, ways in self._alternatives.items()
+            {"name": name, "choices": self.options[name], **({"when": self.when(condition)} if condition else {})}
+            for name, condition in self._conditions.items()
         ]
 
     def draw(self, source: random.Random) -> Architecture:
@@ -152,8 +132,8 @@ class ModelSpace:
         """Returns the options of the active decisions."""
         return {
             name: self.options[name][architecture[name]]
-            for name, ways in self._alternatives.items()
-            if any(holds(way, architecture) for way in ways)
+            for name, condition in self._conditions.items()
+            if holds(condition, architecture)
         }
 
     def architecture(self, choices: Mapping[str, Any]) -> Architecture:
@@ -178,7 +158,8 @@ class ModelSpace:
         memo = _copied_tensors(self.model, None)
         for site in reversed(self._sites):
             if site.branch in running and id(site.choice) not in memo:
-                memo[id(site.choice)] = site.choice._plain(lambda module: copy.deepcopy(module, memo))
+                made = memo[id(site.choice)] = site.choice._plain(lambda module: copy.deepcopy(module, memo))
+                made.training &= site.choice.training
         return copy.deepcopy(self.model, memo)
 
     def copy_on(self, device: Any) -> Any:

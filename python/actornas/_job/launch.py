@@ -6,6 +6,7 @@ import contextlib
 import copy
 import functools
 import json
+import re
 import sys
 import textwrap
 import threading
@@ -53,10 +54,14 @@ class Launch:
 
     def search(self, keys: dict[str, Any], stem: str, cluster: str | None, recipe: str) -> Trials:
         """Returns when the search has ended. The names of all runs of the same call begin with the stem."""
-        if cluster is None:
-            trials = self._search_here(keys, stem, recipe)
-        else:
-            trials = self._search_on(cluster, keys, stem, recipe)
+        try:
+            if cluster is None:
+                trials = self._search_here(keys, stem, recipe)
+            else:
+                trials = self._search_on(cluster, keys, stem, recipe)
+        except SearchError as error:  # the messages are worded for search()
+            error.args = (re.sub(r"\bsearch\(", f"{self._kind.function}(", str(error)),)
+            raise
         self._raised.raise_doubts(trials.doubts)
         return trials
 

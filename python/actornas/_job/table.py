@@ -18,7 +18,7 @@ def of_models(head: list[str], models: Sequence[tuple[list[str], Mapping[str, fl
     rows = [[*head, *quality, "FLOPs", "parameters", "latency, ms", "file"]]
     for names, numbers, file in models:
         values = (f"{numbers[one]:#.4g}" if one in numbers else "-" for one in quality)
-        costs = (f"{short(numbers[cost])} ({numbers[share]:.0%})" for cost, share in _COSTS.items())
+        costs = (short(numbers[cost]) + f" ({numbers[share]:.0%})" * (len(models) > 1) for cost, share in _COSTS.items())
         rows.append([*names, *values, *costs, _relative(file) if file else ""])
     return aligned(rows)
 

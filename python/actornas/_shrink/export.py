@@ -37,7 +37,7 @@ def save(network: Network, program: Program, call: Call, path: str) -> None:
     names = [*(f"input_{place}" for place in range(len(example.args))), *kwargs]
 
     def forward(*args: Any, **kwargs: Any) -> Any:
-        return _plain(Network.forward(network, *args, **kwargs))
+        return plain_result(Network.forward(network, *args, **kwargs))
 
     vars(forward)["__signature__"] = Signature([Parameter(name, Parameter.POSITIONAL_OR_KEYWORD) for name in names])
     vars(network.cpu())["forward"] = forward
@@ -75,11 +75,11 @@ def _any_length() -> Iterator[None]:
             one._dispatch_cache.clear()
 
 
-def _plain(value: Any) -> Any:
+def plain_result(value: Any) -> Any:
     if isinstance(value, Mapping):
-        return {key: _plain(part) for key, part in value.items()}
+        return {key: plain_result(part) for key, part in value.items()}
     if isinstance(value, (list, tuple)):
-        return [*map(_plain, value)] if isinstance(value, list) else (*map(_plain, value),)
+        return [*map(plain_result, value)] if isinstance(value, list) else (*map(plain_result, value),)
     leaves = pytree.tree_leaves(value)
     return value if len(leaves) == 1 and leaves[0] is value else tuple(leaves)
 

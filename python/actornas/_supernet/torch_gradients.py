@@ -10,6 +10,10 @@ from torch.utils import _pytree as pytree
 
 from .torch_tensors import eagerly
 
+NO_GRADIENT = (
+    "The result of loss has no gradient. Return the tensor, without .item(), .detach() or torch.no_grad(). "
+    "To freeze a part of the model, use requires_grad_(False)."
+)
 _LEAVING = {"item", "tolist", "numpy", "__float__"}
 
 
@@ -18,9 +22,7 @@ def without_training(step: Callable[[], Any]) -> Any:
     with eagerly(), _Watch() as watch:
         result = step()
     if watch.has_cut:
-        raise TypeError(
-            "The result of loss has no gradient. Return the tensor, without .item(), .detach() or torch.no_grad()."
-        )
+        raise TypeError(NO_GRADIENT)
     return result
 
 

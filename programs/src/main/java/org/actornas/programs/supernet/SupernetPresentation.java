@@ -129,7 +129,7 @@ public final class SupernetPresentation implements Presentation {
   private String result(SupernetWinner winner, RunSnapshot run) {
     return winner.sentence(words)
         + models(run)
-            .filter(any -> !isShrink)
+            .filter(any -> !isShrink && !command.equals(ChoiceTables.NAME))
             .flatMap(SupernetModels::verdict)
             .map(text -> " " + text)
             .orElse("");
