@@ -18,10 +18,10 @@ export function Finals({ chosen, caption, head, rows, charts }) {
 }
 
 /* The properties are those of an entry of "tables" in the answer of api/run. */
-export function OwnTable({ title, caption, head, rows }) {
+export function OwnTable({ name, title, caption, head, rows }) {
   return html`
     <section class="finals own"><h2>${title}</h2>
-      <${Table} label=${title} numbers=${head.slice(1)} ...${{ caption, head, rows }} />
+      <${Table} label=${title} numbers=${name === 'choices' ? [] : head.slice(1)} ...${{ caption, head, rows }} />
     </section>`;
 }
 
