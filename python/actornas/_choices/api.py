@@ -69,7 +69,7 @@ def search_model(
         optimizer: (parameters) -> a torch.optim.Optimizer that replaces AdamW.
         max_gradient_norm: Scales larger gradients down to this norm.
         minibatches: The training of the result, unless `time` is given.
-        baseline: Whether the first choices train too. Otherwise the result gets their time.
+        baseline: Whether the first choices train as long as the result. Otherwise the result gets their time.
         workers: How many processes work at once. The default is only this one.
         strategy: How architectures are chosen, such as `"random"`.
         seed: The seed of the search.

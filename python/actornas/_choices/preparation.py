@@ -16,7 +16,7 @@ from torch.utils import _pytree as pytree
 
 from .._client.launcher import ConfigurationError
 from .._job.table import short
-from .._shrink import export, modes
+from .._shrink import export, layers, modes
 from .._supernet.torch_gradients import NO_GRADIENT
 from .._supernet.torch_learner import TorchLearner
 from .._supernet.torch_tensors import to_device
@@ -48,10 +48,7 @@ def device_of(model: Any) -> Any:
         raise ConfigurationError("The model has lazy layers, whose shapes could depend on a choice. Give their sizes.")
     if any(one._forward_hooks or one._forward_pre_hooks for one in model.modules() if isinstance(one, _Choice)):
         raise ConfigurationError("A choice has a hook, which the result would lose. Register it on the candidates.")
-    devices = {one.device for one in model.parameters()}
-    if len(devices) != 1:
-        raise ConfigurationError(f"The model has parameters on {len(devices)} devices. They must be on one.")
-    return devices.pop()
+    return layers.only_device(model)
 
 
 @contextlib.contextmanager
@@ -81,7 +78,7 @@ class Preparation:
         validation_seconds: the time of a pass over the validation data.
     """
 
-    def __init__(self, job: Job, device: Any, bounds: Mapping[str, float], is_local: bool = True) -> None:
+    def __init__(self, job: Job, device: Any, bounds: Mapping[str, float], is_local: bool) -> None:
         self._job, self._device = job, device
         # Workers on other devices may meet a latency that this one misses.
         self._bounds = {measure: bound for measure, bound in bounds.items() if is_local or measure != LATENCY}
