@@ -1057,8 +1057,8 @@ components:
           items:
             type: object
             additionalProperties: false
-            required: [kind, text]
-            properties: {kind: {enum: [good, bad, info]}, text: {type: string}}
+            required: [kind, code, text]
+            properties: {kind: {enum: [good, bad, info]}, code: {type: string}, text: {type: string}}
         facts:
           type: array
           items: {type: array, items: {type: string}, minItems: 2, maxItems: 2}

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.protocol.architecture.SearchSpace;
-import org.actornas.runs.Note;
+import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.TrialsCsv;
 import org.actornas.runs.UnreadableRunException;
@@ -62,7 +62,7 @@ public record SearchResult(Path folder, boolean isComplete, List<Event.Evaluated
    * @throws SearchException if the folder cannot be read
    */
   public List<String> doubts() {
-    return Note.doubts(read());
+    return RunDiagnostics.doubts(read());
   }
 
   private RunSnapshot read() {

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.recurrent.drawing.CellDot;
 import org.actornas.recurrent.drawing.CellImage;
 import org.actornas.recurrent.drawing.CellSvg;
@@ -19,9 +20,9 @@ import org.actornas.recurrent.form.ArchitectureForm;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.report.CellReport;
-import org.actornas.runs.Note;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.Run;
+import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunSnapshot;
 
 /** Shows architectures as recurrent cells. */
@@ -48,9 +49,12 @@ public class CellPresentation implements Presentation {
   }
 
   @Override
-  public List<Note> notes(RunSnapshot run, List<Note> general) {
+  public List<Diagnostic> notes(RunSnapshot run, List<Diagnostic> general) {
     Optional<String> unknownWords = run.corpus().flatMap(text -> text.unknownWords().warning());
-    return Stream.concat(general.stream(), unknownWords.map(Note::bad).stream()).toList();
+    return Stream.concat(
+            general.stream(),
+            unknownWords.map(cause -> RunDiagnostics.warning("unknown-words", cause)).stream())
+        .toList();
   }
 
   @Override

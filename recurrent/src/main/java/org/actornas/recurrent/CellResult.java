@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.analysis.evidence.SearchTerms;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.protocol.trial.Phase;
@@ -18,7 +19,7 @@ import org.actornas.recurrent.training.BitsPerByte;
 import org.actornas.recurrent.training.model.LstmSize;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.FinalsResult;
-import org.actornas.runs.Note;
+import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.Summary;
 import org.actornas.runs.ValueTable;
@@ -106,7 +107,7 @@ record CellResult(
     return verdict().flatMap(quality -> quality.doubt(PERPLEXITY.text(perplexity()), text.unit()));
   }
 
-  Optional<Note> note() {
+  Optional<Diagnostic> note() {
     String good =
         "The best cell has a perplexity of %s. %s frequencies alone reach %s."
             .formatted(
@@ -116,8 +117,14 @@ record CellResult(
     return best.map(
         cell ->
             doubt()
-                .map(Note::bad)
-                .orElse(new Note(RunSnapshot.isInterim(cell) ? "info" : "good", good)));
+                .map(cause -> RunDiagnostics.warning("result-poor", cause))
+                .orElse(
+                    new Diagnostic(
+                        RunSnapshot.isInterim(cell)
+                            ? Diagnostic.Severity.NOTE
+                            : Diagnostic.Severity.SUCCESS,
+                        "frequencies",
+                        good)));
   }
 
   String sentence(Trial cell) {

@@ -18,6 +18,7 @@ import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.recurrent.recipe.Recipe;
@@ -28,9 +29,9 @@ import org.actornas.recurrent.training.TrainingLength;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.FinalsResult;
-import org.actornas.runs.Note;
 import org.actornas.runs.Repetition;
 import org.actornas.runs.Run;
+import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
@@ -208,15 +209,15 @@ final class LanguageModelPresentation extends CellPresentation {
   }
 
   @Override
-  public List<Note> notes(RunSnapshot run, List<Note> general) {
-    List<Note> notes = new ArrayList<>();
+  public List<Diagnostic> notes(RunSnapshot run, List<Diagnostic> general) {
+    List<Diagnostic> notes = new ArrayList<>();
     Optional<LstmComparison> comparison = run.finals().map(this::comparison);
     comparison
         .flatMap(both -> origin(run, both))
-        .ifPresent(choice -> notes.add(new Note("info", choice)));
+        .ifPresent(choice -> notes.add(Diagnostic.note("chosen", choice)));
     comparison
         .flatMap(LstmComparison::contents)
-        .ifPresent(contents -> notes.add(new Note("info", contents)));
+        .ifPresent(contents -> notes.add(Diagnostic.note("model-contains-text", contents)));
     comparison
         .map(both -> both.note(run.yardstick().map(Yardstick::value).orElse(Double.NaN)))
         .or(() -> missingWinner(run))
@@ -227,20 +228,20 @@ final class LanguageModelPresentation extends CellPresentation {
     run.corpus()
         .flatMap(CorpusFacts::repetition)
         .flatMap(Repetition::warning)
-        .map(Note::bad)
+        .map(cause -> RunDiagnostics.warning("text-repeats", cause))
         .ifPresent(notes::add);
     hardlyTrained(run).filter(any -> recipe.searches()).ifPresent(notes::add);
     notes.addAll(super.notes(run, general));
     if (!notes.isEmpty() && run.plan().strategy() != StrategyName.RANDOM) {
       notes.add(
-          new Note(
-              "info",
+          Diagnostic.note(
+              "compare-with-random",
               "Only a comparison with random search shows whether the strategy finds better cells. Run nas study."));
     }
     return notes;
   }
 
-  private Optional<Note> hardlyTrained(RunSnapshot run) {
+  private Optional<Diagnostic> hardlyTrained(RunSnapshot run) {
     TrainingSettings.Sizes sizes = recipe.training().sizes();
     return run.finals()
         .map(FinalsResult::minibatches)
@@ -257,7 +258,8 @@ final class LanguageModelPresentation extends CellPresentation {
                                 .doubt()))
         .map(
             doubt ->
-                Note.bad(
+                RunDiagnostics.warning(
+                    "hardly-trained",
                     doubt
                         + " So a comparison with another model means little. Raise --time or finals.minibatches, and for a short text from-scratch.epochs."));
   }
@@ -267,15 +269,16 @@ final class LanguageModelPresentation extends CellPresentation {
     return true;
   }
 
-  private Optional<Note> missingWinner(RunSnapshot run) {
+  private Optional<Diagnostic> missingWinner(RunSnapshot run) {
     if (run.leader().isPresent()) {
       boolean goesOn = run.state() == RunState.RUNNING || run.state() == RunState.QUEUED;
-      return Optional.of(new Note("info", goesOn ? UNFINISHED + "." : RESUMABLE));
+      return Optional.of(
+          Diagnostic.note("training-unfinished", goesOn ? UNFINISHED + "." : RESUMABLE));
     }
     if (run.best().filter(run.objectives()::isWinner).isPresent()) {
       return Optional.of(
-              new Note(
-                  "info",
+              Diagnostic.note(
+                  "model-moved",
                   "best/ no longer has the model of the finals. Look for it in the folders best-of-finals-N/."))
           .filter(note -> run.state() == RunState.FINISHED);
     }
@@ -284,18 +287,21 @@ final class LanguageModelPresentation extends CellPresentation {
     }
     if (run.corpus().flatMap(run.problem()::finals).isEmpty()) {
       return Optional.of(
-          Note.bad(
+          RunDiagnostics.warning(
+              "model-missing",
               "The search has no finals, because the text is too short for from-scratch.batch-size or from-scratch.score-streams."));
     }
     if (run.best().filter(best -> run.objectives().violation(best.result()) > 0).isPresent()) {
       return Optional.of(
-              Note.bad(
+              RunDiagnostics.warning(
+                  "model-missing",
                   "The search has no finals, because no candidate meets the constraints. nas train trains the closest one."))
           .filter(note -> run.state() == RunState.FINISHED);
     }
     return run.state() == RunState.FINISHED
         ? Optional.of(
-            Note.bad(
+            RunDiagnostics.warning(
+                "model-missing",
                 "The finals have no winner, so there is no trained model. The finalists diverged, unless the log names another failure. "
                     + Remedy.DIVERGED_TRAINING.sentence()))
         : Optional.empty();

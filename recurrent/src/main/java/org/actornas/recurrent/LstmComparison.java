@@ -3,13 +3,13 @@ package org.actornas.recurrent;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.recurrent.recipe.FinalsModels;
 import org.actornas.recurrent.recipe.ModelNumbers;
 import org.actornas.recurrent.speed.TimeGoal;
 import org.actornas.recurrent.training.BitsPerByte;
 import org.actornas.runs.FinalsResult;
-import org.actornas.runs.Note;
 import org.actornas.text.corpus.TextIndex;
 
 /** Says how the winner of the finals compares with the LSTM. */
@@ -36,13 +36,14 @@ record LstmComparison(FinalsModels models) {
   }
 
   /** A win is good only if the LSTM is no smaller, and the cell also beats word frequencies. */
-  Note note(double frequencies) {
-    return new Note(
+  Diagnostic note(double frequencies) {
+    return new Diagnostic(
         gain() >= NOISE
                 && handicap() <= SAME_SIZE
                 && cell(Objective.PERPLEXITY.name()) < frequencies
-            ? "good"
-            : "info",
+            ? Diagnostic.Severity.SUCCESS
+            : Diagnostic.Severity.NOTE,
+        "result",
         sentence());
   }
 

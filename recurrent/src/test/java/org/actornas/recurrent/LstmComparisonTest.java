@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.FinalsResult;
-import org.actornas.runs.Note;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,40 +30,44 @@ class LstmComparisonTest {
 
   @ParameterizedTest
   @CsvSource({
-    "96, 200, good, is better than, 4.0 % lower",
-    "96, 90, info, is better than, 4.0 % lower",
-    "98, 200, info, is not clearly better than, 2.0 % lower",
-    "101, 200, info, is not better than, 1.0 % higher"
+    "96, 200, SUCCESS, is better than, 4.0 % lower",
+    "96, 90, NOTE, is better than, 4.0 % lower",
+    "98, 200, NOTE, is not clearly better than, 2.0 % lower",
+    "101, 200, NOTE, is not better than, 1.0 % higher"
   })
   void only_a_cell_that_beats_the_noise_and_word_frequencies_is_good(
-      double cell, double frequencies, String kind, String verdict, String difference) {
-    Note note =
+      double cell,
+      double frequencies,
+      Diagnostic.Severity kind,
+      String verdict,
+      String difference) {
+    Diagnostic note =
         comparison(new FinalsResult(8, 500, model(cell), model(100), List.of(), List.of()))
             .note(frequencies);
 
-    assertThat(note.kind()).isEqualTo(kind);
+    assertThat(note.severity()).isEqualTo(kind);
     assertThat(note.text()).contains(verdict, difference);
   }
 
   @Test
   void a_cell_does_not_win_against_an_lstm_that_diverged() {
-    Note note =
+    Diagnostic note =
         comparison(new FinalsResult(8, 500, model(50), Map.of(), List.of(), List.of())).note(200);
 
-    assertThat(note.kind()).isEqualTo("info");
+    assertThat(note.severity()).isEqualTo(Diagnostic.Severity.NOTE);
     assertThat(note.text()).endsWith("so there is no comparison.");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "27.8, 163024, info, is better than a smaller LSTM (31 % fewer parameters) after",
-    "27.8, 236900, good, is better than an LSTM of the same size after",
-    "26.5, 236900, info, is not clearly better than an LSTM of the same size after",
-    "25.7, 236900, info, is not better than an LSTM of the same size after",
-    "27.8, 260000, good, is better than a larger LSTM (10 % more parameters) after"
+    "27.8, 163024, NOTE, is better than a smaller LSTM (31 % fewer parameters) after",
+    "27.8, 236900, SUCCESS, is better than an LSTM of the same size after",
+    "26.5, 236900, NOTE, is not clearly better than an LSTM of the same size after",
+    "25.7, 236900, NOTE, is not better than an LSTM of the same size after",
+    "27.8, 260000, SUCCESS, is better than a larger LSTM (10 % more parameters) after"
   })
   void the_verdict_says_how_large_the_lstm_is(
-      double test, double parameters, String tone, String verdict) {
+      double test, double parameters, Diagnostic.Severity tone, String verdict) {
     LstmComparison comparison =
         comparison(
             new FinalsResult(
@@ -75,6 +79,7 @@ class LstmComparisonTest {
                 List.of()));
 
     assertThat(comparison.sentence()).contains(verdict);
-    assertThat(comparison.note(102)).isEqualTo(new Note(tone, comparison.sentence()));
+    assertThat(comparison.note(102))
+        .isEqualTo(new Diagnostic(tone, "result", comparison.sentence()));
   }
 }

@@ -11,6 +11,7 @@ import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.results.Effort;
@@ -82,7 +83,7 @@ public interface Presentation {
   }
 
   /** Adds the problem's own notes to those that any run has. */
-  default List<Note> notes(RunSnapshot run, List<Note> general) {
+  default List<Diagnostic> notes(RunSnapshot run, List<Diagnostic> general) {
     return general;
   }
 

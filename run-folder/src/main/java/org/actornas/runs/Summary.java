@@ -123,7 +123,7 @@ public record Summary(
         result,
         Samples.of(result),
         new Cost(facts.amounts(), phases),
-        Note.doubts(result, stored.history()));
+        RunDiagnostics.doubts(result, stored.history()));
   }
 
   /** With shared weights, the result rests only on the candidates and the winner. */

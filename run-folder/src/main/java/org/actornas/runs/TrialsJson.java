@@ -56,7 +56,7 @@ public final class TrialsJson {
     space.decisions().forEach(one -> declare(decisions.addObject(), one));
     ArrayNode records = all.putArray("records");
     run.history().forEach(trial -> addRecord(records.addObject(), trial, run, shown));
-    Note.doubts(run).forEach(all.putArray("doubts")::add);
+    RunDiagnostics.doubts(run).forEach(all.putArray("doubts")::add);
     ArrayNode trials = all.putArray("trials");
     TrialsCsv.rows(run).forEach(row -> fill(trials.addObject(), row));
     try {

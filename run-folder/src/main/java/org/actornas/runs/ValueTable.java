@@ -38,7 +38,7 @@ public record ValueTable(String title, List<Row> rows, List<String> notes) {
               summary.bestValue(),
               numbers));
       rows.addAll(averages(summary, "distinct"));
-      Note.mean(summary.result()).ifPresent(notes::add);
+      RunDiagnostics.mean(summary.result()).ifPresent(notes::add);
     }
     long stopped = summary.result().stopped();
     if (stopped > 0) {
@@ -47,7 +47,7 @@ public record ValueTable(String title, List<Row> rows, List<String> notes) {
               .formatted(stopped, summary.samples().scored()));
     }
     if (summary.result().isExhausted()) {
-      notes.add(Note.EXHAUSTED);
+      notes.add(RunDiagnostics.EXHAUSTED);
     }
     boolean isFinal = summary.result().candidates().findAny().isPresent();
     return new ValueTable(

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
@@ -96,11 +97,15 @@ class RunSnapshotTest {
 
   @Test
   void the_verdict_names_what_is_good_and_what_is_not() throws Exception {
-    List<Note> good = Note.about(record(3, List.of(cell(Phase.DERIVATION, 4, 60))));
-    assertThat(good).extracting(Note::kind).containsExactly("good", "good", "info");
+    List<Diagnostic> good = RunDiagnostics.about(record(3, List.of(cell(Phase.DERIVATION, 4, 60))));
+    assertThat(good)
+        .extracting(Diagnostic::severity)
+        .containsExactly(
+            Diagnostic.Severity.SUCCESS, Diagnostic.Severity.SUCCESS, Diagnostic.Severity.NOTE);
 
-    List<Note> same = Note.about(record(4, Collections.nCopies(5, cell(Phase.DERIVATION, 4, 190))));
-    assertThat(same).extracting(Note::kind).containsExactly("bad", "good", "bad", "info");
+    List<Diagnostic> same =
+        RunDiagnostics.about(record(4, Collections.nCopies(5, cell(Phase.DERIVATION, 4, 190))));
+    assertThat(same).extracting(Diagnostic::isWarning).containsExactly(true, false, true, false);
     assertThat(same.get(0).text()).contains("worse than word frequencies alone");
     assertThat(same.get(2).text()).contains("All 5 candidates are the same cell");
   }
@@ -110,12 +115,12 @@ class RunSnapshotTest {
     RunSnapshot run =
         record(4, Collections.nCopies(2, cell(Phase.DERIVATION, 4, Double.POSITIVE_INFINITY)));
 
-    assertThat(Note.doubts(run))
+    assertThat(RunDiagnostics.doubts(run))
         .hasSize(3)
         .endsWith("1 of 1 cells have an infinite perplexity. The mean leaves them out.");
-    assertThat(Note.about(run))
-        .filteredOn(note -> note.kind().equals("bad"))
-        .extracting(Note::text)
-        .isEqualTo(Note.doubts(run));
+    assertThat(RunDiagnostics.about(run))
+        .filteredOn(Diagnostic::isWarning)
+        .extracting(Diagnostic::text)
+        .isEqualTo(RunDiagnostics.doubts(run));
   }
 }

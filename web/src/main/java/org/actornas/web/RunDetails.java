@@ -19,9 +19,9 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Remarks;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
-import org.actornas.runs.Note;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.Run;
+import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunOutline;
 import org.actornas.runs.RunProgress;
 import org.actornas.runs.RunSnapshot;
@@ -70,7 +70,7 @@ record RunDetails(
     @Nullable Object trained,
     @Nullable FinalsTable finals,
     List<ResultTable> tables,
-    List<Note> notes,
+    List<DiagnosticView> notes,
     List<List<String>> facts,
     List<String> epochFacts,
     List<SearchSpace.Decision> decisions,
@@ -258,7 +258,7 @@ record RunDetails(
         trained(run, presentation),
         record.finalsTable().orElse(null),
         run.leadingTables(),
-        Note.about(record),
+        RunDiagnostics.about(record).stream().map(DiagnosticView::of).toList(),
         Terms.pairs(facts(record)),
         List.copyOf(epochFacts(record).keySet()),
         space.decisions(),

@@ -11,7 +11,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.actornas.protocol.trial.Objective;
-import org.actornas.runs.Note;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.search.config.Runs;
 import org.junit.jupiter.api.Test;
@@ -47,7 +46,9 @@ class BestOfRunTest {
     assertThat(ranked(run)).extracting(CellRow::repeats).containsExactly(2, 2, 2, 2, 1, 0, 0);
     assertThat(details.best()).extracting("text", "report.reward").containsExactly("1", 6.0);
     assertThat(details.columns()).containsEntry("best_reward", List.of(6.0));
-    assertThat(details.notes()).extracting(Note::text).anyMatch(t -> t.startsWith("2 of 7"));
+    assertThat(details.notes())
+        .extracting(DiagnosticView::text)
+        .anyMatch(t -> t.startsWith("2 of 7"));
     assertThat(listed(run).bestValue()).isEqualTo(6);
   }
 

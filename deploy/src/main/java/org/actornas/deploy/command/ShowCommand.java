@@ -22,12 +22,13 @@ import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TextTable;
 import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.runs.Note;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.Run;
+import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunOutline;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
@@ -167,7 +168,8 @@ final class ShowCommand implements Callable<Integer> {
     RemarkLines.of(record, probe.style()).forEach(console::println);
     console.println();
     probe
-        .wrapped(Note.about(record).stream().map(Note::text).map(Printable::of).toList())
+        .wrapped(
+            RunDiagnostics.about(record).stream().map(Diagnostic::text).map(Printable::of).toList())
         .forEach(console::println);
   }
 

@@ -11,8 +11,8 @@ import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.TradeOffs;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.runs.Note;
 import org.actornas.runs.Plan;
+import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.Summary;
 import org.actornas.runs.ValueTable;
@@ -176,7 +176,7 @@ final class SummaryView {
   private void remarks() {
     RemarkLines.of(summary.result(), style)
         .forEach(line -> lines.add(("  " + line).stripTrailing()));
-    Note.invalid(summary.result())
+    RunDiagnostics.invalid(summary.result())
         .ifPresent(text -> paragraphs("Invalid combinations", List.of(text)));
   }
 

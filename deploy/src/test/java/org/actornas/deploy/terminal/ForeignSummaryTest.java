@@ -15,8 +15,8 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
-import org.actornas.runs.Note;
 import org.actornas.runs.Plan;
+import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
 import org.actornas.runs.Summary;
@@ -73,7 +73,7 @@ class ForeignSummaryTest {
         result,
         Summary.Samples.of(result),
         new Summary.Cost(Map.of(), Map.of()),
-        Note.doubts(result));
+        RunDiagnostics.doubts(result));
   }
 
   private static List<String> lines(Summary summary) {

@@ -18,7 +18,7 @@ import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
-import org.actornas.runs.Note;
+import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
 import org.actornas.runs.ShownPhase;
@@ -276,7 +276,8 @@ class SummaryViewTest {
   }
 
   private static Summary summary(Summary.Run run, RunSnapshot result, Summary.Cost cost) {
-    return new Summary(run, result, Summary.Samples.of(result), cost, Note.doubts(result));
+    return new Summary(
+        run, result, Summary.Samples.of(result), cost, RunDiagnostics.doubts(result));
   }
 
   /** A search for cells after 15 epochs. */

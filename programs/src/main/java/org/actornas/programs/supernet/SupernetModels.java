@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.NumberText;
 import org.actornas.protocol.trial.Objective;
@@ -18,7 +19,7 @@ import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.FinalsResult;
-import org.actornas.runs.Note;
+import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunSnapshot;
 
 /** Compares the trained models of a supernet's front with the user's own architectures. */
@@ -240,11 +241,12 @@ public final class SupernetModels {
   }
 
   /** Names each wish that the finals have not met. */
-  List<Note> doubts() {
-    List<Note> doubts = new ArrayList<>();
+  List<Diagnostic> doubts() {
+    List<Diagnostic> doubts = new ArrayList<>();
     if (wishes.yardstick().isPresent() && yardstick().isEmpty()) {
       doubts.add(
-          Note.bad(
+          RunDiagnostics.warning(
+              "baseline-missing",
               "The yardstick has no result. It has failed or diverged, or was named after the last epoch."));
     }
     for (double bound : wishes.bounds()) {
@@ -253,7 +255,8 @@ public final class SupernetModels {
           .filter(one -> !one.folder().isEmpty())
           .noneMatch(one -> second.cost(row(one).number(second.name())) <= second.cost(bound))) {
         doubts.add(
-            Note.bad(
+            RunDiagnostics.warning(
+                "bound-missed",
                 "No trained model meets the bound %s on %s."
                     .formatted(second.text(bound), second.name())));
       }

@@ -13,14 +13,15 @@ import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.FinalsResult;
-import org.actornas.runs.Note;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.Run;
+import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
 import org.actornas.runs.Summary;
@@ -99,9 +100,10 @@ public final class SupernetPresentation implements Presentation {
   }
 
   @Override
-  public List<Note> notes(RunSnapshot run, List<Note> general) {
-    List<Note> notes = new ArrayList<>();
-    SupernetWinner.in(run).ifPresent(winner -> notes.add(new Note("good", result(winner, run))));
+  public List<Diagnostic> notes(RunSnapshot run, List<Diagnostic> general) {
+    List<Diagnostic> notes = new ArrayList<>();
+    SupernetWinner.in(run)
+        .ifPresent(winner -> notes.add(Diagnostic.success("result", result(winner, run))));
     models(run).ifPresent(models -> notes.addAll(models.doubts()));
     Optional<Trial> winner = run.best().filter(run.objectives()::isWinner);
     if (winner.isEmpty() && run.state() == RunState.FINISHED) {
@@ -110,7 +112,8 @@ public final class SupernetPresentation implements Presentation {
     for (Constraint one : run.objectives().constraints()) {
       if (winner.isPresent() && one.violation(one.of(winner.get().result())) > 0) {
         notes.add(
-            Note.bad(
+            RunDiagnostics.warning(
+                "constraints-missed",
                 "The winner met %s %s, but misses it after its %s."
                     .formatted(one.text(), words.shared(), words.training())));
       }
@@ -118,7 +121,8 @@ public final class SupernetPresentation implements Presentation {
     long failed = sum(run, Metric.FAILED_EVALUATIONS);
     if (failed > 0) {
       notes.add(
-          Note.bad(
+          RunDiagnostics.warning(
+              "trials-failed",
               "%d of the controller's %d evaluations failed. The means leave them out, and nas show --csv says why."
                   .formatted(failed, sum(run, Metric.EVALUATIONS))));
     }
@@ -144,12 +148,14 @@ public final class SupernetPresentation implements Presentation {
     return run.epochs().stream().mapToLong(epoch -> (long) epoch.value(count)).sum();
   }
 
-  private static Note missingWinner(RunSnapshot run) {
+  private static Diagnostic missingWinner(RunSnapshot run) {
     String missing = "There is no trained model, because ";
     if (run.problem().finals().isEmpty()) {
-      return new Note("info", missing + "the search has no finals (finals.budget).");
+      return Diagnostic.note(
+          "model-missing", missing + "the search has no finals (finals.budget).");
     }
-    return Note.bad(
+    return RunDiagnostics.warning(
+        "model-missing",
         missing
             + (run.missesConstraints()
                 ? "no candidate meets the constraints."

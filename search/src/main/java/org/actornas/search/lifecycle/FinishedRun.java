@@ -27,8 +27,8 @@ import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.runs.FinalsResult;
-import org.actornas.runs.Note;
 import org.actornas.runs.Presentation;
+import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
@@ -196,7 +196,7 @@ public final class FinishedRun {
             .ledBy(complete ? Optional.empty() : leader(doubts));
     // a program may raise a doubt in any trial, also in one that the result does not rest on
     boolean needsAll = problem.presentation().program().isPresent() && !result.ranksAllTrials();
-    doubts.addAll(Note.doubts(result, needsAll ? history() : result.history()));
+    doubts.addAll(RunDiagnostics.doubts(result, needsAll ? history() : result.history()));
     Optional<Trial> best = result.ranking().best().map(Ranking.Entry::trial);
     if (best.isPresent()) {
       writeBest(best.get().architecture());

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.actornas.analysis.measure.Doubts;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.trial.NumberText;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
@@ -20,94 +21,97 @@ import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.Metric;
 import org.actornas.runs.results.ShownObjectives;
 
-/**
- * A sentence about the results of a run so far.
- *
- * @param kind {@code good}, {@code bad} or {@code info}
- */
-public record Note(String kind, String text) {
+/** Finds the notes and warnings about the results of a run so far. */
+public final class RunDiagnostics {
   static final String EXHAUSTED =
       "The search space is exhausted: each of its architectures was evaluated.";
 
   private static final int MOST_RAISED = 20;
 
-  public static Note bad(String text) {
-    return new Note("bad", sentence(text));
+  private RunDiagnostics() {}
+
+  /** Returns a warning whose text begins as a sentence does. */
+  public static Diagnostic warning(String code, String text) {
+    return Diagnostic.warning(code, sentence(text));
   }
 
-  /**
-   * Returns the reasons to doubt a run's result, as the summary lists them. They are the bad notes
-   * {@linkplain #about about} the run, except the trend of its means, which may be chance.
-   */
+  /** Returns the texts of the warnings, which JSON and the APIs call doubts. */
   public static List<String> doubts(RunSnapshot record) {
     return doubts(record, record.history());
   }
 
   /** Returns the doubts about a result that has only some of a run's trials. */
   public static List<String> doubts(RunSnapshot record, List<Trial> all) {
-    return notes(record, all, Optional.empty()).stream()
-        .filter(note -> note.kind.equals("bad"))
-        .map(Note::text)
-        .toList();
+    return about(record, all).stream().filter(Diagnostic::isWarning).map(Diagnostic::text).toList();
   }
 
   /** Returns notes on a run's results, most important first. */
-  public static List<Note> about(RunSnapshot record) {
-    return notes(record, record.history(), trend(record));
+  public static List<Diagnostic> about(RunSnapshot record) {
+    return about(record, record.history());
   }
 
-  private static List<Note> notes(RunSnapshot record, List<Trial> all, Optional<Note> trend) {
-    List<Note> notes = new ArrayList<>();
+  private static List<Diagnostic> about(RunSnapshot record, List<Trial> all) {
+    List<Diagnostic> notes = new ArrayList<>();
     record
         .feasibility()
-        .ifPresent(text -> notes.add(new Note(record.missesConstraints() ? "bad" : "info", text)));
+        .ifPresent(
+            text ->
+                notes.add(
+                    record.missesConstraints()
+                        ? Diagnostic.warning("constraints-missed", text)
+                        : Diagnostic.note("constraints", text)));
     if (record.plan().strategy().hasPolicy()
         && hasChoice(record)
         && measured(record).size() > 1
         && EpochStatistics.hasCollapsed(record.latest(Metric.MEAN_ENTROPY))) {
-      notes.add(bad("The policy has collapsed: it samples almost only one architecture."));
+      notes.add(
+          warning(
+              "policy-collapsed",
+              "The policy has collapsed: it samples almost only one architecture."));
     } else {
-      trend.ifPresent(notes::add);
+      trend(record).ifPresent(notes::add);
     }
     unusedMemory(record).ifPresent(notes::add);
-    record.problem().code().doubt(all).ifPresent(text -> notes.add(bad(text)));
-    raised(all).forEach(text -> notes.add(new Note("bad", text)));
+    record.problem().code().doubt(all).ifPresent(text -> notes.add(warning("code-changed", text)));
+    raised(all).forEach(text -> notes.add(Diagnostic.warning("trial-doubtful", text)));
     notes.addAll(record.ranksAllTrials() ? aboutTrials(record) : aboutCandidates(record));
     return record.presentation().notes(record, notes);
   }
 
-  private static Optional<Note> unusedMemory(RunSnapshot record) {
+  private static Optional<Diagnostic> unusedMemory(RunSnapshot record) {
     boolean isUnused =
         record.state() == RunState.FINISHED
             && record.plan().strategy().usesMemory()
             && hasChoice(record)
             && !record.epochs().isEmpty()
             && record.epochs().size() < record.problem().schedule().memory().reconstructFromEpoch();
-    return isUnused ? Optional.of(bad(Doubts.UNUSED_MEMORY)) : Optional.empty();
+    return isUnused
+        ? Optional.of(warning("memory-unused", Doubts.UNUSED_MEMORY))
+        : Optional.empty();
   }
 
   private static boolean hasChoice(RunSnapshot record) {
     return record.problem().space().maxEntropy() > 0;
   }
 
-  private static List<Note> aboutTrials(RunSnapshot record) {
-    List<Note> notes = new ArrayList<>();
+  private static List<Diagnostic> aboutTrials(RunSnapshot record) {
+    List<Diagnostic> notes = new ArrayList<>();
     failures(record.history(), Report::hasMalfunctioned, "evaluations")
-        .ifPresent(text -> notes.add(bad(text)));
-    invalid(record).ifPresent(text -> notes.add(new Note("info", text)));
+        .ifPresent(text -> notes.add(warning("trials-failed", text)));
+    invalid(record).ifPresent(text -> notes.add(Diagnostic.note("trials-invalid", text)));
     record
         .ranking()
         .best()
         .flatMap(best -> incomplete(best, record.shown().main()))
-        .ifPresent(text -> notes.add(bad(text)));
+        .ifPresent(text -> notes.add(warning("best-incomplete", text)));
     record.ranking().best().ifPresent(best -> notes.addAll(aboutConfirmations(record, best)));
     if (record.state() == RunState.FINISHED && record.isExhausted()) {
-      notes.add(new Note("info", EXHAUSTED));
+      notes.add(Diagnostic.note("space-exhausted", EXHAUSTED));
     }
     if (record.stopped() > 0) {
       notes.add(
-          new Note(
-              "info",
+          Diagnostic.note(
+              "trials-stopped",
               "%d of %d evaluations were stopped early. They rank below the complete ones."
                   .formatted(record.stopped(), record.history().size())));
     }
@@ -144,8 +148,8 @@ public record Note(String kind, String text) {
                 .formatted(count, record.history().size()));
   }
 
-  private static List<Note> aboutCandidates(RunSnapshot record) {
-    List<Note> notes = new ArrayList<>();
+  private static List<Diagnostic> aboutCandidates(RunSnapshot record) {
+    List<Diagnostic> notes = new ArrayList<>();
     Summary.Samples samples = Summary.Samples.of(record);
     String noun = record.presentation().noun();
     // a user's space is often so small that candidates repeat, and so is a branch of a conditional
@@ -155,14 +159,21 @@ public record Note(String kind, String text) {
             && samples.distinct() > 1;
     Doubts.repetition(samples.scored(), samples.distinct(), noun)
         .filter(any -> hasChoice(record))
-        .ifPresent(text -> notes.add(new Note(isUsual ? "info" : "bad", sentence(text))));
+        .ifPresent(
+            text ->
+                notes.add(
+                    new Diagnostic(
+                        isUsual ? Diagnostic.Severity.NOTE : Diagnostic.Severity.WARNING,
+                        "candidates-repeat",
+                        sentence(text))));
     Optional<String> failures =
         failures(record.candidates().toList(), Report::hasFailed, "final candidates");
     if (failures.isPresent() && record.presentation().program().isPresent()) {
-      notes.add(bad(failures.get()));
+      notes.add(warning("trials-failed", failures.get()));
     } else if (samples.failed() > 0) {
       notes.add(
-          bad(
+          warning(
+              "candidates-infinite",
               "%d of %d %ss have an infinite %s. The mean leaves them out."
                   .formatted(
                       samples.failed(),
@@ -173,27 +184,30 @@ public record Note(String kind, String text) {
     return notes;
   }
 
-  private static List<Note> aboutConfirmations(RunSnapshot record, Ranking.Entry best) {
+  private static List<Diagnostic> aboutConfirmations(RunSnapshot record, Ranking.Entry best) {
     Budget budget = record.problem().schedule().budget();
     if (!best.trial().confirms()) {
       return record.state() == RunState.FINISHED && budget.confirmations() > 0
           ? List.of(
-              bad(
+              warning(
+                  "best-unconfirmed",
                   "The best result is not confirmed. It may owe something to luck, and evaluation.keep-files may have deleted its files. Resume the search with a larger budget."))
           : List.of();
     }
-    List<Note> notes = new ArrayList<>();
-    mean(record).ifPresent(text -> notes.add(new Note("info", text)));
+    List<Diagnostic> notes = new ArrayList<>();
+    mean(record).ifPresent(text -> notes.add(Diagnostic.note("best-is-mean", text)));
     if (best.counted() > 2 && record.ranking().standardError(best) == 0) {
       notes.add(
-          bad(
+          warning(
+              "confirmations-equal",
               "All confirmations gave the same number, so they say nothing about luck. Let the program draw a new seed in each trial."));
     }
     if (!budget.meetsTarget(best.report(), record.objectives())
         && record.history().stream()
             .anyMatch(one -> budget.meetsTarget(one.result(), record.objectives()))) {
       notes.add(
-          bad(
+          warning(
+              "target-missed",
               "A single trial has reached budget.target, but the confirmed mean misses it. Resume the search to go on."));
     }
     return notes;
@@ -252,7 +266,7 @@ public record Note(String kind, String text) {
         .toList();
   }
 
-  private static Optional<Note> trend(RunSnapshot record) {
+  private static Optional<Diagnostic> trend(RunSnapshot record) {
     List<EpochsFile.Epoch> measured = measured(record);
     int last = measured.size() - 1;
     if (last > 0
@@ -265,14 +279,18 @@ public record Note(String kind, String text) {
         : Optional.empty();
   }
 
-  private static Note learning(RunSnapshot record, EpochsFile.Epoch from, EpochsFile.Epoch to) {
+  private static Diagnostic learning(
+      RunSnapshot record, EpochsFile.Epoch from, EpochsFile.Epoch to) {
     Metric mean = Metric.mean(record.objectives());
     Objectives shown = record.shown();
     double first = ShownObjectives.value(record.objectives(), shown, from.value(mean));
     double last = ShownObjectives.value(record.objectives(), shown, to.value(mean));
     Objective objective = shown.main();
-    return new Note(
-        objective.cost(last) < objective.cost(first) ? "good" : "bad",
+    return new Diagnostic(
+        objective.cost(last) < objective.cost(first)
+            ? Diagnostic.Severity.SUCCESS
+            : Diagnostic.Severity.NOTE,
+        "trend",
         "The mean %s%s went from %s in %s to %s in epoch %d."
             .formatted(
                 objective.name(),
