@@ -89,7 +89,7 @@ public final class Benchmarks implements Callable<Integer> {
       arity = "1..*",
       paramLabel = "PATH",
       description =
-          "Files or folders for one_stage, worth and writing. Default: the demo's text, and for writing a generated log.")
+          "Files or folders for one_stage, longer, worth and writing. Default: the demo's text, and for writing a generated log.")
   private List<String> texts = List.of();
 
   @Option(
@@ -215,7 +215,7 @@ public final class Benchmarks implements Callable<Integer> {
     if (part == Part.STEP || part == Part.MIXTURE || part == Part.PYTORCH) {
       return sizes;
     } else if (!texts.isEmpty()
-        && Set.of(Part.WORTH, Part.ONE_STAGE, Part.WRITING).contains(part)) {
+        && Set.of(Part.WORTH, Part.ONE_STAGE, Part.LONGER, Part.WRITING).contains(part)) {
       return texts;
     }
     return part.variants();

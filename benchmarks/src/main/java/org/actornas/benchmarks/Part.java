@@ -35,6 +35,7 @@ enum Part {
   RANKING,
   DEMO,
   ONE_STAGE,
+  LONGER,
   WRITING,
   INFERENCE,
   WORTH,
@@ -57,7 +58,7 @@ enum Part {
       case SCALING, STOPPED, INFERENCE -> List.of("4");
       case SLOW_WORKER -> List.of("4", "5");
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
-      case WORTH, ONE_STAGE -> List.of(ConfiguredCorpus.GLOSSES);
+      case WORTH, ONE_STAGE, LONGER -> List.of(ConfiguredCorpus.GLOSSES);
       case WRITING -> List.of(WritingProcess.LOG);
       case OPTUNA,
           CONDITIONS,
@@ -115,6 +116,7 @@ enum Part {
       case RANKING -> RankingProcess.measure(RankingProcess.Variant.valueOf(variant));
       case DEMO -> OneStageProcess.measureDemo(directory);
       case ONE_STAGE -> OneStageProcess.measure(variant, directory);
+      case LONGER -> OneStageProcess.measureLonger(variant, directory);
       case WRITING -> WritingProcess.measure(variant, directory);
       case INFERENCE -> InferenceProcess.measure(variant, longRounds, directory);
       case WORTH -> WorthProcess.measure(variant, directory);

@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.actornas.benchmarks.harness.Result;
@@ -39,23 +41,55 @@ public final class OneStageProcess {
   /** Measures one text, which is named as for {@code --text}. */
   public static List<Result> measure(String text, Path directory) throws Exception {
     Path runs = Files.createTempDirectory(directory, "one-stage-");
-    List<Result> results = new ArrayList<>();
-    ExecutorService cores = Executors.newFixedThreadPool(SEEDS.size());
-    try {
-      for (Future<Result> row :
-          cores.invokeAll(
-              SEEDS.stream().<Callable<Result>>map(seed -> () -> row(text, seed, runs)).toList())) {
-        results.add(row.get());
-      }
-    } finally {
-      cores.shutdownNow();
-    }
+    List<Result> results = forEachSeed(seed -> () -> row(text, seed, runs));
     Corpus corpus = settings(runs, SEEDS.get(0)).corpus().load();
     results.add(
         Result.of("Bits per byte of compressors", text)
             .with("PPMd", Compressor.PPMD.bitsPerByte(corpus))
             .with("zpaq", Compressor.ZPAQ.bitsPerByte(corpus)));
     return results;
+  }
+
+  private static List<Result> forEachSeed(Function<Integer, Callable<Result>> task)
+      throws InterruptedException, ExecutionException {
+    List<Result> results = new ArrayList<>();
+    ExecutorService cores = Executors.newFixedThreadPool(SEEDS.size());
+    try {
+      for (Future<Result> row : cores.invokeAll(SEEDS.stream().map(task).toList())) {
+        results.add(row.get());
+      }
+    } finally {
+      cores.shutdownNow();
+    }
+    return results;
+  }
+
+  /** Compares a search with one that has ten times the time, on the same test split. */
+  public static List<Result> measureLonger(String text, Path directory) throws Exception {
+    Path runs = Files.createTempDirectory(directory, "longer-");
+    List<Result> results = new ArrayList<>();
+    for (int seconds : List.of(SECONDS, 10 * SECONDS)) {
+      results.addAll(forEachSeed(seed -> () -> timed(text, seed, seconds, runs)));
+    }
+    return results;
+  }
+
+  private static Result timed(String text, int seed, int seconds, Path runs)
+      throws IOException, InterruptedException {
+    JsonNode search =
+        WorthProcess.run(
+            runs,
+            seconds + "s-" + seed,
+            text,
+            "--time=" + seconds + "s",
+            "--workers=1",
+            "--seed=" + seed,
+            "--set=corpus.max-scored-tokens=0");
+    JsonNode model = search.requiredAt("/finals/winner");
+    return Result.of("Longer training", "%s, %d s, seed %d".formatted(text, seconds, seed))
+        .with("bits per byte", model.required("test_bits_per_byte").asDouble())
+        .with("parameters", model.required("parameters").asDouble())
+        .with("seconds", search.required("elapsed_seconds").asDouble());
   }
 
   private static Result row(String text, int seed, Path runs) throws Exception {
