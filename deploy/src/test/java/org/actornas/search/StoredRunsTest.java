@@ -184,7 +184,7 @@ class StoredRunsTest {
 
     if (training.resumes()) {
       assertThat(ended.code()).as(ended.err()).isZero();
-      assertThat(ended.err()).contains("training-resumed");
+      assertThat(ended.err()).contains("the training continues in epoch");
       assertThat(json(run.resolve("best/result.json")).path("epochs").asInt())
           .isEqualTo(training.epochs());
     } else {

@@ -118,17 +118,18 @@ class SupernetResultsTest {
   @Test
   void the_summary_tells_the_trained_winner_from_the_front_of_the_candidates() {
     assertThat(summary)
-        .contains("winner 13 trained from scratch best candidate 3 with shared weights", WINNER)
+        .contains(
+            "chosen model 13 trained from scratch best candidate 3 with shared weights", WINNER)
         .contains("reward size width 3 300 3 2 200 2 1 100 1")
-        .contains("winner 13 300 12.50 28 best/ front 2 12 200 12.50 28 best/front-2/")
-        .contains("of the controller's 20 evaluations failed", "of 30 final candidates")
+        .contains("chosen model 13 300 12.50 28 best/ front 2 12 200 12.50 28 best/front-2/")
+        .contains("of the controller's 20 trials failed", "of 30 final candidates")
         .contains(path("won/best/weights.safetensors"), "nas report " + path("won"))
         .doesNotContain("counts once")
         .doesNotContainPattern(OF_CELLS);
     assertThat(untrained)
         .contains(
             "with shared weights, the architecture has perplexity 3, size 300. There is no trained model.")
-        .doesNotContain("winner", "baseline", "safetensors");
+        .doesNotContain("chosen model", "baseline", "safetensors");
   }
 
   @Test
@@ -151,7 +152,7 @@ class SupernetResultsTest {
   @Test
   void a_winner_that_breaks_a_constraint_after_its_training_is_doubted() throws IOException {
     assertThat(run("broken", "loss", "--set=constraints=[{name=loss,max=5}]"))
-        .contains("The winner met loss <= 5 with shared weights, but misses it");
+        .contains("The chosen model met loss <= 5 with shared weights, but misses it");
   }
 
   @Test

@@ -71,6 +71,16 @@ public class CellPresentation implements Presentation {
 
   @Override
   public String noun() {
+    return noun(cells);
+  }
+
+  /** A model with parts is more than its cell, and may have none. */
+  static String noun(Cells cells) {
+    return cells.layout().leading() == 0 ? "cell" : "architecture";
+  }
+
+  @Override
+  public String key() {
     return "cell";
   }
 

@@ -19,6 +19,7 @@ import org.actornas.recurrent.training.BitsPerByte;
 import org.actornas.recurrent.training.model.LstmSize;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.FinalsResult;
+import org.actornas.runs.Presentation;
 import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.Summary;
@@ -104,13 +105,32 @@ record CellResult(
   }
 
   private Optional<String> doubt() {
-    return verdict().flatMap(quality -> quality.doubt(PERPLEXITY.text(perplexity()), text.unit()));
+    String value = PERPLEXITY.text(perplexity());
+    if (isTrained() && verdict().equals(Optional.of(Quality.WORSE_THAN_FREQUENCIES))) {
+      return Optional.of(
+          "the chosen model (perplexity %s) is worse than %s frequencies alone, so it has learned too little. Give it more time or more text."
+              .formatted(value, text.unit()));
+    }
+    return verdict().flatMap(quality -> quality.doubt("the " + subject(), value, text.unit()));
+  }
+
+  private boolean isTrained() {
+    return best.filter(trial -> trial.stage() == Phase.FINALS).isPresent();
+  }
+
+  private String noun() {
+    return CellPresentation.noun(recipe.cells());
+  }
+
+  private String subject() {
+    return best.map(trial -> Presentation.subject(trial, noun())).orElse("best " + noun());
   }
 
   Optional<Diagnostic> note() {
     String good =
-        "The best cell has a perplexity of %s. %s frequencies alone reach %s."
+        "The %s has a validation perplexity of %s. %s frequencies alone reach %s."
             .formatted(
+                subject(),
                 PERPLEXITY.text(perplexity()),
                 SearchTerms.capitalized(text.unit()),
                 PERPLEXITY.text(text.unigramPerplexity()));
@@ -128,8 +148,9 @@ record CellResult(
   }
 
   String sentence(Trial cell) {
-    return "the best cell is %s, with perplexity %s on %s%s"
+    return "the %s is %s, with perplexity %s on %s%s"
         .formatted(
+            subject(),
             notation(cell),
             PERPLEXITY.text(perplexity()),
             measuredOn(cell, wording, split),
@@ -158,24 +179,24 @@ record CellResult(
           finals
               .get()
               .runnerUp()
-              .map(value -> new ValueTable.Row("best finalist", value, FROM_SCRATCH))
-              .orElse(new ValueTable.Row("best cell", perplexity(), winner)));
+              .map(value -> new ValueTable.Row("searched model", value, FROM_SCRATCH))
+              .orElse(new ValueTable.Row(subject(), perplexity(), winner)));
       if (recipe.lstm() != LstmSize.NONE) {
         rows.add(
             new ValueTable.Row(
-                "LSTM",
+                "baseline model",
                 finals.get().lstm(PERPLEXITY.name()),
                 withBits(FROM_SCRATCH, finals.get().lstm(ModelNumbers.VALID_BITS))));
       }
       rows.add(beforeTraining(summary));
     } else if (isUnfinished) {
-      rows.add(new ValueTable.Row("leading model", perplexity(), "unfinished"));
+      rows.add(new ValueTable.Row(subject(), perplexity(), "unfinished"));
       rows.add(beforeTraining(summary));
     } else {
-      rows.add(new ValueTable.Row("best cell", perplexity(), isEarly ? "on one minibatch" : ""));
+      rows.add(new ValueTable.Row(subject(), perplexity(), isEarly ? "on one minibatch" : ""));
     }
     if (recipe.searches()) {
-      rows.addAll(ValueTable.averages(summary, "cells"));
+      rows.addAll(ValueTable.averages(summary, "distinct"));
     }
     rows.add(
         new ValueTable.Row(
@@ -187,7 +208,7 @@ record CellResult(
           "Perplexity",
           rows,
           List.of(
-              "The leading model's value is from an interim test. The samples were scored on %s."
+              "The model's value is from an interim test. The final candidates were scored on %s."
                   .formatted(wording.samples().scoredOn(split))));
     }
     Optional<String> note = wording.samples().summaryNote();
@@ -200,7 +221,9 @@ record CellResult(
     return new ValueTable(
         isEarly ? "Validation perplexity" : "Perplexity of " + split,
         rows,
-        isEstimated ? List.of("Cells that could not win have estimated perplexities.") : List.of());
+        isEstimated
+            ? List.of("Candidates that could not win have estimated perplexities.")
+            : List.of());
   }
 
   private static String withBits(String training, double bits) {
@@ -236,7 +259,7 @@ record CellResult(
   private ValueTable.Row beforeTraining(Summary summary) {
     double best = summary.samples().values().min();
     return recipe.searches()
-        ? new ValueTable.Row("best sample", best, "shared weights")
+        ? new ValueTable.Row("best candidate", best, "shared weights")
         : new ValueTable.Row("base model", best, "before this training");
   }
 }

@@ -16,11 +16,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ReportAdditions;
+import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.recurrent.export.TransformersFiles;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.Wording;
 import org.actornas.recurrent.report.LanguageModelReport;
@@ -47,7 +49,7 @@ import org.slf4j.Logger;
 final class LanguageModelPresentation extends CellPresentation {
 
   private static final String UNFINISHED =
-      "The training is unfinished. nas generate writes with the leading model as it is";
+      "The training is unfinished. nas generate writes with the model so far";
   private static final String RESUMABLE = UNFINISHED + ", and nas resume continues its training.";
 
   private final Recipe recipe;
@@ -68,7 +70,7 @@ final class LanguageModelPresentation extends CellPresentation {
     this.hasFinals = hasFinals;
   }
 
-  private LstmComparison comparison(FinalsResult finals) {
+  private LstmComparison compare(FinalsResult finals) {
     return new LstmComparison(recipe.models(finals));
   }
 
@@ -99,14 +101,19 @@ final class LanguageModelPresentation extends CellPresentation {
         finals.map(
             result ->
                 new LanguageModelReport.Comparison(
-                    comparison(result).sentence()
-                        + comparison(result).contents().map(" "::concat).orElse(""),
+                    compare(result).sentence()
+                        + compare(result).contents().map(" "::concat).orElse(""),
                     models(result))));
   }
 
   @Override
   public Optional<FinalsTable> finalsTable(RunSnapshot run) {
     return run.finals().flatMap(this::models);
+  }
+
+  @Override
+  public Optional<ResultTable> comparison(RunSnapshot run) {
+    return run.finals().map(finals -> compare(finals).table());
   }
 
   @Override
@@ -211,7 +218,7 @@ final class LanguageModelPresentation extends CellPresentation {
   @Override
   public List<Diagnostic> notes(RunSnapshot run, List<Diagnostic> general) {
     List<Diagnostic> notes = new ArrayList<>();
-    Optional<LstmComparison> comparison = run.finals().map(this::comparison);
+    Optional<LstmComparison> comparison = run.finals().map(this::compare);
     comparison
         .flatMap(both -> origin(run, both))
         .ifPresent(choice -> notes.add(Diagnostic.note("chosen", choice)));
@@ -230,13 +237,18 @@ final class LanguageModelPresentation extends CellPresentation {
         .flatMap(Repetition::warning)
         .map(cause -> RunDiagnostics.warning("text-repeats", cause))
         .ifPresent(notes::add);
+    run.corpus()
+        .flatMap(CorpusFacts::repetition)
+        .filter(repeated -> repeated.warning().isEmpty())
+        .ifPresent(repeated -> notes.add(Diagnostic.note("text-repeats", repeated.sentence())));
     hardlyTrained(run).filter(any -> recipe.searches()).ifPresent(notes::add);
     notes.addAll(super.notes(run, general));
-    if (!notes.isEmpty() && run.plan().strategy() != StrategyName.RANDOM) {
+    if (!notes.isEmpty() && recipe.searches() && run.plan().strategy() != StrategyName.RANDOM) {
       notes.add(
           Diagnostic.note(
               "compare-with-random",
-              "Only a comparison with random search shows whether the strategy finds better cells. Run nas study."));
+              "Only a comparison with random search shows whether the strategy finds better %ss. Run nas study."
+                  .formatted(noun())));
     }
     return notes;
   }
@@ -279,7 +291,7 @@ final class LanguageModelPresentation extends CellPresentation {
       return Optional.of(
               Diagnostic.note(
                   "model-moved",
-                  "best/ no longer has the model of the finals. Look for it in the folders best-of-finals-N/."))
+                  "best/ no longer has the chosen model. Look for it in the folders best-of-finals-N/."))
           .filter(note -> run.state() == RunState.FINISHED);
     }
     if (!hasFinals || run.corpus().isEmpty()) {
@@ -289,20 +301,20 @@ final class LanguageModelPresentation extends CellPresentation {
       return Optional.of(
           RunDiagnostics.warning(
               "model-missing",
-              "The search has no finals, because the text is too short for from-scratch.batch-size or from-scratch.score-streams."));
+              "There is no trained model, because the text is too short for from-scratch.batch-size or from-scratch.score-streams."));
     }
     if (run.best().filter(best -> run.objectives().violation(best.result()) > 0).isPresent()) {
       return Optional.of(
               RunDiagnostics.warning(
                   "model-missing",
-                  "The search has no finals, because no candidate meets the constraints. nas train trains the closest one."))
+                  "There is no trained model, because no candidate meets the constraints. nas train trains the closest one."))
           .filter(note -> run.state() == RunState.FINISHED);
     }
     return run.state() == RunState.FINISHED
         ? Optional.of(
             RunDiagnostics.warning(
                 "model-missing",
-                "The finals have no winner, so there is no trained model. The finalists diverged, unless the log names another failure. "
+                "There is no trained model. Its training has diverged, unless the log names another failure. "
                     + Remedy.DIVERGED_TRAINING.sentence()))
         : Optional.empty();
   }
@@ -315,7 +327,7 @@ final class LanguageModelPresentation extends CellPresentation {
         .finals()
         .ifPresent(
             finals -> {
-              LstmComparison comparison = comparison(finals);
+              LstmComparison comparison = compare(finals);
               paragraphs.put(
                   "Result",
                   Stream.of(
@@ -330,14 +342,14 @@ final class LanguageModelPresentation extends CellPresentation {
                           comparison.contents())
                       .flatMap(Optional::stream)
                       .toList());
-              paragraphs.put("The model writes", samples(summary.run().folder()));
             });
     summary.result().leader().ifPresent(any -> paragraphs.put("Result", List.of(RESUMABLE)));
-    paragraphs.values().removeIf(List::isEmpty);
+
     return paragraphs;
   }
 
-  private static List<String> samples(Path run) {
+  @Override
+  public List<String> sample(Path run) {
     try {
       return Files.readAllLines(RunFile.SAMPLES.in(run));
     } catch (IOException e) {
@@ -368,7 +380,7 @@ final class LanguageModelPresentation extends CellPresentation {
         + summary
             .result()
             .finals()
-            .map(finals -> comparison(finals).sentence())
+            .map(finals -> compare(finals).sentence())
             .or(() -> summary.result().leader().map(any -> RESUMABLE))
             .map(more -> (result.endsWith(".") ? " " : ". ") + more)
             .orElse(summary.run().complete() ? "" : "; there is no trained model yet");
@@ -398,13 +410,18 @@ final class LanguageModelPresentation extends CellPresentation {
     } else if (epochs >= recipe.training().limits().maxEpochs()) {
       train.addAll(List.of("--epochs", Integer.toString(2 * epochs)));
     }
-    commands.put(isTrained ? "train it further" : "train the best cell", train);
+    commands.put(isTrained ? "train it further" : "train the best " + noun(), train);
     commands.put("see what it learned", List.of("report", run.toString()));
     return commands;
   }
 
   /** A model of raw text writes passages, and any other one sentences. */
-  private static List<String> generate(Path run, Path model) {
+  private List<String> generate(Path run, Path model) {
+    // One example of a conversation in a manual is enough for the template, so the sample decides.
+    if (TransformersFiles.hasChatTemplate(RunFile.BEST.in(run))
+        && sample(run).stream().anyMatch(line -> line.startsWith("User: "))) {
+      return List.of("generate", model.toString(), "--message", "Hello");
+    }
     return Files.exists(RunFile.BEST.in(run).resolve(TokenizerFile.NAME))
         ? List.of("generate", model.toString(), "--tokens", "300")
         : List.of("generate", model.toString());
@@ -412,10 +429,7 @@ final class LanguageModelPresentation extends CellPresentation {
 
   private boolean lstmWins(Path run) {
     try {
-      return FinalsResult.read(run)
-          .map(this::comparison)
-          .filter(LstmComparison::lstmWins)
-          .isPresent();
+      return FinalsResult.read(run).map(this::compare).filter(LstmComparison::lstmWins).isPresent();
     } catch (IOException e) {
       return false; // nas show says what is wrong with the file
     }

@@ -1,8 +1,12 @@
 package org.actornas.recurrent;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.recurrent.recipe.FinalsModels;
@@ -93,46 +97,86 @@ record LstmComparison(FinalsModels models) {
         .map(one -> one.number(Objective.PERPLEXITY.name()));
   }
 
-  private String noun() {
-    return models.found().isPresent() ? "model" : "cell";
+  private String verdict() {
+    return "The chosen model is %s %s after %s%s"
+        .formatted(
+            gain() >= NOISE
+                ? "better than"
+                : gain() > 0 ? "not clearly better than" : "not better than",
+            rival(),
+            models.effort(),
+            slowed());
+  }
+
+  /** The results on the test split, with the verdict as their caption. */
+  ResultTable table() {
+    boolean hasBits = Double.isFinite(cell(ModelNumbers.TEST_BITS));
+    boolean hasRival = !finals().yardstick().isEmpty() && !isPlain();
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("on the test split", "parameters", "perplexity", "bits per byte"));
+    rows.add(row("chosen model", this::cell));
+    if (hasRival) {
+      rows.add(row("baseline model (LSTM)", this::lstm));
+    }
+    if (hasBits) {
+      rows.add(List.of("gzip", "", "", BitsPerByte.text(cell(ModelNumbers.GZIP_BITS))));
+    } else {
+      rows.replaceAll(row -> row.subList(0, row.size() - 1));
+    }
+    String caption =
+        hasRival
+            ? verdict() + "."
+            : isPlain()
+                ? plainVerdict()
+                : models.expectsYardstick() ? "The LSTM could not be trained." : "";
+    return new ResultTable(
+        "comparison",
+        "",
+        ("Lower is better. " + caption).strip(),
+        rows.get(0),
+        rows.subList(1, rows.size()));
+  }
+
+  private static List<String> row(String name, ToDoubleFunction<String> numbers) {
+    return List.of(
+        name,
+        String.format(Locale.ROOT, "%,.0f", numbers.applyAsDouble(ModelNumbers.PARAMETERS)),
+        Objective.PERPLEXITY.text(numbers.applyAsDouble(ModelNumbers.TEST)),
+        BitsPerByte.text(numbers.applyAsDouble(ModelNumbers.TEST_BITS)));
+  }
+
+  private String plainVerdict() {
+    FinalsResult.Model rival = models.found().orElseThrow();
+    return "The plain LSTM is better than the best searched model, %s, after %s: validation perplexity %s against %s."
+        .formatted(
+            models.cell(rival),
+            models.effort(),
+            Objective.PERPLEXITY.text(lstm(Objective.PERPLEXITY.name())),
+            Objective.PERPLEXITY.text(rival.number(Objective.PERPLEXITY.name())));
   }
 
   String sentence() {
     if (isPlain()) {
-      FinalsResult.Model rival = models.found().orElseThrow();
-      return String.format(
-          Locale.ROOT,
-          "In the finals, the plain LSTM is better than the best finalist, %s, after the same %,d minibatches: validation perplexity %s against %s. So the LSTM is the run's model. Its test perplexity is %s.%s",
-          models.cell(rival),
-          finals().minibatches(),
-          Objective.PERPLEXITY.text(lstm(Objective.PERPLEXITY.name())),
-          Objective.PERPLEXITY.text(rival.number(Objective.PERPLEXITY.name())),
-          Objective.PERPLEXITY.text(lstm(ModelNumbers.TEST)),
-          bits());
+      return "%s So the LSTM is the chosen model. Its test perplexity is %s.%s"
+          .formatted(plainVerdict(), Objective.PERPLEXITY.text(lstm(ModelNumbers.TEST)), bits());
     }
     String test = Objective.PERPLEXITY.text(cell(ModelNumbers.TEST));
     if (!models.expectsYardstick()) {
       return String.format(
           Locale.ROOT,
-          "The found model has %,.0f parameters and a test perplexity of %s.%s",
+          "The chosen model has %,.0f parameters and a test perplexity of %s.%s",
           cell(ModelNumbers.PARAMETERS),
           test,
           bits());
     }
     if (finals().yardstick().isEmpty()) {
-      return "In the finals, the found %s has a test perplexity of %s, but the LSTM could not be trained, so there is no comparison.%s"
-          .formatted(noun(), test, bits());
+      return "The chosen model has a test perplexity of %s, but the LSTM could not be trained, so there is no comparison.%s"
+          .formatted(test, bits());
     }
     return String.format(
         Locale.ROOT,
-        "In the finals, the found %s is %s %s after %s%s: test perplexity %s against %s (%.1f %% %s), with %,.0f parameters against %,.0f, and %.1f microseconds per token against %.1f.%s%s%s",
-        noun(),
-        gain() >= NOISE
-            ? "better than"
-            : gain() > 0 ? "not clearly better than" : "not better than",
-        rival(),
-        models.effort(),
-        slowed(),
+        "%s: test perplexity %s against %s (%.1f %% %s), with %,.0f parameters against %,.0f, and %.1f microseconds per token against %.1f.%s%s%s",
+        verdict(),
         test,
         Objective.PERPLEXITY.text(lstm(ModelNumbers.TEST)),
         Math.abs(100 * gain()),
@@ -158,9 +202,8 @@ record LstmComparison(FinalsModels models) {
     if (Double.isNaN(cell(ModelNumbers.TEST_BITS))) {
       return "";
     }
-    return " The %s needs %s bits per byte of the test split, %sand gzip %s."
+    return " The model needs %s bits per byte of the test split, %sand gzip %s."
         .formatted(
-            noun(),
             BitsPerByte.text(cell(ModelNumbers.TEST_BITS)),
             finals().yardstick().isEmpty() || isPlain()
                 ? ""

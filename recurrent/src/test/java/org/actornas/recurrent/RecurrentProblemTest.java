@@ -144,7 +144,7 @@ class RecurrentProblemTest {
 
   @ParameterizedTest
   @CsvSource({
-    "true, trained on, about as much processor time, a part of the validation split",
+    "true, trained, about as much processor time, a part of the validation split",
     "false, from scratch, the same 120 minibatches, the whole validation split"
   })
   void the_result_is_described_in_the_words_of_its_recipe(

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.actornas.analysis.evidence.FinalsTable;
@@ -13,6 +14,7 @@ import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.results.Effort;
 import org.slf4j.Logger;
@@ -25,6 +27,19 @@ public interface Presentation {
   /** The word for an architecture. */
   default String noun() {
     return "architecture";
+  }
+
+  /** The word for an architecture in keys of JSON, columns of CSV and names of files. */
+  default String key() {
+    return noun();
+  }
+
+  /** Names the result of a run, given its best trial and the {@link #noun}. */
+  static String subject(Trial best, String noun) {
+    if (best.stage() != Phase.FINALS) {
+      return "best " + noun;
+    }
+    return RunSnapshot.isInterim(best) ? "model so far" : "chosen model";
   }
 
   /** Names the user's program that evaluates the architectures; empty if there is none. */
@@ -101,6 +116,19 @@ public interface Presentation {
     return ValueTable.of(summary);
   }
 
+  /**
+   * Puts the chosen model beside its rivals, with the verdict as the caption; empty without a
+   * trained model.
+   */
+  default Optional<ResultTable> comparison(RunSnapshot run) {
+    return Optional.empty();
+  }
+
+  /** Reads lines that the trained model has written; empty if there are none. */
+  default List<String> sample(Path run) {
+    return List.of();
+  }
+
   /** Describes the models of a run's finals; empty if they have nothing to compare. */
   default Optional<FinalsTable> finalsTable(RunSnapshot run) {
     return Optional.empty();
@@ -144,8 +172,7 @@ public interface Presentation {
 
   /** The arguments of the {@code nas} commands that may follow a finished search, by purpose. */
   default Map<String, List<String>> nextCommands(Path run) {
-    return Map.of(
-        "compare all results", List.of("web", String.valueOf(run.toAbsolutePath().getParent())));
+    return Map.of("compare all results", List.of("web", Objects.toString(run.getParent(), ".")));
   }
 
   /** Whether a model can be used before its training has ended, and so is the result of a stop. */

@@ -37,12 +37,7 @@ public final class RunDiagnostics {
 
   /** Returns the texts of the warnings, which JSON and the APIs call doubts. */
   public static List<String> doubts(RunSnapshot record) {
-    return doubts(record, record.history());
-  }
-
-  /** Returns the doubts about a result that has only some of a run's trials. */
-  public static List<String> doubts(RunSnapshot record, List<Trial> all) {
-    return about(record, all).stream().filter(Diagnostic::isWarning).map(Diagnostic::text).toList();
+    return about(record).stream().filter(Diagnostic::isWarning).map(Diagnostic::text).toList();
   }
 
   /** Returns notes on a run's results, most important first. */
@@ -50,7 +45,8 @@ public final class RunDiagnostics {
     return about(record, record.history());
   }
 
-  private static List<Diagnostic> about(RunSnapshot record, List<Trial> all) {
+  /** Returns the notes on a result that has only some of a run's trials. */
+  public static List<Diagnostic> about(RunSnapshot record, List<Trial> all) {
     List<Diagnostic> notes = new ArrayList<>();
     record
         .feasibility()
@@ -96,7 +92,7 @@ public final class RunDiagnostics {
 
   private static List<Diagnostic> aboutTrials(RunSnapshot record) {
     List<Diagnostic> notes = new ArrayList<>();
-    failures(record.history(), Report::hasMalfunctioned, "evaluations")
+    failures(record.history(), Report::hasMalfunctioned, "trials")
         .ifPresent(text -> notes.add(warning("trials-failed", text)));
     invalid(record).ifPresent(text -> notes.add(Diagnostic.note("trials-invalid", text)));
     record
@@ -112,7 +108,7 @@ public final class RunDiagnostics {
       notes.add(
           Diagnostic.note(
               "trials-stopped",
-              "%d of %d evaluations were stopped early. They rank below the complete ones."
+              "%d of %d trials were stopped early. They rank below the complete ones."
                   .formatted(record.stopped(), record.history().size())));
     }
     return notes;
@@ -133,7 +129,7 @@ public final class RunDiagnostics {
                         .formatted(one.getValue(), one.getKey().replaceFirst("\\.?$", ".")));
     int more = first.size() - MOST_RAISED;
     return more > 0
-        ? Stream.concat(shown, Stream.of("Further doubts in history.jsonl: %d.".formatted(more)))
+        ? Stream.concat(shown, Stream.of("Further warnings in history.jsonl: %d.".formatted(more)))
             .toList()
         : shown.toList();
   }
@@ -144,7 +140,7 @@ public final class RunDiagnostics {
     return count == 0 || !record.ranksAllTrials()
         ? Optional.empty()
         : Optional.of(
-            "%d of %d evaluations gave no finite number. They count as invalid combinations, and rank last."
+            "%d of %d trials gave no finite number. They count as invalid combinations, and rank last."
                 .formatted(count, record.history().size()));
   }
 
@@ -251,7 +247,7 @@ public final class RunDiagnostics {
     }
     String last = failed.get(failed.size() - 1).failure();
     return Optional.of(
-        "The program failed in %d of %d %s. %s"
+        "%d of %d %s failed. %s"
             .formatted(
                 failed.size(),
                 trials.size(),

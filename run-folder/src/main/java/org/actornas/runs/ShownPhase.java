@@ -17,11 +17,11 @@ public enum ShownPhase {
   /** Sampling cells into the memory buffer. */
   MEMORY("memory buffer"),
   /** Scoring the candidates on the whole validation split. */
-  FINAL("final samples"),
+  FINAL("final candidates"),
   /** Training some candidates from scratch. */
   RETRAINING("from scratch"),
   /** Training the finalists, the winner and the yardstick. */
-  FINALS("finals");
+  FINALS("training");
 
   private final String label;
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
@@ -20,10 +21,10 @@ import org.actornas.protocol.work.Remarks;
  * The result of a search that has just ended.
  *
  * @param result the trials that the result rests on, such as the final candidates
- * @param doubts a sentence for each reason to doubt the result. Some also say what to change
+ * @param diagnostics the notes and warnings about the result
  */
 public record Summary(
-    Run run, RunSnapshot result, Samples samples, Cost cost, List<String> doubts) {
+    Run run, RunSnapshot result, Samples samples, Cost cost, List<Diagnostic> diagnostics) {
 
   /**
    * The work and the time that a search took.
@@ -102,7 +103,20 @@ public record Summary(
   }
 
   public Summary {
-    doubts = List.copyOf(doubts);
+    diagnostics = List.copyOf(diagnostics);
+  }
+
+  public List<Diagnostic> warnings() {
+    return diagnostics.stream().filter(Diagnostic::isWarning).toList();
+  }
+
+  /** The texts of the warnings, which JSON calls doubts. */
+  public List<String> doubts() {
+    return warnings().stream().map(Diagnostic::text).toList();
+  }
+
+  public Summary with(List<Diagnostic> others) {
+    return new Summary(run, result, samples, cost, others);
   }
 
   /** Restores the summary from the files of a search that has ended. It lists no files. */
@@ -123,7 +137,7 @@ public record Summary(
         result,
         Samples.of(result),
         new Cost(facts.amounts(), phases),
-        RunDiagnostics.doubts(result, stored.history()));
+        RunDiagnostics.about(result, stored.history()));
   }
 
   /** With shared weights, the result rests only on the candidates and the winner. */

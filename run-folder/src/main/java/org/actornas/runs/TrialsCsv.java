@@ -92,7 +92,7 @@ public final class TrialsCsv {
     run.presentation()
         .notation()
         .ifPresent(
-            notation -> add(run.presentation().noun(), notation.compose(Trial::architecture)));
+            notation -> add(run.presentation().key(), notation.compose(Trial::architecture)));
   }
 
   private void addOutcome() {

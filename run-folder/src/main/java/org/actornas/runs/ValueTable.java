@@ -43,7 +43,7 @@ public record ValueTable(String title, List<Row> rows, List<String> notes) {
     long stopped = summary.result().stopped();
     if (stopped > 0) {
       notes.add(
-          "%d of %d evaluations were stopped early. They rank below the complete ones, and the mean leaves them out."
+          "%d of %d trials were stopped early. They rank below the complete ones, and the mean leaves them out."
               .formatted(stopped, summary.samples().scored()));
     }
     if (summary.result().isExhausted()) {

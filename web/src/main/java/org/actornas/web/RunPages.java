@@ -310,7 +310,7 @@ public final class RunPages extends AllDirectives {
     String type = form.endsWith("json") ? "json" : form.equals("svg") ? "svg" : "txt";
     return Requests.file("application/octet-stream", text)
         .addHeader(
-            Requests.attachment("%s-%s.%s".formatted(record.presentation().noun(), form, type)));
+            Requests.attachment("%s-%s.%s".formatted(record.presentation().key(), form, type)));
   }
 
   private static long trial(Parameters parameters) {

@@ -18,6 +18,7 @@ import org.actornas.cluster.client.ClusterStatus.SearchRow;
 import org.actornas.deploy.terminal.QueueView;
 import org.actornas.deploy.terminal.WaitScreen;
 import org.actornas.protocol.cluster.SearchStage;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.Summary;
 import org.actornas.runs.UnreadableRunException;
@@ -121,9 +122,7 @@ final class AwaitedSearches {
     return ExitCode.SEARCH_FAILED;
   }
 
-  /**
-   * Prints the summary. With shared weights, the search's message would only repeat its verdict.
-   */
+  /** Prints the summary. The search's message would only repeat its verdict. */
   private void summarize(SearchRow search) throws InterruptedException {
     String run = search.run();
     ClusterRuns remote = new ClusterRuns(cluster);
@@ -134,13 +133,18 @@ final class AwaitedSearches {
         return; // the search was stopped before it began
       }
       Summary summary = Summary.of(RunFacts.read(copy), Runs.at(copy).read(), copy);
-      if (summary.result().ranksAllTrials()) {
-        screen.print(search.message());
-      }
-      List<String> doubts =
-          summary.doubts().stream().map(AwaitedFailures::withoutNodeFolders).toList();
+
       screen.summary(
-          new Summary(summary.run(), summary.result(), summary.samples(), summary.cost(), doubts));
+          summary.with(
+              summary.diagnostics().stream()
+                  .map(
+                      one ->
+                          new Diagnostic(
+                              one.severity(),
+                              one.code(),
+                              AwaitedFailures.withoutNodeFolders(one.text())))
+                  .toList()));
+      screen.print("To see all details: " + cluster.suggestRemote("show", run));
       if (summary.run().complete()) {
         screen.print("To write a report: " + cluster.suggestRemote("report", run));
       }

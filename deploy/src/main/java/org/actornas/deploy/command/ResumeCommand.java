@@ -89,6 +89,11 @@ final class ResumeCommand implements Callable<Integer> {
   @Option(names = "--quiet", description = "Write only the warnings and the result of a local run.")
   private boolean quiet;
 
+  @Option(
+      names = "--verbose",
+      description = "Also write the log, the epochs and all details of a local run.")
+  private boolean verbose;
+
   @Option(names = "--wait", description = AwaitedSearches.HELP)
   private boolean waits;
 
@@ -287,6 +292,9 @@ final class ResumeCommand implements Callable<Integer> {
     }
     if (quiet) {
       options.add("--quiet");
+    }
+    if (verbose) {
+      options.add("--verbose");
     }
     return options;
   }

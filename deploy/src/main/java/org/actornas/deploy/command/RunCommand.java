@@ -11,9 +11,11 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.deploy.terminal.BriefScreen;
 import org.actornas.deploy.terminal.FinalsLines;
 import org.actornas.deploy.terminal.LineScreen;
 import org.actornas.deploy.terminal.LiveScreen;
+import org.actornas.deploy.terminal.LoggedDiagnostics;
 import org.actornas.deploy.terminal.Screen;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.Terminal;
@@ -87,8 +89,7 @@ final class RunCommand implements Callable<Integer> {
       description = "Write a JSON object for each epoch and one for the result to standard output.")
   private boolean json;
 
-  @Option(names = "--quiet", description = "Write only warnings and the result.")
-  private boolean quiet;
+  @Mixin private OutputOptions output = new OutputOptions();
 
   @Option(
       names = IN_STUDY,
@@ -119,7 +120,7 @@ final class RunCommand implements Callable<Integer> {
     ResolvedConfig written = StartFolder.record(sources).resolve();
     written.notes().forEach(lines);
     ResolvedConfig resolved =
-        CorpusChecks.here(CorpusChecks.fitted(written, quiet ? line -> {} : lines));
+        CorpusChecks.here(CorpusChecks.fitted(written, output.isQuiet() ? line -> {} : lines));
     List<SettingNote> notes = inStudy ? List.of() : SettingNotes.of(written);
     LocalRun run = LifeCycle.create(resolved, LifeCycle::load);
     try (run) {
@@ -133,9 +134,9 @@ final class RunCommand implements Callable<Integer> {
   }
 
   /** Runs what another command has created, with that command's options for the output. */
-  int runCreated(LocalRun created, boolean asJson, boolean quietly) throws Exception {
+  int runCreated(LocalRun created, boolean asJson, OutputOptions options) throws Exception {
     json = asJson;
-    quiet = quietly;
+    output = options;
     try (created) {
       return run(created, SettingNotes.ofDevices(created.config()));
     }
@@ -154,7 +155,7 @@ final class RunCommand implements Callable<Integer> {
       throw LifeCycle.fixedSetting("--preset cannot be used", run);
     }
     try (LocalRun amended = LifeCycle.amend(run, config::resuming, err::println, LifeCycle::load)) {
-      if (!quiet && !inStudy) {
+      if (!output.isQuiet() && !inStudy) {
         RecipeLines.ofSearch(amended.config().settings()).forEach(err::println);
       }
       return run(amended, inStudy ? List.of() : SettingNotes.ofDevices(amended.config()));
@@ -167,14 +168,15 @@ final class RunCommand implements Callable<Integer> {
     ResolvedConfig resolved = prepared.config();
     TerminalProbe probe = TerminalProbe.ofThisProcess();
     Style style = probe.style();
-    SearchConfig.Log log = logSettings(resolved.settings().log());
+    boolean showsLog = json || output.isVerbose(resolved);
+    SearchConfig.Log log = output.log(resolved.settings().log(), showsLog);
     boolean inWords = !json && log.console() == Level.INFO;
     Set<String> omitted = new HashSet<>(SHOWN_ELSEWHERE);
     if (inWords) {
       omitted.addAll(FinalsLines.EVENTS);
     }
     // resources close in reverse order, so the log is flushed before the screen closes
-    try (Screen screen = screen(probe, style);
+    try (Screen screen = showsLog ? fullScreen(probe, style) : briefScreen(probe);
         Interruption interruption = Interruption.listen(() -> screen.log(STOPPING));
         RunLogging logging =
             RunLogging.open(
@@ -187,14 +189,20 @@ final class RunCommand implements Callable<Integer> {
       if (inWords) {
         logging.observe(new FinalsLines(resolved.settings().problem(), screen::log));
       }
+      LoggedDiagnostics said = output.diagnostics(resolved.settings().log(), showsLog, screen::log);
+      logging.observe(said);
       notes.forEach(SettingNote::log);
-      search(prepared, interruption, screen, logging);
+      search(prepared, interruption, screen, logging, said);
       return interruption.exitCode();
     }
   }
 
   private void search(
-      LocalRun prepared, Interruption interruption, Screen screen, RunLogging logging)
+      LocalRun prepared,
+      Interruption interruption,
+      Screen screen,
+      RunLogging logging,
+      LoggedDiagnostics said)
       throws SearchFailedException, InterruptedException, CommandException {
     Logger log =
         LoggerFactory.getLogger(RunCommand.class); // a static logger would slow down --help
@@ -202,7 +210,7 @@ final class RunCommand implements Callable<Integer> {
     try {
       RunningSearch search =
           prepared.start(runner, prepared.config().akka(), screen, Optional.empty());
-      if (!quiet) {
+      if (!output.isQuiet()) {
         screen.log("run " + run.id() + " in " + run.path());
         if (!inStudy) {
           screen.log(
@@ -212,7 +220,8 @@ final class RunCommand implements Callable<Integer> {
       }
       interruption.onInterrupt(cause -> search.stop(cause.name()));
       Summary summary = search.await();
-      screen.summary(summary);
+      // A result in a file of its own keeps all its warnings.
+      screen.summary(TerminalProbe.mergesStreams() ? said.withoutShown(summary) : summary);
       if (!inStudy) {
         screen.nextSteps(summary);
       }
@@ -228,18 +237,17 @@ final class RunCommand implements Callable<Integer> {
     }
   }
 
-  private SearchConfig.Log logSettings(SearchConfig.Log log) {
-    return quiet && log.console().toInt() < Level.WARN.toInt()
-        ? new SearchConfig.Log(Level.WARN, log.file(), log.maxFileSize(), log.maxFiles())
-        : log;
+  private Screen briefScreen(TerminalProbe probe) {
+    return new BriefScreen(
+        out, err, output.display(probe), probe.live() ? probe::style : () -> Style.PLAIN);
   }
 
-  private Screen screen(TerminalProbe probe, Style style) {
+  private Screen fullScreen(TerminalProbe probe, Style style) {
     if (json) {
-      return new LineScreen(out, err, LineScreen.Form.JSON, !quiet);
+      return new LineScreen(out, err, LineScreen.Form.JSON, !output.isQuiet());
     }
-    return quiet || !probe.live()
-        ? new LineScreen(out, err, LineScreen.Form.TABLE, !quiet)
+    return output.isQuiet() || !probe.live()
+        ? new LineScreen(out, err, LineScreen.Form.TABLE, !output.isQuiet())
         : new LiveScreen(new Terminal(out), style, probe::width);
   }
 }

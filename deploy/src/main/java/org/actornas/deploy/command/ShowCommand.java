@@ -1,9 +1,11 @@
 package org.actornas.deploy.command;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +20,7 @@ import org.actornas.deploy.terminal.Numbers;
 import org.actornas.deploy.terminal.RemarkLines;
 import org.actornas.deploy.terminal.ResultTables;
 import org.actornas.deploy.terminal.Sparkline;
+import org.actornas.deploy.terminal.SummaryView;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TextTable;
 import org.actornas.deploy.terminal.TrainingSummary;
@@ -26,12 +29,15 @@ import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.recurrent.training.EndReason;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.Run;
 import org.actornas.runs.RunDiagnostics;
+import org.actornas.runs.RunFacts;
 import org.actornas.runs.RunOutline;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.RunState;
+import org.actornas.runs.Summary;
 import org.actornas.runs.TrialsCsv;
 import org.actornas.runs.TrialsJson;
 import org.actornas.runs.UnreadableRunException;
@@ -41,6 +47,7 @@ import org.actornas.runs.results.Metric;
 import org.actornas.search.config.Runs;
 import org.actornas.search.evidence.RunModel;
 import org.actornas.search.lifecycle.RunDirectory;
+import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Printable;
 import org.actornas.search.text.Style;
 import picocli.CommandLine.Command;
@@ -52,7 +59,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
     description =
-        "Show a search: progress, epochs, best architectures and doubts. Or show a training run.")
+        "Show a search: progress, epochs, best architectures and warnings. Or show a training run.")
 final class ShowCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -112,10 +119,32 @@ final class ShowCommand implements Callable<Integer> {
       // nas train takes only architectures that have a written form
       Optional<TrainingSummary> trained =
           record.presentation().forms().isEmpty() ? Optional.empty() : TrainingRun.summary(run);
+      showEnd(record, run, probe, console);
+      List<Diagnostic> notes = new ArrayList<>(RunDiagnostics.about(record));
       if (trained.isPresent()) {
         console.println();
-        trained.get().lines(probe).stream().map(remote::named).forEach(console::println);
+        trained.get().numbers(probe).stream().map(remote::named).forEach(console::println);
+        // Its numbers say the first two, and a later training may have outdated the third.
+        boolean isLater = !trained.get().result().ended().equals(EndReason.FINALS_BUDGET.label());
+        notes.removeIf(
+            one ->
+                one.code().equals("frequencies")
+                    || (one.code().equals("text-repeats") && !one.isWarning())
+                    || (isLater && one.code().equals("hardly-trained")));
+        List<String> said = notes.stream().map(Diagnostic::code).toList();
+        trained.get().diagnostics().stream()
+            .filter(one -> !said.contains(one.code()))
+            .forEach(notes::add);
       }
+      console.println();
+      probe
+          .wrapped(
+              notes.stream()
+                  .sorted(Comparator.comparing(Diagnostic::isWarning))
+                  .map(Diagnostic::line)
+                  .map(Printable::of)
+                  .toList())
+          .forEach(console::println);
     }
     console.flush();
     return ExitCode.OK.code();
@@ -166,11 +195,26 @@ final class ShowCommand implements Callable<Integer> {
       front.forEach(console::println);
     }
     RemarkLines.of(record, probe.style()).forEach(console::println);
-    console.println();
-    probe
-        .wrapped(
-            RunDiagnostics.about(record).stream().map(Diagnostic::text).map(Printable::of).toList())
-        .forEach(console::println);
+  }
+
+  /** Shows the time and the sample of a search that has ended. */
+  private static void showEnd(
+      RunSnapshot record, Path run, TerminalProbe probe, PrintWriter console)
+      throws UnreadableRunException {
+    if (record.state() != RunState.FINISHED || !RunFacts.exist(run)) {
+      return;
+    }
+    try {
+      SummaryView view =
+          new SummaryView(
+              Summary.of(RunFacts.read(run), record, run),
+              probe.live() ? probe.style() : Style.PLAIN);
+      Stream.concat(view.time().stream(), view.sample().stream())
+          .map(line -> line.replaceFirst("^  ", ""))
+          .forEach(console::println);
+    } catch (IOException e) {
+      throw new UnreadableRunException(run, FailureText.of(e), e);
+    }
   }
 
   private static List<List<String>> facts(RunSnapshot record, Style style) {
@@ -213,7 +257,10 @@ final class ShowCommand implements Callable<Integer> {
     if (notation.isPresent() && !record.top().isEmpty()) {
       Trial best = record.top().get(0).trial();
       String data = presentation.measuredOn(best).map(name -> " on " + name).orElse("");
-      facts.add(List.of("best " + presentation.noun(), notation.get().apply(best.architecture())));
+      facts.add(
+          List.of(
+              Presentation.subject(best, presentation.noun()),
+              notation.get().apply(best.architecture())));
       facts.add(
           List.of("its " + objective.name(), objective.text(objective.of(best.result())) + data));
     }

@@ -103,8 +103,7 @@ final class TrainCommand implements Callable<Integer> {
 
   @Mixin private NewRunOptions newRun = new NewRunOptions();
 
-  @Option(names = "--quiet", description = "Write only warnings and the result.")
-  private boolean quiet;
+  @Mixin private OutputOptions output = new OutputOptions();
 
   @Option(
       names = "--json",
@@ -248,7 +247,7 @@ final class TrainCommand implements Callable<Integer> {
     return newRun.submits()
         ? newRun.submit(further, out, err)
         : new RunCommand(runner, out, err)
-            .runCreated(NewRunOptions.create(further, next), json, quiet);
+            .runCreated(NewRunOptions.create(further, next), json, output);
   }
 
   private int trainSupernet(@Nullable Path run, ResolvedConfig wanted, String given)
@@ -267,7 +266,8 @@ final class TrainCommand implements Callable<Integer> {
     return inFolder(
         training.folder(),
         training.config(),
-        interruption -> new SupernetTraining(out, err, json, quiet).train(training, interruption));
+        interruption ->
+            new SupernetTraining(out, err, json, output.isQuiet()).train(training, interruption));
   }
 
   private interface Stoppable {
@@ -276,6 +276,7 @@ final class TrainCommand implements Callable<Integer> {
 
   /** Runs a training with the lock and the log of its folder, and returns the exit code. */
   private int inFolder(Path folder, SearchConfig settings, Stoppable training) throws Exception {
+    boolean showsLog = json || output.isVerbose(settings.log());
     String id = String.valueOf(folder.toAbsolutePath().normalize().getFileName());
     try (FolderLock lock = lock(folder);
         Interruption interruption =
@@ -283,12 +284,13 @@ final class TrainCommand implements Callable<Integer> {
                 () -> err.println("stopping ... (nas train RUN continues the training)"));
         RunLogging logging =
             RunLogging.open(
-                settings.log(),
+                output.log(settings.log(), showsLog),
                 folder,
                 new LogOrigin("train", "local", id),
                 Style.PLAIN,
                 Set.of("training-epoch"),
                 this::log)) {
+      logging.observe(output.diagnostics(settings.log(), showsLog, this::log));
       training.run(interruption);
       return interruption.exitCode();
     }
@@ -341,9 +343,9 @@ final class TrainCommand implements Callable<Integer> {
 
   private void log(String line) {
     TrainingScreen above = screen;
-    if (!quiet && above != null && probe.live()) {
+    if (!output.isQuiet() && above != null && probe.live()) {
       above.log(line);
-    } else if (!quiet) {
+    } else {
       err.println(line);
     }
   }
@@ -603,7 +605,7 @@ final class TrainCommand implements Callable<Integer> {
   }
 
   private TrainingListener listener(TrainingScreen rows, @Nullable Double time) {
-    if (quiet) {
+    if (output.isQuiet()) {
       return TrainingListener.NONE;
     }
     return json ? new TrainingJson(out, time) : rows;

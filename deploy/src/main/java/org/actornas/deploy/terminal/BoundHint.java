@@ -33,7 +33,7 @@ final class BoundHint {
     return reached.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "This is at or near the bound of %s, so a wider range may give a better result."
+            "The best architecture is at or near the bound of %s, so a wider range may give a better result."
                 .formatted(String.join(" and ", reached)));
   }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.trial.Objective;
@@ -41,13 +42,16 @@ public final class FinalsLines extends AppenderBase<ILoggingEvent> {
     }
     long goal = number(event, "round_minibatches").longValue();
     boolean followsTime = hasTime && number(event, "round").equals(number(event, "rounds"));
+    boolean isContest = number(event, "rounds").intValue() > 1;
     String round =
         String.format(
             Locale.ROOT,
-            "Finals, round %s of %s: %s%s",
-            number(event, "round"),
-            number(event, "rounds"),
-            presentation.training(),
+            "%s%s",
+            isContest
+                ? "Finals, round %s of %s: %s"
+                    .formatted(
+                        number(event, "round"), number(event, "rounds"), presentation.training())
+                : SearchTerms.capitalized(presentation.training()),
             // such a goal changes with each lease
             followsTime ? "" : String.format(Locale.ROOT, ", up to minibatch %,d", goal));
     if (!round.equals(heading)) {
@@ -60,9 +64,9 @@ public final class FinalsLines extends AppenderBase<ILoggingEvent> {
         String.format(
             Locale.ROOT,
             "  %-14s %s%s",
-            candidate >= 0
-                ? "candidate " + text(event, "finalist").orElseThrow()
-                : presentation.program().isPresent() ? "the yardstick" : "the LSTM",
+            candidate < 0
+                ? "baseline model"
+                : (isContest ? "finalist " : "model ") + text(event, "finalist").orElseThrow(),
             result(number(event, "perplexity").doubleValue(), done, goal, followsTime),
             text(event, "settings")
                 .map(settings -> "  (" + inNotation(event, settings) + ")")

@@ -185,7 +185,7 @@ final class JsonView {
         .notation()
         .ifPresent(
             notation ->
-                keys.put(summary.presentation().noun(), notation.apply(entry.architecture())));
+                keys.put(summary.presentation().key(), notation.apply(entry.architecture())));
     return keys;
   }
 

@@ -162,7 +162,7 @@ public final class ProgressView {
       boolean isOfSplit = progress.standing().bestMeasuredOn().equals("whole-split");
       String name =
           progress.standing().bestIsOfFinalist()
-              ? "best finalist"
+              ? "best trained"
               : isOfSplit ? "best on split" : "minibatch best";
       line.field(name, text(metric, progress), BEST_FIELD, colour);
     } else {
@@ -179,7 +179,7 @@ public final class ProgressView {
     line.field(name, value, FIELD, UnaryOperator.identity());
   }
 
-  private static String part(long done, long total) {
+  static String part(long done, long total) {
     return String.format(Locale.ROOT, "%,d/%,d", done, total);
   }
 

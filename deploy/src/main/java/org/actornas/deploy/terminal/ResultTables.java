@@ -66,6 +66,9 @@ public final class ResultTables {
 
   /** Returns what the finals chose, the table of their models, and its caption. */
   public static List<String> finals(FinalsTable finals, int width) {
+    if (finals.rows().size() == 1) {
+      return WordWrap.lines(finals.chosen(), width, 0);
+    }
     List<List<String>> rows =
         Stream.concat(Stream.of(finals.head()), finals.rows().stream()).toList();
     List<String> table = TextTable.lines(rows);

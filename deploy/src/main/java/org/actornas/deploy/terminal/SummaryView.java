@@ -6,12 +6,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.TradeOffs;
 import org.actornas.protocol.architecture.Architecture;
-import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.Plan;
+import org.actornas.runs.Presentation;
 import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunSnapshot;
 import org.actornas.runs.Summary;
@@ -21,55 +24,58 @@ import org.actornas.search.evidence.RunModel;
 import org.actornas.search.text.Printable;
 import org.actornas.search.text.Style;
 
-/** Shows the result of a search as a page of text. */
-final class SummaryView {
+/** Writes the sections of a search's result. Each one begins with an empty line, or has no line. */
+public record SummaryView(Summary summary, Style style) {
   private static final int NAME = 22;
   private static final int VALUE = 9;
   private static final int NOTE = 20;
   private static final int MIN_BAR = 10;
   private static final int MAX_BAR = 40;
 
-  private final Summary summary;
-  private final Style style;
-  private final List<String> lines = new ArrayList<>();
+  /** The labels of files whose keys in JSON have other words. */
+  private static final Map<String, String> FILE_LABELS =
+      Map.of(
+          "best cell",
+          "picture",
+          "trained model",
+          "chosen model",
+          "trained yardstick",
+          "baseline model");
 
-  private SummaryView(Summary summary, Style style) {
-    this.summary = summary;
-    this.style = style;
-  }
-
-  /**
-   * Returns the lines of the page: the best architecture, its results, any warnings, the time taken
-   * and the output files.
-   */
+  /** Returns all sections, as {@code --verbose} shows them. */
   static List<String> lines(Summary summary, Style style) {
     SummaryView view = new SummaryView(summary, style);
-    view.headline();
-    summary.presentation().notation().ifPresentOrElse(view::inOneLine, view::choices);
-    view.values(summary.presentation().table(summary));
-    summary.result().finalsTable().ifPresent(view::finals);
-    view.tradeOffs();
-    view.remarks();
-    view.doubts();
-    view.time();
-    view.files();
-    summary.presentation().conclusions(summary).forEach(view::paragraphs);
-    return view.lines;
+    return Stream.of(
+            view.headline(),
+            view.best(),
+            view.values(),
+            view.finals(),
+            view.constraints(),
+            view.front(),
+            view.remarks(),
+            view.paragraphs(
+                "Invalid combinations", RunDiagnostics.invalid(summary.result()).stream().toList()),
+            view.warnings(),
+            view.time(),
+            view.files(),
+            view.conclusions(),
+            view.sample())
+        .flatMap(List::stream)
+        .toList();
   }
 
-  private void headline() {
+  List<String> headline() {
     Summary.Run run = summary.run();
     boolean countsTrials = summary.result().ranksAllTrials();
     long length = countsTrials ? summary.result().trials() : run.epochs();
-    String end = run.complete() ? "finished in " : "stopped after ";
-    lines.add("");
+    String end =
+        (run.complete() ? "finished in " : "stopped after ") + Numbers.duration(summary.elapsed());
     if (RunModel.hasBase(run.folder())) {
-      lines.add(style.bold("Training " + end + Numbers.duration(summary.elapsed())));
-      return;
+      return List.of("", style.bold("Training " + end));
     }
-    lines.addAll(
+    return spaced(
         WordWrap.lines(
-            style.bold("Search " + end + Numbers.duration(summary.elapsed()))
+            style.bold("Search " + end)
                 + "   %s, %d %s, seed %d"
                     .formatted(
                         strategy(summary.result().plan()),
@@ -80,54 +86,65 @@ final class SummaryView {
             2));
   }
 
-  private void choices() {
-    title(
-        summary.result().missesConstraints()
-            ? "Closest architecture (none meets the constraints)"
-            : "Best architecture");
-    if (summary.best().isEmpty()) {
-      lines.add(
-          summary.samples().scored() == 0
-              ? "  none: no architecture was evaluated yet"
-              : "  none: each evaluation has failed");
-      return;
-    }
-    summary
-        .choices(summary.best().get().architecture())
-        .forEach((name, choice) -> lines.add(named(name) + Printable.of(String.valueOf(choice))));
-    BoundHint.of(summary.result().problem().space(), summary.best().get().architecture())
-        .ifPresent(
-            hint -> lines.addAll(WordWrap.lines("  " + Printable.of(hint), style.width(), 2)));
+  List<String> best() {
+    return summary.presentation().notation().map(this::inOneLine).orElseGet(this::choices);
   }
 
-  private void inOneLine(Function<Architecture, String> notation) {
+  String titleOfChoices() {
+    return summary.result().missesConstraints()
+        ? "Closest architecture (none meets the constraints)"
+        : "Best architecture";
+  }
+
+  private List<String> choices() {
+    if (summary.best().isEmpty()) {
+      return titled(
+          titleOfChoices(),
+          List.of(
+              summary.samples().scored() == 0
+                  ? "  none: no architecture was evaluated yet"
+                  : "  none: each trial has failed"));
+    }
+    return titled(
+        titleOfChoices(),
+        summary.choices(summary.best().get().architecture()).entrySet().stream()
+            .map(choice -> named(choice.getKey()) + Printable.of(String.valueOf(choice.getValue())))
+            .toList());
+  }
+
+  Optional<Diagnostic> boundHint() {
+    return summary
+        .best()
+        .flatMap(best -> BoundHint.of(summary.result().problem().space(), best.architecture()))
+        .map(hint -> Diagnostic.note("near-bound", hint));
+  }
+
+  private List<String> inOneLine(Function<Architecture, String> notation) {
     String noun = summary.presentation().noun();
-    String best =
+    String line =
         summary
             .best()
-            .map(Trial::architecture)
-            .map(notation)
-            .orElse("none: no %s was evaluated yet".formatted(noun));
-    lines.add("");
-    lines.addAll(WordWrap.lines(named("best " + noun) + best, style.width(), 2 + NAME));
+            .map(
+                best ->
+                    named(Presentation.subject(best, noun)) + notation.apply(best.architecture()))
+            .orElse(named("best " + noun) + "none: no %s was evaluated yet".formatted(noun));
+    return spaced(WordWrap.lines(line, style.width(), 2 + NAME));
   }
 
-  private void values(ValueTable table) {
+  List<String> values() {
+    ValueTable table = summary.presentation().table(summary);
     List<ValueTable.Row> rows =
         table.rows().stream().filter(row -> !Double.isNaN(row.value())).toList();
-    if (!rows.isEmpty()) {
-      title(table.title());
-    }
     double largest =
         rows.stream().mapToDouble(ValueTable.Row::value).filter(Double::isFinite).max().orElse(1);
+    List<String> lines = new ArrayList<>();
     for (ValueTable.Row row : rows) {
       String value = value(row.name(), summary.objective().text(row.value()));
       lines.add(
           (value + "  " + bar(row.value(), largest) + Printable.of(row.remark())).stripTrailing());
     }
-    table
-        .notes()
-        .forEach(note -> lines.addAll(WordWrap.lines("  " + Printable.of(note), style.width(), 2)));
+    table.notes().forEach(note -> lines.addAll(wrapped(note, 2)));
+    return titled(table.title(), lines);
   }
 
   /** Bars compare the values with a yardstick, so there are none without one. */
@@ -140,57 +157,55 @@ final class SummaryView {
     return (room < MIN_BAR ? "" : style.bar(1, length)) + "  ";
   }
 
-  private void finals(FinalsTable finals) {
-    title(FinalsTable.TITLE);
-    ResultTables.finals(finals, style.width() - 2)
-        .forEach(line -> lines.add(("  " + line).stripTrailing()));
+  private List<String> finals() {
+    return summary
+        .result()
+        .finalsTable()
+        .map(
+            finals ->
+                titled(FinalsTable.TITLE, indented(ResultTables.finals(finals, style.width() - 2))))
+        .orElse(List.of());
   }
 
-  private void tradeOffs() {
+  List<String> constraints() {
     RunSnapshot result = summary.result();
-    if (!result.missesConstraints()) { // otherwise it is a doubt
-      boolean trailsMean =
-          result
-              .compared()
-              .best()
-              .filter(
-                  best ->
-                      summary.objective().cost(summary.objective().of(best.report()))
-                          > summary.objective().cost(summary.samples().values().mean()))
-              .isPresent();
-      result
-          .feasibility()
-          .ifPresent(
-              text ->
-                  paragraphs(
-                      "Constraints",
-                      trailsMean ? List.of(text, TradeOffs.BEST_AND_MEAN) : List.of(text)));
+    if (result.missesConstraints()) {
+      return List.of(); // that is a warning
     }
-    List<String> front = new ResultTables(result, summary.run().folder()).front();
-    if (!front.isEmpty()) {
-      title(front.get(0));
-      front.stream().skip(1).forEach(line -> lines.add("  " + line));
-    }
+    boolean trailsMean =
+        result
+            .compared()
+            .best()
+            .filter(
+                best ->
+                    summary.objective().cost(summary.objective().of(best.report()))
+                        > summary.objective().cost(summary.samples().values().mean()))
+            .isPresent();
+    return paragraphs(
+        "Constraints",
+        result
+            .feasibility()
+            .map(text -> trailsMean ? List.of(text, TradeOffs.BEST_AND_MEAN) : List.of(text))
+            .orElse(List.of()));
   }
 
-  private void remarks() {
-    RemarkLines.of(summary.result(), style)
-        .forEach(line -> lines.add(("  " + line).stripTrailing()));
-    RunDiagnostics.invalid(summary.result())
-        .ifPresent(text -> paragraphs("Invalid combinations", List.of(text)));
+  List<String> front() {
+    List<String> front = new ResultTables(summary.result(), summary.run().folder()).front();
+    return front.isEmpty() ? front : titled(front.get(0), indented(front.subList(1, front.size())));
   }
 
-  private void doubts() {
-    if (!summary.doubts().isEmpty()) {
-      lines.add("");
-      lines.add("  " + style.warning("Reasons to doubt this result"));
-      for (String doubt : summary.doubts()) {
-        lines.addAll(WordWrap.lines("  - " + Printable.of(doubt), style.width(), 4));
-      }
-    }
+  List<String> remarks() {
+    return indented(RemarkLines.of(summary.result(), style));
   }
 
-  private void time() {
+  private List<String> warnings() {
+    return spaced(
+        Stream.concat(summary.warnings().stream(), boundHint().stream())
+            .flatMap(one -> wrapped(one.line(), 4).stream())
+            .toList());
+  }
+
+  public List<String> time() {
     Map<String, Duration> busy = new LinkedHashMap<>();
     summary
         .cost()
@@ -200,9 +215,9 @@ final class SummaryView {
                 busy.merge(phase.label(summary.result().objectives()), spent, Duration::plus));
     busy.values().removeIf(spent -> spent.compareTo(Duration.ZERO) <= 0);
     if (busy.isEmpty()) {
-      return;
+      return List.of();
     }
-    title("Time");
+    List<String> lines = new ArrayList<>();
     double total = Math.max(1, summary.elapsed().toMillis());
     for (Map.Entry<String, Duration> phase : busy.entrySet()) {
       lines.add(
@@ -220,31 +235,55 @@ final class SummaryView {
                     Numbers.rough(1000 * amount / total)));
       }
     }
+    return titled("Time", lines);
   }
 
-  private void paragraphs(String title, List<String> texts) {
-    title(title);
-    texts.forEach(
-        text -> lines.addAll(WordWrap.lines("  " + Printable.of(text), style.width(), 4)));
+  private List<String> files() {
+    return titled(
+        "Files",
+        summary.run().files().entrySet().stream()
+            .map(
+                file ->
+                    named(FILE_LABELS.getOrDefault(file.getKey(), file.getKey())) + file.getValue())
+            .toList());
   }
 
-  private void files() {
-    if (!summary.run().files().isEmpty()) {
-      title("Files");
-      summary.run().files().forEach((name, path) -> lines.add(named(name) + path));
+  private List<String> conclusions() {
+    return summary.presentation().conclusions(summary).entrySet().stream()
+        .flatMap(one -> paragraphs(one.getKey(), one.getValue()).stream())
+        .toList();
+  }
+
+  public List<String> sample() {
+    if (summary.result().finals().isEmpty()) {
+      return List.of();
     }
+    return paragraphs(
+        "The model writes",
+        summary.presentation().sample(summary.run().folder()).stream()
+            .filter(line -> !line.isBlank())
+            .map(line -> line.replace("\t", "    "))
+            .toList());
   }
 
   /** Returns the commands that the user may want to run next. */
   static List<String> nextSteps(Summary summary, Style style) {
+    SummaryView view = new SummaryView(summary, style);
     Summary.Run run = summary.run();
     Map<String, List<String>> commands =
-        run.complete() ? summary.presentation().nextCommands(run.folder()) : afterStop(summary);
-    List<String> lines = new ArrayList<>(List.of("", "  " + style.bold("Next")));
-    commands.forEach(
-        (purpose, words) ->
-            lines.add(named(purpose, style) + SuggestedCommand.of(words.toArray(String[]::new))));
-    return lines;
+        new LinkedHashMap<>(
+            run.complete()
+                ? summary.presentation().nextCommands(run.folder())
+                : afterStop(summary));
+    commands.put("see all details", List.of("show", run.folder().toString()));
+    return view.titled(
+        "Next",
+        commands.entrySet().stream()
+            .map(
+                command ->
+                    view.named(command.getKey())
+                        + SuggestedCommand.of(command.getValue().toArray(String[]::new)))
+            .toList());
   }
 
   private static Map<String, List<String>> afterStop(Summary summary) {
@@ -257,9 +296,27 @@ final class SummaryView {
     return commands;
   }
 
-  private void title(String title) {
-    lines.add("");
-    lines.add("  " + style.bold(Printable.of(title)));
+  List<String> paragraphs(String title, List<String> texts) {
+    return titled(title, texts.stream().flatMap(text -> wrapped(text, 4).stream()).toList());
+  }
+
+  List<String> wrapped(String text, int indent) {
+    return WordWrap.lines("  " + Printable.of(text), style.width(), indent);
+  }
+
+  List<String> titled(String title, List<String> lines) {
+    return lines.isEmpty()
+        ? lines
+        : Stream.concat(Stream.of("", "  " + style.bold(Printable.of(title))), lines.stream())
+            .toList();
+  }
+
+  static List<String> spaced(List<String> lines) {
+    return lines.isEmpty() ? lines : Stream.concat(Stream.of(""), lines.stream()).toList();
+  }
+
+  static List<String> indented(List<String> lines) {
+    return lines.stream().map(line -> ("  " + line).stripTrailing()).toList();
   }
 
   private String value(String name, String value) {
@@ -267,10 +324,6 @@ final class SummaryView {
   }
 
   private String named(String name) {
-    return named(name, style);
-  }
-
-  private static String named(String name, Style style) {
     String shown = Printable.of(name);
     return "  " + style.dim(shown) + " ".repeat(Math.max(1, NAME - shown.length()));
   }

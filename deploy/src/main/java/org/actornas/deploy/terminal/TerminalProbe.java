@@ -32,6 +32,11 @@ public record TerminalProbe(Map<String, String> environment, boolean terminal, C
     return new TerminalProbe(System.getenv(), terminal, Charset.forName(encoding));
   }
 
+  /** Whether standard error goes to the same place as standard output. The start script says so. */
+  public static boolean mergesStreams() {
+    return Boolean.getBoolean("nas.stderr.merged");
+  }
+
   /** Returns whether the terminal supports redrawing in place. */
   public boolean live() {
     return terminal && !"dumb".equals(environment.get("TERM"));

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.recurrent.export.TrainingResult;
@@ -64,6 +65,13 @@ public record TrainingSummary(
   }
 
   public List<String> lines(TerminalProbe probe) {
+    return Stream.concat(
+            numbers(probe).stream(),
+            probe.wrapped(diagnostics().stream().map(Diagnostic::line).toList()).stream())
+        .toList();
+  }
+
+  public List<String> numbers(TerminalProbe probe) {
     String heading = "%-23s".formatted(origin.heading());
     List<String> lines = new ArrayList<>(probe.wrapped(List.of(heading + cell)));
     lines.add(
@@ -91,7 +99,7 @@ public record TrainingSummary(
                         + "   of the test split is in the training split"));
     lines.add(number("epochs", Integer.toString(result.epochs())) + ended());
     lines.add("  files                " + RunFile.BEST.in(run));
-    lines.addAll(probe.wrapped(doubts()));
+
     return lines;
   }
 
@@ -121,7 +129,7 @@ public record TrainingSummary(
       return ", before the end of --time. --epochs allows more";
     }
     return result.ended().equals(EndReason.FINALS_BUDGET.label())
-        ? ", in the finals; the last one may be incomplete"
+        ? "; the last one may be incomplete"
         : "";
   }
 
@@ -129,13 +137,22 @@ public record TrainingSummary(
     return budget.toMillisPart() == 0 ? budget.toSeconds() + " s" : budget.toMillis() + " ms";
   }
 
-  private List<String> doubts() {
+  public List<Diagnostic> diagnostics() {
     return Stream.of(
-            Optional.of(CONTAINS_TEXT).filter(any -> cell.parts().size(PartKind.LOOKUP) > 0),
-            quality().or(this::shortness),
-            Optional.of(REPEATS_FILES).filter(any -> origin.repeatsFiles()),
-            result.repetition().flatMap(Repetition::warning),
-            Optional.ofNullable(result.unknownWords()).flatMap(UnknownWords::warning))
+            Optional.of(Diagnostic.note("model-contains-text", CONTAINS_TEXT))
+                .filter(any -> cell.parts().size(PartKind.LOOKUP) > 0),
+            quality()
+                .map(text -> Diagnostic.warning("result-poor", text))
+                .or(() -> shortness().map(text -> Diagnostic.warning("hardly-trained", text))),
+            Optional.of(Diagnostic.warning("files-repeat", REPEATS_FILES))
+                .filter(any -> origin.repeatsFiles()),
+            result
+                .repetition()
+                .flatMap(Repetition::warning)
+                .map(text -> Diagnostic.warning("text-repeats", text)),
+            Optional.ofNullable(result.unknownWords())
+                .flatMap(UnknownWords::warning)
+                .map(text -> Diagnostic.warning("unknown-words", text)))
         .flatMap(Optional::stream)
         .toList();
   }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.actornas.cluster.client.ClusterStatus;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.trial.NumberText;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.ShownPhase;
 import org.actornas.runs.Summary;
@@ -23,6 +24,9 @@ import org.actornas.search.text.Style;
  */
 public final class WaitScreen {
   private static final String NO_ANSWER = "the cluster does not answer; waiting until it is back";
+
+  /** The lines that a command prints after the result. */
+  private static final int NEXT_LINES = 5;
 
   private final Terminal terminal;
   private final TerminalProbe probe;
@@ -58,7 +62,7 @@ public final class WaitScreen {
   /** Prints the page with which {@code nas run} ends. */
   public void summary(Summary summary) {
     print(
-        SummaryView.lines(summary, probe.live() ? probe.style() : Style.PLAIN)
+        ResultView.lines(summary, probe.live() ? probe.style() : Style.PLAIN, NEXT_LINES)
             .toArray(String[]::new));
     print("");
   }
@@ -95,8 +99,15 @@ public final class WaitScreen {
     if (now != null) {
       Progress progress = StatusView.progress(status, now);
       String phase = progress.phase().label(progress.standing().objectives());
+      if (progress.phase() == ShownPhase.FINALS) {
+        return line + ", " + phase;
+      }
       line += ", epoch %d/%d, %s".formatted(now.epoch(), now.epochs(), phase);
-      line += BudgetUse.in(now.standing()).map(use -> " " + use.trials()).orElse("");
+      line +=
+          BudgetUse.in(now.standing())
+              .filter(any -> progress.standing().objectives().comparesAllTrials())
+              .map(use -> " " + use.trials())
+              .orElse("");
     }
     return line;
   }
@@ -134,6 +145,10 @@ public final class WaitScreen {
       budget = " %d %%".formatted((int) (100 * progress.fraction()));
     }
 
+    Optional<Double> loss = BriefProgress.loss(progress);
+    if (loss.isPresent()) {
+      return budget + ", loss " + NumberText.fourDigits(loss.get());
+    }
     Objectives objectives = now.objectives();
     double best = Metric.best(objectives).of(now).doubleValue();
     boolean isNoisy =

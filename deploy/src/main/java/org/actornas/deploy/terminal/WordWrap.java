@@ -47,6 +47,17 @@ final class WordWrap {
     return best;
   }
 
+  /** Cuts a line that is too wide after a word if it can, so that no number loses digits. */
+  static String cut(String line, int width) {
+    String plain = visible(line);
+    if (plain.length() <= width) {
+      return line;
+    }
+    int room = Math.max(0, width - " ...".length());
+    int blank = plain.lastIndexOf(' ', room);
+    return plain.substring(0, blank > room / 2 ? blank : room).stripTrailing() + " ...";
+  }
+
   private static String visible(String text) {
     return text.replaceAll("\033\\[[\\d;]*m", "");
   }

@@ -91,7 +91,7 @@ class BoundedRunTest {
 
     Path file = Files.writeString(folder.resolve("first.conf"), "nas.run.seed = 1");
     assertThat(nas("train", run.toString(), "--epochs=30", "--config=" + file).err())
-        .contains("training-resumed");
+        .contains("the training continues in epoch");
 
     TrainingResult after = TrainedResult.whole(run).orElseThrow();
     assertThat(after.parameters()).isEqualTo(before.parameters());

@@ -73,7 +73,7 @@ class EarlierFormatsTest {
             "--epochs=4");
 
     assertThat(ended.code()).as(ended.err()).isZero();
-    assertThat(ended.err()).contains("training-resumed");
+    assertThat(ended.err()).contains("the training continues in epoch");
     assertThat(run.resolve("best/result.json")).content().containsPattern("\"epochs\" *: 4");
   }
 
@@ -88,7 +88,7 @@ class EarlierFormatsTest {
 
     assertThat(ended.code()).as(ended.err()).isZero();
     assertThat(ended.err())
-        .contains("search-imported", "the memory buffer (20 cells", "before-import");
+        .contains("search imported", "the memory buffer (20 cells", "before-import");
     assertThat(Files.readAllLines(run.resolve(HISTORY))).hasSize(4 * 15 + 5);
     assertThat(Extent.of(run.resolve("checkpoints/before-import/history.jsonl.original")))
         .isEqualTo(before.get(Path.of(HISTORY)));

@@ -68,7 +68,7 @@ class ExtendedRunTest {
     String run = run().toString();
     succeed("run", "--config=" + config(1, 9000, "start-with = [{ x = 77 }]"), "--epochs=1");
 
-    assertThat(succeed("resume", run, "--evaluations=5"))
+    assertThat(succeed("resume", run, "--evaluations=5", "--verbose"))
         .contains("budget-reached budget=evaluations limit=5");
     assertThat(tried()).hasSize(5).startsWith(77);
     assertThat(SmallSearch.plain("resume", run).err()).contains("add --evaluations with a larger");
@@ -78,6 +78,7 @@ class ExtendedRunTest {
                 run,
                 "--evaluations=0",
                 "--target=1",
+                "--verbose",
                 "--set=start-with=[{x=77},{x=2},{x=1}]"))
         .contains("budget=target", "best-improved trial=6 objective=loss value=1");
     assertThat(tried()).hasSize(7).endsWith(2, 1);
@@ -101,7 +102,11 @@ class ExtendedRunTest {
     assertThat(run().resolve("config.conf")).hasContent(before);
     assertThat(
             succeed(
-                "resume", run().toString(), "--config=" + config(2, 10, ""), "--evaluations=20"))
+                "resume",
+                run().toString(),
+                "--config=" + config(2, 10, ""),
+                "--evaluations=20",
+                "--verbose"))
         .contains("space-widened results=4", "space-exhausted");
     assertThat(tried()).containsExactlyInAnyOrder(2, 3, 4, 5, 6, 7, 8, 9, 10);
     succeed("report", run().toString(), "--out=" + folder.resolve("report"));

@@ -81,17 +81,17 @@ class FinalsRunTest {
     Path run = shared.resolve("run");
     FinalsResult finals = FinalsResult.read(run).orElseThrow();
     String valid = Objective.PERPLEXITY.text(result(run).validPerplexity());
-    String best = "best cell " + GivenArchitecture.best(run).architecture();
+    String best = "chosen model " + GivenArchitecture.best(run).architecture();
 
     assertThat(nas("report", run.toString(), "--out", folder.toString()).out())
-        .startsWith("In the finals");
+        .startsWith("The chosen model is");
 
     assertThat(finals.finalists()).isEqualTo(2);
     assertThat(finals.winner()).containsEntry("test_perplexity", result(run).testPerplexity());
     assertThat(finals.yardstick().get("parameters"))
         .isCloseTo(finals.winner().get("parameters"), withinPercentage(3));
     assertThat(flat(first.out()))
-        .contains(best, "best cell " + valid, COMPARISON, "The model writes");
+        .contains(best, "chosen model " + valid, COMPARISON, "The model writes");
     assertThat(flat(nas("show", run.toString()).out()))
         .contains(best, "its perplexity " + valid, COMPARISON);
     assertThat(nas("ls", shared.toString()).out()).contains(valid);
@@ -126,9 +126,9 @@ class FinalsRunTest {
   @Test
   void the_console_shows_rounds_and_names_and_the_log_keeps_its_events() {
     assertThat(first.err())
-        .containsSubsequence("Finals, round 1 of 2", "  candidate ", "Finals, round 2 of 2")
-        .containsPattern("the LSTM +\\d\\d %\n")
-        .containsPattern("the LSTM +100 %  perplexity \\d")
+        .containsSubsequence("Finals, round 1 of 2", "  finalist ", "Finals, round 2 of 2")
+        .containsPattern("baseline model +\\d\\d %\n")
+        .containsPattern("baseline model +100 %  perplexity \\d")
         .doesNotContain("finalist-trained");
     assertThat(shared.resolve("run/logs/local.jsonl"))
         .content()
@@ -164,7 +164,7 @@ class FinalsRunTest {
     assertThat(
             nas("train", "--run", run.toString(), "--epochs=1", "--set=from-scratch.hidden-size=6")
                 .err())
-        .contains("model-set-aside", "hidden-size has changed from 8 to 6");
+        .contains("the earlier model has moved", "hidden-size has changed from 8 to 6");
     assertThat(result(run).epochs()).isEqualTo(1);
     assertThat(run.resolve("best-of-finals-1/weights.npz"))
         .hasSameBinaryContentAs(shared.resolve("run/best/weights.npz"));
@@ -203,7 +203,7 @@ class FinalsRunTest {
     assertThat(
             SmallSearch.plain("run", "--resume=" + run, "--set=finals.yardstick=same-width").err())
         .contains("nas.finals.yardstick has changed");
-    endAfterAFinalist(List.of("run", "--resume=" + run), Process::destroyForcibly);
+    endAfterAFinalist(List.of("run", "--verbose", "--resume=" + run), Process::destroyForcibly);
     nas("run", "--resume", run.toString(), "--workers=1");
     assertThat(run.resolve("best/weights.npz"))
         .hasSameBinaryContentAs(shared.resolve("run/best/weights.npz"));
@@ -220,7 +220,7 @@ class FinalsRunTest {
 
   @ParameterizedTest
   @CsvSource({
-    "learning-rate.initial=1e9, The finals have no winner",
+    "learning-rate.initial=1e9, Its training has diverged",
     "batch-size=500, the text is too short"
   })
   void a_search_without_a_model_keeps_its_cell_and_says_why(String setting, String doubt)
@@ -250,7 +250,7 @@ class FinalsRunTest {
 
     nas("run", "--config", RunFile.PLAN.in(run).toString(), "--run-id=again");
 
-    assertThat(timed.err()).contains("candidate 0 ");
+    assertThat(timed.err()).containsPattern("(finalist|model) 0 ");
     assertThat(Files.readAllLines(RunFile.HISTORY.in(run)))
         .anyMatch(line -> line.contains("\"finals\"") && line.contains("[3,0,3,1,3]"));
     assertThat(folder.resolve("again/best/weights.npz"))

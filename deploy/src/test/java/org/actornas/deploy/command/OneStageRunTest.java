@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.actornas.protocol.trial.Objective;
 import org.actornas.recurrent.TrainedResult;
 import org.actornas.recurrent.export.TrainingResult;
 import org.actornas.runs.FinalsResult;
@@ -31,6 +32,7 @@ class OneStageRunTest {
   @TempDir private static Path home;
   private static Path book;
   private static Path run;
+  private static SmallSearch.Ended printed;
   private static String summary;
 
   @BeforeAll
@@ -43,7 +45,8 @@ class OneStageRunTest {
                 .mapToObj(id -> line(id) + "\n")
                 .collect(Collectors.joining()));
     run = home.resolve("whole");
-    summary = nas(small("whole").toArray());
+    printed = SmallSearch.plain(small("whole").toArray(String[]::new));
+    summary = flat(printed);
   }
 
   private static String line(int id) {
@@ -74,10 +77,42 @@ class OneStageRunTest {
   }
 
   private static String nas(Object... arguments) {
-    SmallSearch.Ended ended =
-        SmallSearch.plain(Stream.of(arguments).map(Object::toString).toArray(String[]::new));
+    return flat(
+        SmallSearch.plain(Stream.of(arguments).map(Object::toString).toArray(String[]::new)));
+  }
+
+  private static String flat(SmallSearch.Ended ended) {
     assertThat(ended.code()).as(ended.err()).isZero();
     return (ended.err() + ended.out()).replaceAll("\\s+", " ");
+  }
+
+  @Test
+  void the_result_fits_one_screen_and_has_the_numbers_of_the_model() throws IOException {
+    String test =
+        Objective.PERPLEXITY.text(TrainedResult.whole(run).orElseThrow().testPerplexity());
+
+    assertThat(printed.out().lines())
+        .hasSizeLessThanOrEqualTo(30)
+        .allMatch(line -> line.length() <= 100 || line.contains(run.toString()));
+    assertThat(printed.out())
+        .containsSubsequence(
+            "Chosen for this text",
+            "chosen model",
+            test,
+            "gzip",
+            "The model writes",
+            "nas generate",
+            "nas show");
+    assertThat(printed.err()).doesNotContain("hash=", "worker-joined");
+  }
+
+  @Test
+  void no_view_speaks_of_a_contest_or_repeats_the_note_on_the_text() {
+    for (String view : List.of(summary, nas("show", run))) {
+      assertThat(view)
+          .doesNotContainPattern("(?i)finals[ ,]|finalist|winner|best cell|yardstick|trained on")
+          .containsOnlyOnce("The model contains its training text");
+    }
   }
 
   @Test
@@ -86,7 +121,7 @@ class OneStageRunTest {
         .startsWith("recipe one-stage")
         .contains("the model will contain its training text")
         .containsPattern("The model contains its training text \\(6\\d,\\d+ tokens, 0.5 MB")
-        .doesNotContain("from scratch", "LSTM could not", " warn ");
+        .doesNotContain("from scratch", "LSTM could not", "warning:");
     assertThat(nas("show", run))
         .contains("contains its training text")
         .doesNotContain("from scratch");
@@ -138,7 +173,7 @@ class OneStageRunTest {
     assertThat(Files.readAllLines(copy.resolve("figures/figure1-parts.csv")))
         .as("the untrained policy already prefers the default")
         .anyMatch(line -> line.startsWith("untrained,gate,0.8"));
-    assertThat(nas("train", copy, "--epochs=2")).contains("training-resumed", "+ lookup");
+    assertThat(nas("train", copy, "--epochs=2")).contains("the training continues", "+ lookup");
     assertThat(copy.resolve("best-of-finals-1")).doesNotExist();
   }
 
@@ -161,8 +196,8 @@ class OneStageRunTest {
   void a_search_that_is_killed_before_and_after_its_choice_ends_with_the_same_weights()
       throws Exception {
     Path killed = home.resolve("killed");
-    killAfter(small("killed"), "2/3 ");
-    killAfter(List.of("resume", killed.toString()), " 50 %");
+    killAfter(small("killed", "--verbose"), "2/3 ");
+    killAfter(List.of("resume", killed.toString(), "--verbose"), " 50 %");
     assertThat(killed.resolve("best/weights.npz")).doesNotExist();
 
     nas("resume", killed);
@@ -191,8 +226,9 @@ class OneStageRunTest {
                 "--time=15s",
                 "--out",
                 home,
+                "--verbose",
                 "--run-id=timed"))
-        .containsOnlyOnce("Finals, round")
+        .containsOnlyOnce("Training from the shared weights")
         .doesNotContain("training text");
     nas("run", "--config", timed.resolve("plan.conf"), "--run-id=again");
 

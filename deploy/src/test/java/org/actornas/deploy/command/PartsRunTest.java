@@ -74,7 +74,7 @@ class PartsRunTest {
 
     assertThat(search(text))
         .containsPattern("Chosen for this text: [^.]* that copies from")
-        .contains("the found model is better than a");
+        .contains("The chosen model is better than a");
 
     assertThat(best("architecture.json").get("copying").asInt()).isPositive();
     assertThat(best("result.json").get("test_perplexity").asDouble())
@@ -90,7 +90,7 @@ class PartsRunTest {
                 "--temperature=0",
                 "--remember=9"))
         .contains("0123456789abc ");
-    assertThat(nas("show", run)).contains("Chosen for this text", "batches final ppl");
+    assertThat(nas("show", run)).contains("Chosen for this text", "batches valid ppl");
     nas("report", run, "--permutations=9");
     assertThat(run.resolve("figures/table1.csv"))
         .content()
@@ -145,8 +145,11 @@ class PartsRunTest {
             "--set=start-with=[{cell=\"3 0 3\"}]",
             "--set=from-scratch.max-hidden-norm=0.01");
 
-    assertThat(summary).contains("Chosen for this text: the plain LSTM.", "best cell lstm ");
-    assertThat(summary).containsPattern("best finalist [^a-z]+ from scratch LSTM");
+    assertThat(summary)
+        .contains(
+            "Chosen for this text: the plain LSTM.",
+            "The plain LSTM is better than the best searched model");
+    assertThat(summary).doesNotContain("baseline model");
     assertThat(best("architecture.json").get("lstm").asBoolean()).isTrue();
     nas("report", run, "--permutations=9");
     assertThat(run.resolve("report.html")).content().contains("as a rival of the best sample");

@@ -66,7 +66,7 @@ class ProgramResumeTest {
         resume("--set=evaluation.timeout=3h", "--set=evaluation.attempts=5", "--workers=2");
 
     assertThat(ended.code()).as(ended.err()).isZero();
-    assertThat(ended.err()).contains("refer to " + project).doesNotContain("search-restarted");
+    assertThat(ended.err()).contains("refer to " + project).doesNotContain("restarted");
     assertThat(history()).hasSize(4).allMatch(line -> line.contains("\"choices\":{\"x\":\""));
     assertThat(history()).noneMatch(line -> line.contains("failure"));
     assertThat(project.resolve("runs/r/config.conf"))

@@ -60,7 +60,7 @@ class ProgramRunTest {
   private Ended run(String space, String kind, List<String> command, String... options)
       throws IOException {
     String config = config(space, kind, command).toString();
-    List<String> arguments = new ArrayList<>(List.of("run", "--config", config));
+    List<String> arguments = new ArrayList<>(List.of("run", "--verbose", "--config", config));
     arguments.addAll(List.of("--out", folder.toString(), "--run-id", "a"));
     arguments.addAll(List.of(options));
     return SmallSearch.plain(arguments.toArray(String[]::new));
@@ -128,7 +128,7 @@ class ProgramRunTest {
     assertThat(SmallSearch.process(output, List.of(), arguments, root, Map.of()).waitFor())
         .as(Files.readString(output))
         .isZero();
-    assertThat(output).content().contains("mean of 20").doesNotContain("evaluation-failed");
+    assertThat(output).content().contains("mean of 20").doesNotContain("failed");
   }
 
   @ParameterizedTest
@@ -189,7 +189,7 @@ class ProgramRunTest {
     assertThat(ended.err()).contains("search-started").doesNotContain("corpus", "perplexity");
     assertThat(SmallSearch.plain("ls", folder.toString()).out()).contains("reward 2");
     assertThat(SmallSearch.plain("show", run.toString()).out())
-        .contains("The program failed in ", "ends with: no layers")
+        .contains(" trials failed. ", "ends with: no layers")
         .containsPattern(
             "best reward +layers +units +output\n2( \\(mean of \\d+\\))? +2 +16 +evaluations/\\d+\n");
     assertThat(SmallSearch.plain("report", run.toString()).out())
@@ -290,7 +290,7 @@ class ProgramRunTest {
     List<String> history = Files.readAllLines(folder.resolve("a").resolve("history.jsonl"));
     assertThat(history).hasSize(8);
     assertThat(SmallSearch.plain("show", folder.resolve("a").toString()).out())
-        .contains("of 8 evaluations were stopped early");
+        .contains("of 8 trials were stopped early");
     assertThat(history)
         .anyMatch(line -> line.contains("\"step\":6.0") && line.contains("\"promotions\":1"));
     assertThat(history)

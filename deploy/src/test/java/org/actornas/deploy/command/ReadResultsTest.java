@@ -30,7 +30,7 @@ class ReadResultsTest {
             }
             """
                 .formatted(program));
-    return SmallSearch.plain("run", "--config=" + config, "--out=" + folder, budget);
+    return SmallSearch.plain("run", "--config=" + config, "--out=" + folder, "--verbose", budget);
   }
 
   @Test

@@ -27,7 +27,7 @@ class ShownBestTest {
     assertThat(SmallSearch.plain("show", run.toString()).out())
         .containsPattern("6 \\(mean of 2\\) +steady.*\\R.*lucky.*\\R *99 \\(stopped\\) +early")
         .containsOnlyOnce("99")
-        .contains("2 of 7 evaluations were stopped early");
+        .contains("2 of 7 trials were stopped early");
   }
 
   @Test

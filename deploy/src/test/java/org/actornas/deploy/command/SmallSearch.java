@@ -35,13 +35,19 @@ public final class SmallSearch {
     return plain(arguments(folder, command, options).toArray(String[]::new));
   }
 
-  /** Returns the arguments that run a command with the small settings and corpus. */
+  /**
+   * Returns the arguments that run a command with the small settings and corpus. A search prints
+   * all details.
+   */
   public static List<String> arguments(Path folder, String command, String... options)
       throws IOException {
     List<String> arguments = new ArrayList<>(List.of(command));
     SmallRuns.settings().forEach(setting -> arguments.addAll(List.of("--set", setting)));
     arguments.addAll(
         List.of("--data", SmallRuns.corpus(folder).toString(), "--out", folder.toString()));
+    if (command.equals("run")) {
+      arguments.add("--verbose");
+    }
     arguments.addAll(List.of(options));
     return arguments;
   }

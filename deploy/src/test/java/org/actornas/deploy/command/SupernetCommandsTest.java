@@ -124,11 +124,11 @@ class SupernetCommandsTest {
     assertThat(ended.out().replaceAll("\\s+", " "))
         .contains(
             "2 models along the front",
-            "with the same training, the winner is worse in loss (0.05380 against 0.03716), and better in size (40 against 128).",
+            "with the same training, the chosen model is worse in loss (0.05380 against 0.03716), and better in size (40 against 128).",
             "yardstick 0.03716 128 33 best/yardstick/",
-            "winner, mine 0.05380 40 33 best/",
+            "chosen model, mine 0.05380 40 33 best/",
             "front 2 1.029 0 33 best/front-2/")
-        .doesNotContain("Reasons to doubt", "LSTM");
+        .doesNotContain("warning:", "LSTM");
     assertThat(folder.resolve("a/best/yardstick/architecture.json")).content().contains("64");
     assertThat(folder.resolve("a/best/front-2/result.json")).content().contains("\"size\" : 0.0");
     assertThat(folder.resolve("a/best/front-2/weights.safetensors")).isNotEmptyFile();
@@ -154,7 +154,7 @@ class SupernetCommandsTest {
       assertThat((each.out() + each.err()).replaceAll("\\s+", " "))
           .contains(
               "After fine-tuning for 33 minibatches",
-              "Against the yardstick as it is, the winner is better in loss")
+              "Against the baseline model as it is, the chosen model is better in loss")
           .doesNotContain("from scratch", "NaN");
     }
     assertThat(steps("a", Phase.CONTROLLER)).hasSize(24).containsOnly(0.0);

@@ -88,7 +88,7 @@ class WinnerTest {
     assertThat(summary.path("best_reward").asDouble()).isEqualTo(-0.6);
     assertThat(summary.path("mean_reward").asDouble()).isEqualTo(-0.6);
     assertThat(summary.path("stopped").asInt()).isEqualTo(1);
-    String stopped = "1 of 2 evaluations were stopped early.";
+    String stopped = "1 of 2 trials were stopped early.";
     assertThat(output("show")).containsPattern(" 0.6000 other .* 0.3000 ").contains(stopped);
     assertThat(output("report")).contains("a loss of 0.6000.", stopped);
   }

@@ -73,7 +73,7 @@ class ForeignSummaryTest {
         result,
         Summary.Samples.of(result),
         new Summary.Cost(Map.of(), Map.of()),
-        RunDiagnostics.doubts(result));
+        RunDiagnostics.about(result));
   }
 
   private static List<String> lines(Summary summary) {

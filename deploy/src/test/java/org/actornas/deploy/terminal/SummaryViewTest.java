@@ -90,11 +90,11 @@ class SummaryViewTest {
             "  Time",
             "  shared weights           2m 30s   50 %",
             "  controller               1m 40s   33 %",
-            "  final samples               50s   17 %",
+            "  final candidates            50s   17 %",
             "  tokens                    12.3M  41.2k a second",
             "",
             "  Files",
-            "  best cell             runs/a/best/architecture.json",
+            "  picture               runs/a/best/architecture.json",
             "  history               runs/a/history.jsonl");
   }
 
@@ -105,7 +105,8 @@ class SummaryViewTest {
             "",
             "  Next",
             "  train the best cell   nas train runs/a",
-            "  see what it learned   nas report runs/a");
+            "  see what it learned   nas report runs/a",
+            "  see all details       nas show runs/a");
   }
 
   @Test
@@ -143,8 +144,7 @@ class SummaryViewTest {
             "  best                     0.2500",
             "  mean of 1                0.2500  0.2500 to 0.2500",
             "",
-            "  Reasons to doubt this result",
-            "  - The program failed in 1 of 2 evaluations. The log says why.",
+            "  warning: 1 of 2 trials failed. The log says why.",
             "",
             "  Time",
             "  trials                       9s  100 %");
@@ -177,7 +177,11 @@ class SummaryViewTest {
             COST);
 
     assertThat(SummaryView.nextSteps(stopped, Style.PLAIN))
-        .containsExactly("", "  Next", "  continue the search   nas resume 'my runs/b'");
+        .containsExactly(
+            "",
+            "  Next",
+            "  continue the search   nas resume 'my runs/b'",
+            "  see all details       nas show 'my runs/b'");
   }
 
   @Test
@@ -222,18 +226,17 @@ class SummaryViewTest {
         .isEqualTo(new Summary.Samples(4, 4, 3, 1, 2, new Summary.Values(55, 55, 40, 70)));
     assertThat(lines(cells, false))
         .contains(
-            "  mean of 2 cells           55.00  ##############  40.00 to 70.00",
-            "  Reasons to doubt this result",
-            "  - The 4 candidates are 3 distinct cells. Each cell counts once.",
-            "  - 1 of 3 cells have an infinite perplexity. The mean leaves them out.");
+            "  mean of 2 distinct        55.00  ##############  40.00 to 70.00",
+            "  warning: The 4 candidates are 3 distinct cells. Each cell counts once.",
+            "  warning: 1 of 3 cells have an infinite perplexity. The mean leaves them out.");
   }
 
   @Test
   void a_collapsed_policy_is_named() {
     assertThat(lines(Collections.nCopies(7, cell("0 0 1", 40)), false))
         .contains(
-            "  - All 7 candidates are the same cell, so the policy has collapsed. Raise",
-            "    nas.policy.entropy-weight or lower nas.policy.learning-rate.");
+            "  warning: All 7 candidates are the same cell, so the policy has collapsed.",
+            "    Raise nas.policy.entropy-weight or lower nas.policy.learning-rate.");
   }
 
   @Test
@@ -241,16 +244,16 @@ class SummaryViewTest {
     assertThat(lines(List.of(cell("0 0 1", 1.49e39)), false))
         .contains(
             "  best cell              1.49e+39  #########################",
-            "  - The best cell (perplexity 1.49e+39) is no better than guessing, so the",
-            "    search diverged or was too short. Lower nas.search.learning-rate.initial or",
-            "    nas.model.initial-range. Or raise nas.search.epochs or",
+            "  warning: The best cell (perplexity 1.49e+39) is no better than guessing, so",
+            "    the search diverged or was too short. Lower nas.search.learning-rate.initial",
+            "    or nas.model.initial-range. Or raise nas.search.epochs or",
             "    nas.search.shared-minibatches.");
   }
 
   @Test
   void a_cell_that_is_worse_than_word_frequencies_is_named() {
     assertThat(String.join(" ", lines(List.of(cell("0 0 1", 101)), false)))
-        .contains("(perplexity 101.00) is worse than word frequencies alone");
+        .contains("(perplexity 101.00) is worse than word frequencies");
   }
 
   @ParameterizedTest
@@ -276,8 +279,7 @@ class SummaryViewTest {
   }
 
   private static Summary summary(Summary.Run run, RunSnapshot result, Summary.Cost cost) {
-    return new Summary(
-        run, result, Summary.Samples.of(result), cost, RunDiagnostics.doubts(result));
+    return new Summary(run, result, Summary.Samples.of(result), cost, RunDiagnostics.about(result));
   }
 
   /** A search for cells after 15 epochs. */
@@ -334,7 +336,7 @@ class SummaryViewTest {
   @Test
   void only_the_results_of_a_race_are_called_estimates() {
     List<Trial> cells = List.of(cell("0 0 1", 40), cell("1 0 1", 45), cell("2 0 1", 50));
-    String note = "  Cells that could not win have estimated perplexities.";
+    String note = "  Candidates that could not win have estimated perplexities.";
 
     assertThat(lines(cells, true)).contains(note);
     assertThat(lines(cells, false)).doesNotContain(note);

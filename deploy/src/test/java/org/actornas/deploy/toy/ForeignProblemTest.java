@@ -63,7 +63,7 @@ class ForeignProblemTest {
       process.destroyForcibly().waitFor();
     }
     assertThat(folder.resolve("runs/killed/run.json")).doesNotExist();
-    summary = nas("run", "--resume", "runs/killed");
+    summary = nas("run", "--verbose", "--resume", "runs/killed");
   }
 
   @Test

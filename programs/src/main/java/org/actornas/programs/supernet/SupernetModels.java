@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.FinalsTable;
+import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.log.Diagnostic;
@@ -116,7 +117,7 @@ public final class SupernetModels {
               "dropped; the leader had " + main.text(one.leader()));
     }
     boolean isBest = one.folder().equals(RunFile.BEST.toString());
-    String place = isBest ? "winner" : one.folder().replaceFirst(".*/", "").replace('-', ' ');
+    String place = isBest ? "chosen model" : one.folder().replaceFirst(".*/", "").replace('-', ' ');
     return new Row(
         given.isEmpty() ? place : place + ", " + given,
         one.minibatches(),
@@ -129,7 +130,10 @@ public final class SupernetModels {
     if (!finals.yardstick().isEmpty()) {
       return Optional.of(
           new Row(
-              "yardstick", finals.minibatches(), finals.yardstick(), RunFile.YARDSTICK.toString()));
+              "baseline model",
+              finals.minibatches(),
+              finals.yardstick(),
+              RunFile.YARDSTICK.toString()));
     }
     return run.candidates()
         .filter(any -> run.problem().schedule().hasFixedWeights())
@@ -139,7 +143,10 @@ public final class SupernetModels {
         .map(
             trial ->
                 new Row(
-                    "yardstick, as it is", 0, SupernetResult.numbers(trial.result(), main), ""));
+                    "baseline model, as it is",
+                    0,
+                    SupernetResult.numbers(trial.result(), main),
+                    ""));
   }
 
   private FinalsTable.Chart chart(Objective second, List<Row> rows, Optional<Row> yardstick) {
@@ -161,14 +168,17 @@ public final class SupernetModels {
             .map(
                 own ->
                     new FinalsTable.Group(
-                        own ? "yardstick" : "front", own, true, dots.getOrDefault(own, List.of())))
+                        own ? "baseline model" : "front",
+                        own,
+                        true,
+                        dots.getOrDefault(own, List.of())))
             .toList());
   }
 
   private String chosen() {
     long trained = finals.entrants().stream().filter(one -> !one.folder().isEmpty()).count();
     String models = trained > 1 ? "%d models along the front".formatted(trained) : "one model";
-    return "The finals have chosen %s.".formatted(models);
+    return "The search has chosen %s.".formatted(models);
   }
 
   private String caption() {
@@ -183,17 +193,49 @@ public final class SupernetModels {
                 : "");
   }
 
+  /** The numbers of the trained models, the chosen one first. */
+  ResultTable comparison(List<String> columns) {
+    Stream<Row> others =
+        finals.entrants().stream()
+            .filter(one -> !one.folder().isEmpty() && !one.folder().equals(RunFile.BEST.toString()))
+            .map(this::row);
+    Map<String, Double> chosen = new HashMap<>(finals.winner());
+    run.best().ifPresent(best -> chosen.put(main.name(), run.objectives().of(best)));
+    List<List<String>> rows =
+        Stream.of(
+                Stream.of(
+                    new Row("chosen model", finals.minibatches(), chosen, RunFile.BEST.toString())),
+                yardstick().stream(),
+                others)
+            .flatMap(some -> some)
+            .map(row -> cells(row, columns))
+            .toList();
+    List<String> head = new ArrayList<>(List.of("model"));
+    head.addAll(columns);
+    head.addAll(List.of("minibatches", "folder"));
+    return new ResultTable(
+        "comparison",
+        "",
+        verdict()
+            .orElse(
+                wishes.yardstick().isEmpty()
+                    ? "To compare it with a baseline model, name one by the key yardstick."
+                    : ""),
+        head,
+        rows);
+  }
+
   /** Compares the winner with the yardstick in each objective. */
   Optional<String> verdict() {
     if (wishes.yardstick().equals(run.best().map(best -> best.architecture()))) {
       return Optional.of(
-          "The winner is the yardstick's own architecture, so the search has found no better one.");
+          "The chosen model has the architecture of the baseline model, so the search has found no better one.");
     }
     Report winner = run.best().orElseThrow().result();
     return yardstick()
         .map(
             own ->
-                "Against the yardstick %s, the winner is %s."
+                "Against the baseline model %s, the chosen model is %s."
                     .formatted(
                         own.minibatches > 0 ? "with the same training" : "as it is",
                         String.join(
@@ -247,7 +289,7 @@ public final class SupernetModels {
       doubts.add(
           RunDiagnostics.warning(
               "baseline-missing",
-              "The yardstick has no result. It has failed or diverged, or was named after the last epoch."));
+              "The baseline model has no result. It has failed or diverged, or was named after the last epoch."));
     }
     for (double bound : wishes.bounds()) {
       Objective second = run.objectives().others().get(0);

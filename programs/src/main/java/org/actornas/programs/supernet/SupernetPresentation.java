@@ -18,6 +18,7 @@ import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Report;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.Run;
@@ -52,6 +53,13 @@ public final class SupernetPresentation implements Presentation {
   @Override
   public Optional<FinalsTable> finalsTable(RunSnapshot run) {
     return models(run).flatMap(SupernetModels::table);
+  }
+
+  @Override
+  public Optional<ResultTable> comparison(RunSnapshot run) {
+    return SupernetWinner.in(run)
+        .map(winner -> winner.numbers().stream().map(Report.NamedNumber::name).toList())
+        .flatMap(columns -> models(run).map(models -> models.comparison(columns)));
   }
 
   @Override
@@ -114,7 +122,7 @@ public final class SupernetPresentation implements Presentation {
         notes.add(
             RunDiagnostics.warning(
                 "constraints-missed",
-                "The winner met %s %s, but misses it after its %s."
+                "The chosen model met %s %s, but misses it after its %s."
                     .formatted(one.text(), words.shared(), words.training())));
       }
     }
@@ -123,7 +131,7 @@ public final class SupernetPresentation implements Presentation {
       notes.add(
           RunDiagnostics.warning(
               "trials-failed",
-              "%d of the controller's %d evaluations failed. The means leave them out, and nas show --csv says why."
+              "%d of the controller's %d trials failed. The means leave them out, and nas show --csv says why."
                   .formatted(failed, sum(run, Metric.EVALUATIONS))));
     }
     notes.addAll(general);
@@ -179,7 +187,7 @@ public final class SupernetPresentation implements Presentation {
                         ? new ValueTable.Row(
                             "best", summary.bestValue(), words.shared() + ", on one minibatch")
                         : new ValueTable.Row(
-                            "winner", summary.bestValue(), weights(best.stage()))));
+                            "chosen model", summary.bestValue(), weights(best.stage()))));
     run.compared()
         .best()
         .ifPresent(

@@ -70,7 +70,7 @@ record SupernetWinner(int finalists, long minibatches, List<Report.NamedNumber> 
         words.training(),
         minibatches,
         minibatches == 1 ? "minibatch" : "minibatches",
-        finalists == 1 ? "the only finalist" : "the best of " + finalists + " finalists",
+        finalists == 1 ? "the chosen model" : "the best of " + finalists + " finalists",
         list(numbers));
   }
 

@@ -88,10 +88,10 @@ class SupernetModelsTest {
     SupernetModels models = models(Map.of("loss", 0.6, "size", 8.0), 10);
     FinalsTable table = models.table().orElseThrow();
 
-    assertThat(table.chosen()).isEqualTo("The finals have chosen 2 models along the front.");
+    assertThat(table.chosen()).isEqualTo("The search has chosen 2 models along the front.");
     assertThat(table.rows())
         .extracting(row -> row.get(0))
-        .containsExactly("yardstick", "winner", "mine", "front 2");
+        .containsExactly("baseline model", "chosen model", "mine", "front 2");
     assertThat(table.rows().get(2)).last().asString().startsWith("dropped; the leader had 0.8");
     assertThat(table.charts().get(0).groups())
         .extracting(group -> group.dots().size())
@@ -104,6 +104,6 @@ class SupernetModelsTest {
   @Test
   void a_missing_yardstick_and_a_bound_without_a_model_are_named() {
     assertThat(models(Map.of(), 4).doubts().toString())
-        .contains("The yardstick has no result", "No trained model meets the bound 4 on size");
+        .contains("The baseline model has no result", "No trained model meets the bound 4 on size");
   }
 }

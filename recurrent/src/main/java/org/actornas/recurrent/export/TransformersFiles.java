@@ -12,7 +12,7 @@ import org.actornas.text.corpus.Lexicon;
 import org.actornas.text.subword.Subwords;
 
 /** Writes the files with which Hugging Face's transformers loads {@code model.py}. */
-final class TransformersFiles {
+public final class TransformersFiles {
   private static final String MODULE = "modeling_nas";
   private static final int NEW_TOKENS = 300;
   private static final JsonMapper JSON = new JsonMapper();
@@ -38,6 +38,15 @@ final class TransformersFiles {
             .put("temperature", temperature)
             .put("top_k", 0)
             .put("max_new_tokens", NEW_TOKENS));
+  }
+
+  /** Whether an exported model has been trained on conversations. */
+  public static boolean hasChatTemplate(Path folder) {
+    try {
+      return JSON.readTree(folder.resolve("tokenizer_config.json").toFile()).has("chat_template");
+    } catch (IOException e) {
+      return false; // a model of words has no such file
+    }
   }
 
   private static void writeJson(Path file, ObjectNode content) throws IOException {

@@ -23,7 +23,7 @@ import org.actornas.runs.FinalsResult.Model;
 public abstract class FinalsModels {
   static final String NONE = "-";
   private static final String CAPTION =
-      "Each row is a model of the finals, and * marks %s. Early ppl is the perplexity on a part of the validation split, after the same short training for all. That test also gives the rough time in microseconds (us). Batches counts the minibatches until the model left the finals.";
+      "Each row is a model of the finals, and * marks %s. Early ppl is the perplexity on a part of the validation split, after the same short training for all. Batches counts the minibatches until the model left the finals.";
 
   /** A number of a model, with its short name for the table and its full name for a sentence. */
   public record Column(String key, String head, String name, DoubleFunction<String> format) {
@@ -52,7 +52,7 @@ public abstract class FinalsModels {
           Objective.PERPLEXITY::text);
   static final Column FINAL =
       new Column(
-          Objective.PERPLEXITY.name(), "final ppl", "final perplexity", Objective.PERPLEXITY::text);
+          Objective.PERPLEXITY.name(), "valid ppl", "final perplexity", Objective.PERPLEXITY::text);
 
   private static final List<Column> SETTINGS =
       List.of(
@@ -115,6 +115,16 @@ public abstract class FinalsModels {
   /** The words between "The best" and the settings of a finalist. */
   protected abstract String introduction(Model finalist);
 
+  /** The words before the settings of a model that was trained to the end. */
+  protected String subject(Model model) {
+    return "The best " + (model.yardstick() ? name(model) + " has" : introduction(model));
+  }
+
+  /** The heading of a model's row. */
+  protected String label(Model model) {
+    return name(model) + (isChosen(model) ? "*" : "");
+  }
+
   /** Returns the model of a finalist, which is no yardstick. */
   public final RecurrentCell cell(Model model) {
     return cells.cell(Architecture.parse(model.architecture()));
@@ -163,15 +173,12 @@ public abstract class FinalsModels {
   }
 
   private String sentence(Model model) {
-    return "The best %s %s and %s parameters."
-        .formatted(
-            model.yardstick() ? name(model) + " has" : introduction(model),
-            settings(model),
-            PARAMETERS.text(model));
+    return "%s %s and %s parameters."
+        .formatted(subject(model), settings(model), PARAMETERS.text(model));
   }
 
   private List<String> row(Model model, List<Column> columns) {
-    List<String> row = new ArrayList<>(List.of(name(model) + (isChosen(model) ? "*" : "")));
+    List<String> row = new ArrayList<>(List.of(label(model)));
     columns.forEach(column -> row.add(column.text(model)));
     row.add(
         model.minibatches() == 0

@@ -147,7 +147,7 @@ public final class LanguageModelReport extends CellReport {
   @Override
   public Optional<String> doubt(double best) {
     return Quality.of(best, corpus.unigramPerplexity(), corpus.vocabulary())
-        .doubt(PERPLEXITY.text(best), corpus.unit());
+        .doubt("the best architecture", PERPLEXITY.text(best), corpus.unit());
   }
 
   @Override

@@ -137,7 +137,7 @@ class CellReportTest {
   void a_best_cell_that_is_worse_than_word_frequencies_is_named() {
     assertThat(findings(run("random", 3, 701)).verdict().get(0))
         .startsWith(
-            "random, seed 1: the best cell (perplexity 701.00) is worse than word frequencies");
+            "random, seed 1: the best architecture (perplexity 701.00) is worse than word frequencies");
   }
 
   @Test

@@ -21,6 +21,7 @@ import org.actornas.controller.finals.TrainedModels;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.controller.task.Finalist;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Ranking;
@@ -155,7 +156,7 @@ public final class FinishedRun {
     }
   }
 
-  private Optional<FinalsResult> installWinner(SearchEnd end, List<String> doubts)
+  private Optional<FinalsResult> installWinner(SearchEnd end, List<Diagnostic> doubts)
       throws SearchFailedException {
     if (!(end instanceof SearchEnd.Completed completed) || completed.finals().isEmpty()) {
       return Optional.empty();
@@ -168,10 +169,12 @@ public final class FinishedRun {
     try {
       if (!new WinnerFiles(fence).install(completed.finals().get(), numbers, problem)) {
         doubts.add(
-            "The winner's weights in %s are lost.%s"
-                .formatted(
-                    RunFile.copies(fence.run()),
-                    presentation.program().isEmpty() ? " nas train trains it again." : ""));
+            Diagnostic.warning(
+                "weights-lost",
+                "The chosen model's weights in %s are lost.%s"
+                    .formatted(
+                        RunFile.copies(fence.run()),
+                        presentation.program().isEmpty() ? " nas train trains it again." : "")));
       }
       return Optional.of(numbers);
     } catch (IOException e) {
@@ -184,7 +187,7 @@ public final class FinishedRun {
 
   private Summary summary(Controller.Ended ended, Duration preparing) throws SearchFailedException {
     boolean complete = ended.how() instanceof SearchEnd.Completed;
-    List<String> doubts = new ArrayList<>();
+    List<Diagnostic> doubts = new ArrayList<>();
     RunSnapshot result =
         RunSnapshot.of(
                 complete ? RunState.FINISHED : RunState.STOPPED,
@@ -196,7 +199,7 @@ public final class FinishedRun {
             .ledBy(complete ? Optional.empty() : leader(doubts));
     // a program may raise a doubt in any trial, also in one that the result does not rest on
     boolean needsAll = problem.presentation().program().isPresent() && !result.ranksAllTrials();
-    doubts.addAll(RunDiagnostics.doubts(result, needsAll ? history() : result.history()));
+    doubts.addAll(RunDiagnostics.about(result, needsAll ? history() : result.history()));
     Optional<Trial> best = result.ranking().best().map(Ranking.Entry::trial);
     if (best.isPresent()) {
       writeBest(best.get().architecture());
@@ -210,23 +213,27 @@ public final class FinishedRun {
         doubts);
   }
 
-  private Optional<Trial> leader(List<String> doubts) {
+  private Optional<Trial> leader(List<Diagnostic> doubts) {
     try {
       return presentation.offersUnfinishedModel()
           ? Runs.at(fence.run()).read().leader()
           : Optional.empty();
     } catch (UnreadableRunException e) {
-      doubts.add("The leading model is unknown: " + e.getMessage());
+      doubts.add(
+          Diagnostic.warning("run-unreadable", "The leading model is unknown: " + e.getMessage()));
       return Optional.empty();
     }
   }
 
   /** A search must not lose its result because a file that only the doubts need is gone. */
-  private List<EpochsFile.Epoch> epochs(List<String> doubts) {
+  private List<EpochsFile.Epoch> epochs(List<Diagnostic> doubts) {
     try {
       return Runs.at(fence.run()).epochs(warning -> {});
     } catch (IOException e) {
-      doubts.add("The result was not checked, because a file of the run can't be read: " + e);
+      doubts.add(
+          Diagnostic.warning(
+              "run-unreadable",
+              "The result was not checked, because a file of the run can't be read: " + e));
       return List.of();
     }
   }
@@ -246,7 +253,7 @@ public final class FinishedRun {
   private Map<String, Path> files(Optional<Trial> best) {
     Path run = fence.run();
     Map<String, Path> files = new LinkedHashMap<>();
-    files.put("best " + presentation.noun(), RunFile.BEST_SVG.in(run));
+    files.put("best " + presentation.key(), RunFile.BEST_SVG.in(run));
     files.put("architecture", RunFile.BEST_ARCHITECTURE.in(run));
     if (Files.exists(RunFile.TRAINING_RESULT.in(run))) {
       files.put("trained model", RunFile.BEST.in(run));

@@ -45,21 +45,25 @@ public enum Quality implements Labelled {
   /**
    * Returns a warning for a search whose best cell has this quality; empty if the quality is good.
    *
-   * @param perplexity the perplexity of the best cell, as text
+   * @param subject such as "the best cell"
+   * @param perplexity its perplexity, as text
    * @param unit what a token is called
    */
-  public Optional<String> doubt(String perplexity, String unit) {
+  public Optional<String> doubt(String subject, String perplexity, String unit) {
     return switch (this) {
       case USEFUL -> Optional.empty();
       case WORSE_THAN_FREQUENCIES ->
           Optional.of(
-              "the best cell (perplexity %s) is worse than %s frequencies alone, so the shared weights cannot judge cells yet. %s"
-                  .formatted(perplexity, unit, Remedy.SHORT_SEARCH.sentence()));
+              "%s (perplexity %s) is worse than %s frequencies alone, so the shared weights cannot judge architectures yet. %s"
+                  .formatted(subject, perplexity, unit, Remedy.SHORT_SEARCH.sentence()));
       case GUESSING ->
           Optional.of(
-              "the best cell (perplexity %s) is no better than guessing, so the search diverged or was too short. %s Or %s."
+              "%s (perplexity %s) is no better than guessing, so the search diverged or was too short. %s Or %s."
                   .formatted(
-                      perplexity, Remedy.DIVERGED_SEARCH.sentence(), Remedy.SHORT_SEARCH.text()));
+                      subject,
+                      perplexity,
+                      Remedy.DIVERGED_SEARCH.sentence(),
+                      Remedy.SHORT_SEARCH.text()));
     };
   }
 

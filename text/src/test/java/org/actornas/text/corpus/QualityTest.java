@@ -19,6 +19,6 @@ class QualityTest {
   void a_perplexity_is_compared_with_word_frequencies_and_with_guessing(
       double perplexity, Quality quality) {
     assertThat(Quality.of(perplexity, 150, 2000)).isEqualTo(quality);
-    assertThat(quality.doubt("x", "word").isPresent()).isEqualTo(quality != Quality.USEFUL);
+    assertThat(quality.doubt("it", "x", "word").isPresent()).isEqualTo(quality != Quality.USEFUL);
   }
 }

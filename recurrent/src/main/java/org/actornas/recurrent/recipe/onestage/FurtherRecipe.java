@@ -51,9 +51,9 @@ public record FurtherRecipe(Recipe first, RecurrentCell model, Path base) implem
   private static final Wording WORDS =
       new Wording(
           new Wording.Training(
-              "on from the base model",
-              "trained on",
-              "trained on",
+              "from the base model",
+              "trained",
+              "after training",
               "trained model",
               "their own training",
               ""),

@@ -34,11 +34,20 @@ final class OneStageTable extends PartsFinals {
 
   @Override
   protected String caption() {
-    return "A * marks a model that was trained to the end. Batches counts its minibatches after the search, as one worker would need them. Final ppl is the perplexity on the validation split. The time in microseconds (us) is rough.";
+    return "Batches counts the minibatches after the search, as one worker would need them.";
   }
 
   @Override
-  protected String introduction(FinalsResult.Model finalist) {
-    return "model, " + name(finalist) + ", has";
+  protected String subject(FinalsResult.Model model) {
+    return "The %s has".formatted(label(model));
+  }
+
+  @Override
+  protected String label(FinalsResult.Model model) {
+    if (model.yardstick()) {
+      return "baseline model";
+    }
+    // The plain LSTM becomes the run's model if it does better.
+    return finals().winner().equals(finals().yardstick()) ? "searched model" : "chosen model";
   }
 }

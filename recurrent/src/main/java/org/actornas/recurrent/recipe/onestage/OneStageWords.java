@@ -21,18 +21,18 @@ final class OneStageWords {
   static final Wording TRAINED_ON =
       new Wording(
           new Wording.Training(
-              "on from the shared weights",
-              "trained on",
-              "trained on",
+              "from the shared weights",
+              "trained",
+              "after training",
               "trained model",
               "their own training",
               ""),
           new Wording.Samples(
               "a part of the validation split",
-              Optional.of("The samples were compared on a part of the split."),
+              Optional.of("The final candidates were compared on a part of the split."),
               Optional.of(
                   "measured or estimated on a part of the validation split; nas study scores all of it, within corpus.max-scored-tokens")),
-          " That begins the winner's training again. To train the present model further, use nas train.");
+          " That begins the chosen model's training again. To train the present model further, use nas train.");
 
   private OneStageWords() {}
 

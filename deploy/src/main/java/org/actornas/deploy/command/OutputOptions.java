@@ -1,0 +1,76 @@
+package org.actornas.deploy.command;
+
+import java.util.function.Consumer;
+import org.actornas.deploy.terminal.BriefScreen;
+import org.actornas.deploy.terminal.LoggedDiagnostics;
+import org.actornas.deploy.terminal.TerminalProbe;
+import org.actornas.search.config.ResolvedConfig;
+import org.actornas.search.config.SearchConfig;
+import org.slf4j.event.Level;
+import picocli.CommandLine.Option;
+
+/** Says how much a command prints while it searches or trains on this machine. */
+final class OutputOptions {
+  @Option(names = "--quiet", description = "Write only warnings and the result.")
+  private boolean quiet;
+
+  @Option(
+      names = "--verbose",
+      description = "Also write the log, a row for each epoch, and all details of the result.")
+  private boolean verbose;
+
+  boolean isQuiet() {
+    return quiet;
+  }
+
+  /** Whether the user asks for the log, by the option or by its level. */
+  boolean isVerbose(ResolvedConfig config) {
+    SearchConfig.Log log = config.settings().log();
+    return isVerbose(log)
+        || (log.console() == Level.INFO && config.isGiven("nas.log.console-level"));
+  }
+
+  boolean isVerbose(SearchConfig.Log log) {
+    return verbose || log.console().toInt() < Level.INFO.toInt();
+  }
+
+  /**
+   * Returns the settings of the log, with the lowest level whose lines the console shows as they
+   * are. A program that starts nas recognizes logged warnings in that form.
+   */
+  SearchConfig.Log log(SearchConfig.Log given, boolean showsLog) {
+    Level least =
+        showsLog ? (quiet ? Level.WARN : Level.TRACE) : isForProgram() ? Level.WARN : Level.ERROR;
+    return given.console().toInt() >= least.toInt()
+        ? given
+        : new SearchConfig.Log(least, given.file(), given.maxFileSize(), given.maxFiles());
+  }
+
+  /**
+   * Returns the sentences for the events that the user wants to see, and that {@link #log} hides.
+   */
+  LoggedDiagnostics diagnostics(SearchConfig.Log given, boolean showsLog, Consumer<String> sink) {
+    int wanted = log(given, true).console().toInt();
+    int raw = log(given, showsLog).console().toInt();
+    return new LoggedDiagnostics(
+        one -> {
+          int level = (one.isWarning() ? Level.WARN : Level.INFO).toInt();
+          return level >= wanted && level < raw;
+        },
+        sink);
+  }
+
+  /** A program that starts nas prints its own lines of progress. */
+  BriefScreen.Display display(TerminalProbe probe) {
+    if (quiet) {
+      return BriefScreen.Display.NONE;
+    }
+    return probe.live()
+        ? BriefScreen.Display.LIVE
+        : isForProgram() ? BriefScreen.Display.NONE : BriefScreen.Display.LINES;
+  }
+
+  private static boolean isForProgram() {
+    return Failures.reasonFile().isPresent();
+  }
+}
