@@ -25,7 +25,7 @@ from ._client.launcher import (
     wrong_argument,
 )
 from ._client.nas_warnings import NasWarnings
-from ._client.progress import Progress, in_notebook
+from ._client.progress import Progress
 from ._client.results import (
     Trials,
     concluded,
@@ -34,6 +34,7 @@ from ._client.results import (
     warn_of_stored,
     with_last_failure,
 )
+from ._client.status_line import in_notebook
 from ._function.calls import Calls
 from ._function.server import COMMAND, FunctionServer
 from ._strategy.given import StrategyServer, strategy_keys
@@ -182,8 +183,12 @@ def run(
     folder: Path,
     quiet: bool,
     strategy: object = None,
+    shows_status: bool = False,
 ) -> NasWarnings:
-    """Starts or continues the search in a folder. `calls` serves its workers, unless it has a command of its own."""
+    """Starts or continues the search in a folder. `calls` serves its workers, unless it has a command of its own.
+
+    With `shows_status`, a quiet search still shows how far it is.
+    """
     resumes = (folder / "config.conf").exists()
     history = folder / "history.jsonl"
     if resumes and not quiet:
@@ -208,14 +213,13 @@ def run(
             stack.callback(proposer.close)
             variables |= proposer.variables
         raised = NasWarnings(folder / "logs/local.jsonl")
-        has_progress = not quiet and keys.get("evaluation.kind") == "command"
-        hides_log = quiet or (has_progress and in_notebook())
+        hides_log = quiet or (keys.get("evaluation.kind") == "command" and in_notebook())
         nas = NasProcess(["run", which, f"--config={file}"], variables, scratch, hides_log, raised)
         stack.callback(nas.close)
         if proposer:
             proposer.start(nas)
-        if has_progress:
-            nas.show_progress(Progress(history, keys))
+        if shows_status or not quiet:
+            nas.show_progress(Progress(folder, keys), stays=not quiet)
         if server:
             server.serve(nas)
         try:

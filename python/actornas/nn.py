@@ -130,7 +130,7 @@ class InputChoice(_Choice):
 
     def forward(self, inputs: Sequence[Any]) -> Any:
         if len(inputs) != self._count:
-            raise ValueError(f"InputChoice has received {len(inputs)} inputs. It needs a list of {self._count}.")
+            raise ValueError(f"InputChoice has received a list of {len(inputs)}. It needs a list of {self._count}.")
         return self._joined(inputs)
 
     def _joined(self, inputs: Any) -> Any:

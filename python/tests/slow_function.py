@@ -167,7 +167,7 @@ class SlowFunctionTest(SearchCase):
         for cell in notebook.cells:
             shown = "".join(one.get("text") or one["data"]["text/plain"] for one in cell.outputs)
             self.assertEqual(shown.count('return 6 / choices["n"]'), 1, shown)
-            self.assertIn("#] evaluations so far: 3 of 3, best loss: 3", shown)
+            self.assertIn("#] 3 of 3 trials, best loss: 3", shown)
             self.assertIn("best choices: {'n': 2}", shown)
             self.assertNotIn("search-started", shown)
             self.assertEqual("runs in forks" in shown, "Lock" in cell.source, shown)

@@ -103,12 +103,12 @@ class SlowSearchTest(SearchCase):
             "start-with": [{"n": n} for n in range(5)],
         }
         with (
-            mock.patch("actornas._client.launcher._COUNT_SECONDS", 0.05),
+            mock.patch("actornas._client.status_line.pause", return_value=0.05),
             contextlib.redirect_stderr(io.StringIO()) as shown,
         ):
             with contextlib.redirect_stdout(shown):
                 trials = actornas.search(objective, {"n": range(5)}, settings=settings)
-            self.assertIn("evaluations so far: 2", shown.getvalue())
+            self.assertIn("2 trials, best loss: 1", shown.getvalue())
 
         self.assertIn("ran longer than 2 s", trials[0]["failure"])
         self.assertEqual((trials[1]["state"], trials[4]["state"]), ("complete", "stopped"))
@@ -146,9 +146,9 @@ class SlowSearchTest(SearchCase):
 
         self.assertCountEqual([trial["loss"] for trial in trials], [1200, 2400])
 
-    def test_the_example_shows_progress_and_a_finished_search_starts_anew(self):
+    def test_the_example_shows_its_result_and_a_finished_search_starts_anew(self):
         example = Path(__file__).parents[2] / "examples/tune/search.py"
         for _ in range(2):
             output = subprocess.check_output([sys.executable, example], stderr=subprocess.STDOUT, text=True)
-            self.assertIn("best-improved", output)
+            self.assertIn("Best architecture", output)
         self.assertEqual(len(os.listdir("runs")), 2)

@@ -19,4 +19,10 @@ class NasWarningsTest(SearchCase):
             reader.raise_new()
 
         texts = [str(one.message) for one in raised]
-        self.assertEqual(texts, ["The search has no winner. Each has failed.", "Lease lost (task 3)."])
+        self.assertEqual(texts, ["The search has no chosen model. Each has failed.", "Lease lost (task 3)."])
+
+    def test_a_failed_trial_gets_a_line_only_if_it_has_no_traceback(self) -> None:
+        reader, line = NasWarnings(Path("local.jsonl")), '14:05:50 warn evaluation-failed evaluation=1 reason="%s."'
+
+        self.assertTrue(reader.takes(line % "The function raised an exception"))
+        self.assertFalse(reader.takes(line % "The program ran longer than 2 s"))

@@ -45,7 +45,7 @@ class ShrinkTest(SearchCase):
             self.assertAlmostEqual(one.numbers["loss"], F.cross_entropy(loaded(X[1000:]), Y[1000:]).item(), places=5)
             self.assertLessEqual(actornas.flops(loaded, X) / actornas.flops(model, X), one.bound)
             self.assertGreater(one.numbers["accuracy"], models.original["accuracy"] - 0.1)
-            self.assertIn(str(one.path.relative_to(self.folder)), str(models))
+            self.assertRegex(str(models), rf"Within {one.bound}, the chosen model narrows \d of 6 layers")
         self.assertGreater(models[1].numbers["flops_share"], 0.2)
         for yardstick in "uniform pruning", "fewer blocks":
             self.assertEqual(str(models).count(yardstick), 2, models)
@@ -54,6 +54,8 @@ class ShrinkTest(SearchCase):
         torch.testing.assert_close(restored(X), models[0].load()(X), rtol=0, atol=0)
         self.assertRaisesRegex(actornas.ConfigurationError, "0.2, 0.5", actornas.restore, models.folder, model)
         shown = call("show", str(models.folder)).stdout
+        self.assertIn(f"nas show runs/{models.folder.name}", str(models))
+        self.assertEqual((shown.count("uniform pruning"), shown.count("fewer blocks")), (2, 2), shown)
         self.assertRegex(shown, r"supernet +actornas.shrink\n(?s:.*)within 0.2, .* \(\d+%\)")
         self.assertRegex(shown, rf"\n0 +32 +{models[1].load()[0].out_features} +{restored[0].out_features}\n")
         with warnings.catch_warnings(record=True, action="always") as raised:

@@ -13,6 +13,7 @@ from time import monotonic
 from typing import Any
 
 from .._client.launcher import ConfigurationError, find
+from .._client.status_line import step
 from .._job import arguments
 from .._shrink import api as shrinking
 from .results import FoundModel, folder_of
@@ -68,8 +69,9 @@ def search_model(
         learning_rate: The first rate of AdamW, by default 0.003.
         optimizer: (parameters) -> a torch.optim.Optimizer that replaces AdamW.
         max_gradient_norm: Scales larger gradients down to this norm.
-        minibatches: The training of the result, unless `time` is given.
-        baseline: Whether the first choices train as long as the result. Otherwise the result gets their time.
+        minibatches: The training of the chosen model, unless `time` is given.
+        baseline: Whether a baseline model with the first choices trains as long as the chosen model. Otherwise the
+            chosen model gets its time.
         workers: How many processes work at once. The default is only this one.
         strategy: How architectures are chosen, such as `"random"`.
         seed: The seed of the search.
@@ -114,11 +116,11 @@ def search_model(
         latency_batch_size,
     )
     with own_generators():
-        with guarded(model):
+        with guarded(model), step("trying the choices", quiet):
             search = ModelSearch(job, device, bounds, cluster is None and "workers.devices" not in keys, quiet)
         found = search.run(keys, baseline, deadline, cluster)
     if not quiet:
-        print(found, flush=True)
+        print(found._text(warnings=()), flush=True)  # they have just been raised
     return found
 
 

@@ -3,27 +3,35 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
 from .._client.launcher import ConfigurationError
-from .._job import table
+from .._client.wording import counted
+from .._job import screen, table
 
 CHOICES = "choices.json"
+_LEAST_PLACES = 6
+_LONGEST_PLACE = 57
 
 
 class FoundModel:
-    """A trained model with only the chosen layers. Printing it shows them, and its numbers beside the baseline's.
+    """The chosen model, trained. Printing it shows its layers, and its numbers beside those of the baseline model.
 
     Attributes:
         choices: the option of each active decision.
         numbers: its `loss` and the numbers of `evaluate`, also as `test_*`, and its `flops` per row, `parameters` and
-            `latency_ms`, each with its share of the baseline's, as in `flops_share`.
+            `latency_ms`, each with its share of the baseline model's, as in `flops_share`.
         minibatches: the length of its training.
         path: the file for `torch.export.load`, or that of the weights if PyTorch cannot export the model.
         folder: the run.
-        baseline: the model with the first choices, trained as long. None if it has not been trained.
+        baseline: the baseline model, which has the first choices and as much training. None if there is none.
     """
+
+    _is_baseline = False
+    _warnings: Sequence[str] = ()
+    _cluster: str | None = None
 
     def __init__(self, folder: Path, path: Path, numbers: dict[str, float], minibatches: int, model: Any) -> None:
         self._description = json.loads(path.with_name(CHOICES).read_text(encoding="utf-8"))
@@ -49,21 +57,38 @@ class FoundModel:
         return {**vars(self), "_model": None}
 
     def __repr__(self) -> str:
+        return self._text(self._warnings)
+
+    def _text(self, warnings: Sequence[str]) -> str:
         places = [one for one in self._description["places"] if one["chosen"]]
-        is_first = all(one["chosen"] == one["first"] for one in places)
-        named = [("first choices", self.baseline), ("found" if self.baseline or not is_first else "first choices", self)]
+        named = [("baseline model", self.baseline), ("baseline model" if self._is_baseline else "chosen model", self)]
         failure, rows = self._description["export_failure"], self._description["latency_rows"]
-        return "\n".join(
-            [
-                *table.aligned([["place", "chosen"], *([_place(one), one["chosen"]] for one in places)]),
-                "",
-                *table.of_models(["model"], [([name], one.numbers, one.path) for name, one in named if one]),
-                f"Trained for {self.minibatches:,} minibatches. FLOPs are per row, and latency is for a batch of {rows}.",
-                *["The search has found nothing better than the first choices."] * bool(is_first and self.baseline),
-                *self._notes,
-                *[f"There is no model.pt2, because {failure}"] * bool(failure),
-            ]
-        )
+        notes = [
+            f"Trained for {counted(self.minibatches, 'minibatch')}. FLOPs are per row. Latency is for a batch of {rows}.",
+            *self._notes,
+            *[f"There is no model.pt2, because {failure}"] * bool(failure),
+        ]
+        lines = [
+            "",
+            *table.of_models([""], [([name], one.numbers) for name, one in named if one]),
+            *(line for note in notes for line in screen.wrapped(note)),
+        ]
+        result = "result.baseline" if self._is_baseline else "result"
+        steps = [
+            "",
+            f"Load the model:   {result}.load()" + f", or torch.export.load({result}.path)" * (not failure),
+            f"See all choices:  {screen.show_command(self.folder, self._cluster)}",
+        ]
+        room = screen.HEIGHT - len(lines) - len(steps)
+        warned = screen.warnings(warnings, room - _LEAST_PLACES)
+        return "\n".join([*screen.first(_rows(places), room - len(warned), "place"), *lines, *warned, *steps])
+
+
+def _rows(places: list[dict[str, str]]) -> list[str]:
+    names = [screen.cut(_place(one), _LONGEST_PLACE) for one in places]
+    rest = screen.WIDTH - 2 - max(map(len, ["place", *names]))
+    rows = ([name, screen.cut(one["chosen"], rest)] for name, one in zip(names, places))
+    return table.aligned([["place", "chosen"], *rows])
 
 
 def _place(one: dict[str, str]) -> str:
@@ -71,7 +96,7 @@ def _place(one: dict[str, str]) -> str:
 
 
 def folder_of(given: Path) -> Path | None:
-    """Returns the folder of a found model, from its run's name or folder, or from its own folder or file."""
+    """Returns the folder of a chosen model, from its run's name or folder, or from its own folder or file."""
     start = given if given.exists() else "runs" / given
     folders = [start.parent] if start.is_file() else [start / "best", start]
     return next((one for one in folders if (one / CHOICES).exists()), None)

@@ -15,17 +15,20 @@ from .._client import configuration
 from .._client.diagnostics import warn
 from .._client.fingerprint import fingerprint
 from .._client.results import Trials
+from .._client.status_line import step
+from .._client.wording import counted
 from .._job.launch import Kind, Launch, trained
 from .._job.table import with_shares
 from .._shrink import export
+from .._shrink.results import write_latency
 from .._supernet.weights_file import FILE
 from .costs import LATENCY
 from .job import TRIALS_PER_EPOCH, Job
 from .preparation import Preparation, listed
 from .results import FoundModel
 
-_KIND = Kind("search_model", "actornas._choices", "training")
-# The shares of the time for the epochs, and for the validation of their final samples.
+_KIND = Kind("search_model", "actornas._choices")
+# The shares of the time for the epochs, and for the validation of their final candidates.
 _EPOCHS_SHARE, _SAMPLES_SHARE = 0.15, 0.03
 _STEPS_PER_TRIAL = 3
 # The minibatches of an epoch for each candidate of a choice. With fewer, the controller learns to prefer the candidates
@@ -44,7 +47,7 @@ class ModelSearch:
 
     def __init__(self, job: Job, device: Any, bounds: Mapping[str, float], is_local: bool, quiet: bool) -> None:
         self._prepared = Preparation(job, device, bounds, is_local)
-        self._space, self._bounds = self._prepared.space, bounds
+        self._space, self._bounds, self._quiet = self._prepared.space, bounds, quiet
         estimates = self._prepared.estimates.items()
         costs = {name: one if one.is_additive and name != LATENCY else None for name, one in estimates}
         self._job = dataclasses.replace(job, costs=costs)
@@ -67,11 +70,11 @@ class ModelSearch:
             self._launch.fitted = self._fitted(seconds * workers)
             if baseline and (ratio := self._prepared.baseline_seconds / self._prepared.step_seconds) > _SLOW_BASELINE:
                 warn(
-                    f"The first choices train {ratio:.0f} times as slowly as a model within the bounds, so they will take "
-                    "most of the time. Pass baseline=False to give it to the found model, or list cheaper choices first."
+                    f"The baseline model trains {ratio:.0f} times as slowly as a model within the bounds, so it will take "
+                    "most of the time. Pass baseline=False to give that to the chosen model, or list cheaper choices first."
                 )
         count = len(self._space.options)
-        scope = f"with {count} decision{'s' * (count > 1)}" + f" and at most {listed(self._bounds)}" * bool(self._bounds)
+        scope = f"with {counted(count, 'decision')}" + f" and at most {listed(self._bounds)}" * bool(self._bounds)
         return self._result(self._launch.search(keys, stem, cluster, scope))
 
     def _keys(self, baseline: bool) -> dict[str, Any]:
@@ -130,24 +133,39 @@ class ModelSearch:
         best, finals = trained(trials)
         first = finals["yardstick"]
         if LATENCY not in self._bounds:
-            times = self._prepared.milliseconds([best, *[best / "yardstick"] * bool(first)])
+            with step("measuring the chosen model", self._quiet):
+                times = self._prepared.milliseconds([best, *[best / "yardstick"] * bool(first)])
             for numbers, time in zip([finals["winner"], first], times):
                 numbers[LATENCY] = time
 
         def model(folder: Path, numbers: Mapping[str, float]) -> FoundModel:
             path = folder / (export.FILE if (folder / export.FILE).exists() else FILE)
             shares = with_shares(numbers, first or numbers)
-            return FoundModel(trials.folder, path, shares, finals["minibatches"], self._job.model)
+            result = FoundModel(trials.folder, path, shares, finals["minibatches"], self._job.model)
+            result._cluster, result._is_baseline = trials._cluster, folder != best
+            return result
 
         found = model(best, finals["winner"])
+        found._warnings = trials.doubts
+        if LATENCY not in self._bounds:
+            rows = found._description["latency_rows"]
+            write_latency(best, rows, (first or found.numbers)[LATENCY], found.numbers[LATENCY])
         if first:
             found.baseline = model(best / "yardstick", first)
-            fits = all(first[measure] <= bound for measure, bound in self._bounds.items())
-            if not fits:
-                found._notes.append("The first choices are beyond the bounds.")
-            elif found.choices != found.baseline.choices and first["loss"] < found.numbers["loss"]:
-                warn(
-                    f"The first choices have a lower loss than the found model: {first['loss']:#.4g} against "
-                    f"{found.numbers['loss']:#.4g}. Use the result's baseline.load(), or search for longer."
-                )
+            self._compare(found, found.baseline)
         return found
+
+    def _compare(self, found: FoundModel, baseline: FoundModel) -> None:
+        note = "The baseline model has the first option of each choice."
+        if found.choices == baseline.choices:
+            note += " The search has found nothing better."
+        elif any(baseline.numbers[measure] > bound for measure, bound in self._bounds.items()):
+            note += " It is beyond the bounds."
+        elif baseline.numbers["loss"] < found.numbers["loss"]:
+            warning = (
+                f"The baseline model has a lower loss than the chosen model: {baseline.numbers['loss']:#.4g} against "
+                f"{found.numbers['loss']:#.4g}. Use the result's baseline.load(), or search for longer."
+            )
+            found._warnings = [warning, *found._warnings]
+            warn(warning)
+        found._notes.append(note)

@@ -10,6 +10,8 @@ import zlib
 from pathlib import Path
 from types import FrameType
 
+from .status_line import erase
+
 _MOST_TRACEBACKS = 5
 
 
@@ -17,6 +19,7 @@ def warn(text: str) -> None:
     """Raises a warning at the user's line that called this package."""
     frames = (frame for frame, _ in traceback.walk_stack(sys._getframe()))
     outside = (level for level, frame in enumerate(frames, 1) if not _is_ours(frame))
+    erase()
     warnings.warn(text, stacklevel=next(outside, 1))
 
 

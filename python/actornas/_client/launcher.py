@@ -22,12 +22,12 @@ from urllib.parse import unquote
 from . import bundled
 from .nas_warnings import NasWarnings
 from .progress import Progress
+from .status_line import StatusLine
 
 # Reads a pipe, which the system closes if the caller is killed.
 _GUARD = 'read -r _ || { kill -s TERM -- "-$1"; rm -rf -- "$2"; }'
 _WRONG_SETTINGS = (2, 3)
-_COUNT_SECONDS = 10
-_NOTEBOOK_SECONDS = 0.5
+_AWAITED = re.compile(r"search \S+: (.+)")
 _WARNING_SECONDS = 0.5
 _GUARD_PIPES: weakref.WeakSet[IO[bytes]] = weakref.WeakSet()
 
@@ -116,7 +116,8 @@ class NasProcess:
         self.warnings = warnings
         self._errors: collections.deque[str] = collections.deque(maxlen=500)
         self._printing = threading.Lock()
-        self._ended = threading.Event()
+        self._status = contextlib.ExitStack()
+        self._awaited = "waiting for the cluster"
         is_live = not quiet and sys.stdout is sys.__stdout__ and os.isatty(1)
         # In a session of its own, nas gets Ctrl-C only from us. A second signal would end it at once.
         self._process = subprocess.Popen(
@@ -152,6 +153,8 @@ class NasProcess:
                 self._errors.append(line)
                 if self.warnings.takes(line):
                     continue
+            elif state := _AWAITED.match(line):
+                self._awaited = state[1]
             if stream:
                 self._print(line, stream)
 
@@ -159,22 +162,14 @@ class NasProcess:
         with self._printing, contextlib.suppress(OSError, ValueError):
             print(line, end="", file=stream, flush=True)
 
-    def show_progress(self, progress: Progress) -> None:
-        """Shows the results now and then, because without a terminal nas prints only whole epochs."""
-        stream = sys.stderr
-
-        def follow() -> None:
-            has_ended = False
-            while not has_ended:
-                has_ended = self._ended.wait(_NOTEBOOK_SECONDS if progress.in_notebook else _COUNT_SECONDS)
-                with self._printing:
-                    is_new = progress.advance()
-                if is_new and not progress.in_notebook:
-                    self._print(progress.line() + "\n", stream)
-
+    def show_progress(self, progress: Progress, stays: bool) -> None:
+        """Shows how far the search is, unless nas has a terminal to do so itself."""
         if self._process.stdout:
-            self._readers.append(threading.Thread(target=follow, daemon=True))
-            self._readers[-1].start()
+            self._status.callback(StatusLine(progress.text, stays, self._printing).close)
+
+    def show_awaited(self) -> None:
+        """Shows the latest state that a quiet nas has received from a cluster."""
+        self._status.callback(StatusLine(lambda _: self._awaited).close)
 
     def runs(self) -> bool:
         return self._process.poll() is None
@@ -207,7 +202,7 @@ class NasProcess:
             with contextlib.suppress(subprocess.TimeoutExpired):
                 self._process.wait(_WARNING_SECONDS)
         code = self._process.wait()
-        self._ended.set()
+        self._status.close()
         for reader in self._readers:
             reader.join()
         self.warnings.raise_new()
@@ -216,8 +211,8 @@ class NasProcess:
 
     def close(self) -> None:
         """Lets nas save the search and end. A further Ctrl-C kills it."""
-        self._ended.set()
         try:
+            self._status.close()
             self._end(signal.SIGTERM)
         finally:
             self._end(signal.SIGKILL)

@@ -13,9 +13,11 @@ from .diagnostics import warn
 
 # The doubts at the end of the search say these in one sentence.
 _SUMMARIZED = ("evaluation-failed", "evaluation-repeated", "result-poor")
+# The caller has already seen the traceback of such a trial.
+_HAS_TRACEBACK = "The function raised an exception"
 # The names of the other events say enough.
 _TITLES = {
-    "winner-missing": "The search has no winner",
+    "winner-missing": "The search has no chosen model",
     "training-unstable": "Many minibatches were skipped, because their loss or gradient was not finite",
     "step-dropped": "A worker has skipped minibatches whose loss or gradient was not finite",
     "policy-collapsed": "The controller proposes nearly the same architecture each time",
@@ -35,12 +37,12 @@ class NasWarnings:
         self._raised: set[str] = set()
 
     def takes(self, line: str) -> bool:
-        """Reads a line of standard error in any thread. Returns whether a warning replaces it."""
+        """Reads a line of standard error in any thread. Returns whether a warning or a traceback replaces it."""
         if line.startswith("warning: "):
             self._printed.append(line.removeprefix("warning: ").strip())
             return True
         logged = _LOGGED.match(line)
-        return bool(self._log and logged and logged[1] not in _SUMMARIZED)
+        return bool(self._log and logged and (logged[1] not in _SUMMARIZED or _HAS_TRACEBACK in line))
 
     def raise_new(self) -> None:
         while self._printed:

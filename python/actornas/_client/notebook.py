@@ -7,6 +7,8 @@ from collections.abc import Mapping
 from html import escape
 from typing import Any
 
+from .wording import counted
+
 _BEST_TRIALS = 5
 _WIDTH, _HEIGHT, _LEFT, _TOP, _BOTTOM = 560, 220, 70, 24, 36
 _MOST_DOTS = 1000
@@ -16,7 +18,7 @@ def html(shown: Mapping[str, Any]) -> str:
     """Returns the best trials and a chart. `shown` is the answer of `nas show --json`."""
     names = [one["name"] for one in shown["objectives"]]
     count, failed = len(shown["trials"]), sum(row["state"] == "failed" for row in shown["trials"])
-    title = f"{count} trials{f', {failed} failed' if failed else ''}, {shown['state']}, in {shown['folder']}"
+    title = counted(count, "trial") + f"{f', {failed} failed' if failed else ''}, {shown['state']}, in {shown['folder']}"
     best = shown["top"][:_BEST_TRIALS]
     given = {row["trial"] for row in shown["trials"] if row["worker"] == "start-with"}
     decisions = list(dict.fromkeys(name for one in best for name in one["choices"]))

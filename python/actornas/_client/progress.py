@@ -1,87 +1,128 @@
-"""Shows the number of trials and the best result where nas has no terminal to draw on."""
+"""Reads from the folder of a run how far its search is."""
 
 from __future__ import annotations
 
+import collections
 import contextlib
 import json
 import math
-import os
 import statistics
-import sys
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
+from .wording import counted, duration, relative
+
 _WIDTH = 20
-
-
-def in_notebook() -> bool:
-    ipython = sys.modules.get("IPython")
-    return bool(ipython and hasattr(ipython.get_ipython(), "kernel"))
+_RECENT_TRIALS = 20
+_PHASES = {
+    "shared": "training the shared weights",
+    "derivation": "comparing the final candidates",
+    "retraining": "retraining the final candidates",
+}
 
 
 class Progress:
-    """Follows the history of a run. In a notebook, it owns a few lines of the cell's output."""
+    """Follows the trials of a run, and the training of its models."""
 
-    def __init__(self, history: Path, keys: Mapping[str, Any]) -> None:
-        self._history = history
+    def __init__(self, folder: Path, keys: Mapping[str, Any]) -> None:
+        self._folder, self._shown_folder = folder, relative(folder)
         self._keys = keys
-        self._position = 0
+        self._shares_weights = keys.get("evaluation.kind") != "command"
+        self._name, self._sign = "reward", 1
+        self._forget()
+
+    def _forget(self) -> None:
+        self._positions: dict[str, int] = {}
         self._steps: set[int] = set()
         self._rewards: dict[str, list[float]] = {}
         self._confirmed: dict[str, list[float]] = {}
-        self._name, self._sign = "reward", 1
-        self._display = None
-        if in_notebook():
-            self._display = sys.modules["IPython"].display.display(self._shown(), raw=True, display_id=True)
+        self._recent: collections.deque[float] = collections.deque(maxlen=_RECENT_TRIALS)
+        self._models: dict[str, dict[str, Any]] = {}
 
-    @property
-    def in_notebook(self) -> bool:
-        return self._display is not None
+    def text(self, seconds: float) -> str:
+        """Returns one line about the search, and then any details."""
+        self._read("history.jsonl", self._add_trial)
+        self._read("training.jsonl", self._add_point)
+        now: dict[str, Any] = {}
+        with contextlib.suppress(OSError, ValueError):
+            now = json.loads((self._folder / "progress.json").read_bytes())
+        left = now.get("remaining_seconds")
+        time = f", {duration(left)} left" if left else f", {duration(seconds)} so far"
+        if not (now or self._steps):
+            return "starting the search" + time
+        if self._shares_weights:
+            return self._phase(now) + time
+        lines = [self._trials() + time]
+        if self._rewards:
+            lines.append(f"best choices: {max(self._rewards, key=lambda one: statistics.fmean(self._rewards[one]))}")
+        return "\n".join([*lines, f"folder: {self._shown_folder}"])
 
-    def advance(self) -> bool:
-        """Reads the new results, and returns whether there were any."""
-        before = self._position
-        with contextlib.suppress(OSError), self._history.open("rb") as file:
-            if self._history.stat().st_size < before:  # a resume has dropped the results after the checkpoint
-                self._position, self._steps, self._rewards, self._confirmed = 0, set(), {}, {}
-            file.seek(self._position)
+    def _read(self, name: str, add: Callable[[Any], None]) -> None:
+        path = self._folder / name
+        with contextlib.suppress(OSError), path.open("rb") as file:
+            if path.stat().st_size < self._positions.get(name, 0):  # a resume has dropped what follows the checkpoint
+                self._forget()
+            file.seek(self._positions.get(name, 0))
             while (line := file.readline()).endswith(b"\n"):
-                self._position += len(line)
+                self._positions[name] = file.tell()
                 with contextlib.suppress(ValueError, KeyError, TypeError):
-                    self._add(json.loads(line))
-        if self._display and self._position != before:
-            self._display.update(self._shown(), raw=True)
-        return self._position != before
+                    add(json.loads(line))
 
-    def _add(self, trial: Mapping[str, Any]) -> None:
+    def _add_trial(self, trial: Mapping[str, Any]) -> None:
+        if self._shares_weights and trial["stage"] != "controller":
+            return
         self._steps.add(trial["step"])
-        numbers = trial["numbers"]
         if trial.get("failure") or trial.get("stopped"):
+            return
+        numbers, goals = trial.get("numbers", {}), self._keys.get("objectives")
+        name = goals[0]["name"] if goals else "loss"
+        if self._shares_weights:
+            self._name = name if name in numbers else "perplexity" if trial.get("perplexity") else "reward"
+            self._recent.append(float({**trial, **numbers}[self._name]))
             return
         for limit in self._keys.get("constraints", ()):
             if not float(limit.get("min", -math.inf)) <= numbers[limit["name"]] <= float(limit.get("max", math.inf)):
                 return
-        goals = self._keys.get("objectives")
-        name = goals[0]["name"] if goals else "loss"
         if goals or numbers.get(name) == -trial["reward"]:
             self._name, self._sign = name, 1 if goals and goals[0].get("goal") == "max" else -1
-        rewards = self._confirmed if trial.get("confirms") else self._rewards
-        rewards.setdefault(str(trial["choices"]), []).append(trial["reward"])
+        reward, rewards = float(trial["reward"]), self._confirmed if trial.get("confirms") else self._rewards
+        rewards.setdefault(str(trial["choices"]), []).append(reward)
         if trial.get("confirms"):  # earlier results no longer count
             self._rewards = dict(self._confirmed)
 
-    def _shown(self) -> dict[str, str]:
-        lines = [self.line()]
-        if self._rewards:
-            lines.append(f"best choices: {max(self._rewards, key=lambda one: statistics.fmean(self._rewards[one]))}")
-        return {"text/plain": "\n".join([*lines, f"folder: {os.path.relpath(self._history.parent)}"])}
+    def _add_point(self, point: Mapping[str, Any]) -> None:
+        """Moves the point's model to the end, with the latest value of each key."""
+        known = {key: value for key, value in point.items() if value is not None}
+        self._models[point["finalist"]] = self._models.pop(point["finalist"], {}) | known
 
-    def line(self) -> str:
+    def _trials(self) -> str:
         count, total = len(self._steps), self._keys.get("budget.evaluations")
-        text = f"evaluations so far: {count}"
+        text = counted(count, "trial")
         if isinstance(total, int) and total > 0:
-            text = f"[{'#' * (_WIDTH * min(count, total) // total):.<{_WIDTH}}] {text} of {total}"
+            text = f"[{'#' * (_WIDTH * min(count, total) // total):.<{_WIDTH}}] {count:,} of {counted(total, 'trial')}"
         if self._rewards:
             text += f", best {self._name}: {self._sign * max(map(statistics.fmean, self._rewards.values())) + 0:.6g}"
         return text
+
+    def _phase(self, now: Mapping[str, Any]) -> str:
+        phase = now.get("phase", "done" if self._models else "")
+        if phase == "done":
+            return "saving the results"
+        if phase == "finals":
+            return self._training()
+        if phase in _PHASES and not (phase == "shared" and self._recent):
+            return f"search: {_PHASES[phase]}, {now['done']:,} of {now['total']:,}"
+        # The best trial would only be the one with the easiest minibatch.
+        value = f", recent {self._name} {statistics.median(self._recent):#.4g}" if self._recent else ""
+        return f"search: {counted(len(self._steps), 'trial')}{value}"
+
+    def _training(self) -> str:
+        if not self._models:
+            return "training"
+        name, point = list(self._models.items())[-1]
+        model = " the baseline model" if name.startswith("yardstick") else f" finalist {name}" * (len(self._models) > 1)
+        text = f"training{model}: step {point['minibatches']:,} of {point['total']:,}"
+        if "loss" in point:
+            return f"{text}, loss {point['loss']:#.4g}"
+        return f"{text}, validation {point['validation']:#.4g}" if "validation" in point else text

@@ -20,6 +20,7 @@ from .choice_encoding import DeclaredChoices
 from .diagnostics import warn
 from .launcher import SearchError, call, checked
 from .nas_warnings import NasWarnings
+from .wording import counted
 
 
 class _Fields(NamedTuple):
@@ -40,7 +41,14 @@ class Architecture(_Fields):
 
 
 class Trials(list[dict[str, Any]]):
-    """A list with a dict for each trial. `pandas.DataFrame(trials)` makes a table of it."""
+    """A list with a dict for each trial. `pandas.DataFrame(trials)` makes a table of it.
+
+    Attributes:
+        folder: The run.
+        state: The state of the run, such as `"finished"`.
+        doubts: The warnings about the result.
+        front: The architectures that no other one beats in all objectives.
+    """
 
     _shown: Mapping[str, Any] = MappingProxyType({})
 
@@ -103,7 +111,7 @@ class Trials(list[dict[str, Any]]):
         return notebook.html(self._shown) if "records" in self._shown else None
 
     def __repr__(self) -> str:
-        return f"<{len(self)} trials in {self.folder}, {self.state}, best: {self._best}>"
+        return f"<{counted(len(self), 'trial')} in {self.folder}, {self.state}, best: {self._best}>"
 
 
 def load(run: str | os.PathLike[str], *, cluster: str | None = None) -> Trials:
@@ -118,7 +126,7 @@ def load(run: str | os.PathLike[str], *, cluster: str | None = None) -> Trials:
 
 
 def concluded(trials: Trials, declared: DeclaredChoices, raised: NasWarnings) -> Trials:
-    """Restores the declared choices in the result of search(), and warns of its doubts."""
+    """Restores the declared choices in the result of search(), and raises its warnings."""
     for row in trials:
         declared.restore_row(row)
     for one in filter(None, (trials._best, *trials.front)):
@@ -129,7 +137,7 @@ def concluded(trials: Trials, declared: DeclaredChoices, raised: NasWarnings) ->
 
 def warn_of_old_trials(place: str, count: int) -> None:
     warn(
-        f"This call continues the interrupted search {place}, with {count} old trial{'' if count == 1 else 's'}. "
+        f"This call continues the interrupted search {place}, with {counted(count, 'old trial')}. "
         "If your code or data have changed, give the search a new name, as in name='second'."
     )
 

@@ -28,7 +28,13 @@ _OPEN = ("queued", "running", "paused")
 
 
 def search(
-    cluster: str, keys: Mapping[str, object], given: str, stem: str, quiet: bool, new: Mapping[str, object] | None = None
+    cluster: str,
+    keys: Mapping[str, object],
+    given: str,
+    stem: str,
+    quiet: bool,
+    new: Mapping[str, object] | None = None,
+    shows_status: bool = False,
 ) -> Trials:
     """Runs the search with the given name, or else one whose name begins with the stem. A new one also gets `new`."""
     for key in ("workers.count", "workers.devices", "run.directory"):
@@ -49,8 +55,9 @@ def search(
         print(f"continuing the search {name} at {cluster}", file=sys.stderr)
     try:
         if state in _OPEN:  # its budget can change only after its end
-            _wait(["resume", name], None, cluster, name, quiet)
-        has_run = _wait(["resume", name] if state else ["submit", f"--run-id={name}"], keys, cluster, name, quiet)
+            _wait(["resume", name], None, cluster, name, quiet, shows_status)
+        command = ["resume", name] if state else ["submit", f"--run-id={name}"]
+        has_run = _wait(command, keys, cluster, name, quiet, shows_status)
     except ConfigurationError:
         if not given and not state:
             awaited.unlink(missing_ok=True)
@@ -68,7 +75,9 @@ def _state(cluster: str, name: str) -> str | None:
     return None if shown.returncode == _MISSING else str(json.loads(checked(shown).stdout)["state"])
 
 
-def _wait(command: list[str], keys: Mapping[str, object] | None, cluster: str, name: str, quiet: bool) -> bool:
+def _wait(
+    command: list[str], keys: Mapping[str, object] | None, cluster: str, name: str, quiet: bool, shows_status: bool
+) -> bool:
     """Runs a command with --wait. Returns False if the search was complete before."""
     with tempfile.TemporaryDirectory(prefix="actornas-") as scratch:
         file, reason = Path(scratch, "search.conf"), Path(scratch, "reason")
@@ -79,6 +88,8 @@ def _wait(command: list[str], keys: Mapping[str, object] | None, cluster: str, n
             arguments.append(f"--config={file}")
         variables = {"NAS_REASON_FILE": str(reason)}
         with contextlib.closing(NasProcess(arguments, variables, Path(scratch), quiet, NasWarnings())) as nas:
+            if shows_status:
+                nas.show_awaited()
             try:
                 nas.wait()
             except SearchError as error:

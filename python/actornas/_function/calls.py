@@ -12,6 +12,7 @@ from typing import Any, TextIO, cast
 
 from .._client.choice_encoding import DeclaredChoices
 from .._client.diagnostics import Notes
+from .._client.wording import counted
 from .._runtime.trial import Current, TrialEnded, mark, report, trials
 from .exits import requests_to_end
 
@@ -115,7 +116,8 @@ class Calls:
             return result
         if isinstance(result, (tuple, list)):
             if len(result) != len(self._objectives):
-                raise ValueError(f"The function returned {len(result)} values for the objectives {self._objectives}.")
+                values = counted(len(result), "value")
+                raise ValueError(f"The function returned {values} for the objectives {self._objectives}.")
             return dict(zip(self._objectives, result))
         return {} if result is None else {self._objectives[0]: result}
 

@@ -2,17 +2,12 @@
 
 from __future__ import annotations
 
-import contextlib
 import copy
 import functools
 import json
 import re
 import sys
-import textwrap
-import threading
-from collections.abc import Iterator
 from pathlib import Path
-from time import monotonic
 from typing import Any, NamedTuple
 
 from .. import _search
@@ -20,19 +15,17 @@ from .._client import submitting
 from .._client.launcher import ConfigurationError, SearchError
 from .._client.nas_warnings import NasWarnings
 from .._client.results import Trials, load
+from .._client.wording import relative
 from .._function import pickling
 from .._function.server import COMMAND
 from .worker import Job, JobCalls
 
-_PROGRESS_SECONDS = 15
-
 
 class Kind(NamedTuple):
-    """The user's function, the module that a node runs for it, and the word for what its finals do."""
+    """The user's function, and the module that a node runs for it."""
 
     function: str
     module: str
-    training: str
 
 
 class Launch:
@@ -49,8 +42,7 @@ class Launch:
 
     def say(self, text: str) -> None:
         if not self._quiet:
-            lines = textwrap.fill(text.strip(), 110, subsequent_indent="  ", break_on_hyphens=False)
-            print(lines, file=sys.stderr, flush=True)
+            print(text, file=sys.stderr, flush=True)
 
     def search(self, keys: dict[str, Any], stem: str, cluster: str | None, recipe: str) -> Trials:
         """Returns when the search has ended. The names of all runs of the same call begin with the stem."""
@@ -75,13 +67,12 @@ class Launch:
             self._require_fresh_processes()
         runs = Path(keys.get("run.directory", "runs")).absolute()
         folder = runs / str(keys.pop("run.id", None) or _search.next_name(stem, runs))
-        self.say(f"Searching in {folder}, {recipe}.")
+        self.say(f"Searching in {relative(folder)}, {recipe}.")
         calls = functools.partial(JobCalls, job)
         if not (folder / "config.conf").exists():
             keys = self.fitted | keys
         try:
-            with self._progress(folder / "history.jsonl"):
-                self._raised = _search.run(calls, keys, runs, folder, quiet=True)
+            self._raised = _search.run(calls, keys, runs, folder, quiet=True, shows_status=not self._quiet)
         except KeyboardInterrupt:
             self.say(f"To continue, repeat the call of {self._kind.function}().")
             raise
@@ -117,27 +108,10 @@ class Launch:
             file.name,
         ]
         self.say(f"Searching at {cluster}, {recipe}.")
-        trials = submitting.search(cluster, keys, str(keys.pop("run.id", "")), stem, quiet=True, new=self.fitted)
+        name = str(keys.pop("run.id", ""))
+        trials = submitting.search(cluster, keys, name, stem, quiet=True, new=self.fitted, shows_status=not self._quiet)
         file.unlink()
         return trials
-
-    @contextlib.contextmanager
-    def _progress(self, history: Path) -> Iterator[None]:
-        ended, began = threading.Event(), monotonic()
-
-        def follow() -> None:
-            while not ended.wait(_PROGRESS_SECONDS):
-                with contextlib.suppress(OSError, ValueError):
-                    stages = [json.loads(line)["stage"] for line in history.read_bytes().splitlines()]
-                    in_finals = stages[-1:] not in ([], ["controller"])
-                    training = f", and now {self._kind.training} the finalists" * in_finals
-                    self.say(f"{monotonic() - began:.0f} s: {stages.count('controller')} trials{training}")
-
-        threading.Thread(target=follow, daemon=True).start()
-        try:
-            yield
-        finally:
-            ended.set()
 
 
 def trained(trials: Trials) -> tuple[Path, dict[str, Any]]:

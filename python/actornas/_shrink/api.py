@@ -12,6 +12,7 @@ from time import monotonic
 from typing import Any
 
 from .._client.launcher import ConfigurationError, find
+from .._client.status_line import step
 from .._job import arguments
 from .results import SmallerModels
 
@@ -107,11 +108,13 @@ def shrink(
     )
     stored = stored_decisions(keys, cluster)
     with own_generators():
-        prepared = prepare(wishes)
-        if stored and stored != set(prepared.job.space.decisions(bounds)):
-            earlier = map(prepare, wishes.earlier())
-            prepared = next((one for one in earlier if stored == set(one.job.space.decisions(bounds))), prepared)
-        return Shrinking(prepared, bounds, learning_rate, quiet).run(keys, deadline, cluster)
+        with step("tracing and measuring the model", quiet):
+            prepared = prepare(wishes)
+            if stored and stored != set(prepared.job.space.decisions(bounds)):
+                earlier = map(prepare, wishes.earlier())
+                prepared = next((one for one in earlier if stored == set(one.job.space.decisions(bounds))), prepared)
+            shrinking = Shrinking(prepared, bounds, learning_rate, quiet)
+        return shrinking.run(keys, deadline, cluster)
 
 
 def restore(run: str | os.PathLike[str], model: Any, *, bound: float | None = None, device: Any = "cpu") -> Any:

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
 from typing import Any
 
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError, SearchError
-from .._job import table
+from .._job import screen, table
 
 LAYERS, CONSTANTS, LATENCY = "layers.json", "constants.safetensors", "latency.json"
 
@@ -18,10 +19,11 @@ class SmallerModel:
     """A trained model within one bound.
 
     Attributes:
+        bound: the share of the original that it may cost.
         numbers: its `loss` and the numbers of `evaluate`, also as `test_*`, and its `flops` per row, `parameters` and
             `latency_ms`, each with its share of the original's, as in `flops_share`.
         path: the file for `torch.export.load`.
-        method: `searched`, or the name of the yardstick that has won.
+        method: `searched`, or the name of the baseline model that was better, such as `uniform pruning`.
         widths: the channels or heads that each group has kept, by the name of its first layer.
         skipped: the blocks that it lacks.
     """
@@ -65,6 +67,9 @@ class SmallerModels(list[SmallerModel]):
         folder: the run.
     """
 
+    _warnings: Sequence[str] = ()
+    _cluster: str | None = None
+
     def __init__(
         self,
         models: Iterable[SmallerModel],
@@ -80,9 +85,25 @@ class SmallerModels(list[SmallerModel]):
         self._notes = notes
 
     def __repr__(self) -> str:
-        rows = [(["", "original"], self.original, None)]
-        models = [([f"{one.bound:g}", one.method], one.numbers, one.path) for one in self]
-        return "\n".join([*table.of_models(["bound", "model"], [*rows, *models]), *self._notes])
+        return self._text(self._warnings)
+
+    def _text(self, warnings: Sequence[str]) -> str:
+        models = [([f"{one.bound:g}", one.method], one.numbers) for one in self]
+        lines = table.of_models(["bound", "model"], [(["", "original"], self.original), *models])
+        steps = [
+            "",
+            "Load a model:    result[0].load(), or torch.export.load(result[0].path)",
+            f"See all layers:  {screen.show_command(self.folder, self._cluster)}",
+        ]
+        room = screen.HEIGHT - len(lines) - len(steps)
+        warned = screen.warnings(warnings, room - 2)
+        return "\n".join([*lines, *screen.first(self._notes, room - len(warned), "note"), *warned, *steps])
+
+
+def write_latency(folder: Path, rows: int, original_ms: float, ms: float) -> None:
+    with contextlib.suppress(OSError):  # only nas show needs it
+        times = {"rows": rows, "original_ms": original_ms, "ms": ms}
+        (folder / LATENCY).write_text(json.dumps(times) + "\n", encoding="utf-8")
 
 
 def winner(entrants: list[dict[str, Any]], bounds: Iterable[float], bound: float) -> dict[str, Any]:

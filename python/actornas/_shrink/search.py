@@ -17,6 +17,9 @@ from .._client.diagnostics import warn
 from .._client.fingerprint import fingerprint
 from .._client.launcher import SearchError
 from .._client.results import Trials, load
+from .._client.status_line import step
+from .._client.wording import counted
+from .._job import screen
 from .._job.launch import Kind, Launch, trained
 from .._job.table import with_shares
 from .._supernet.flop_counter import flops
@@ -28,12 +31,12 @@ from .job import BOUND
 from .preparation import SIZES, Preparation
 from .rebuilding import is_pretrained
 from .restoring import read_module
-from .results import LATENCY, LAYERS, SmallerModel, SmallerModels
+from .results import LAYERS, SmallerModel, SmallerModels, write_latency
 from .results import winner as winner_of
 from .search_space import SIZE
 
 # The module is an alias, which stored searches and older nodes have too.
-_KIND = Kind("shrink", "actornas.shrink_job", "distilling")
+_KIND = Kind("shrink", "actornas.shrink_job")
 _LATENCY_ROUNDS = 15
 _TRIALS_PER_EPOCH = 20
 # More trials would fit the one batch that all of them read, and leave less time for distillation.
@@ -51,6 +54,14 @@ def stored_decisions(keys: Mapping[str, Any], cluster: str | None) -> set[str] |
     return None
 
 
+def _changes(model: SmallerModel) -> Iterator[str]:
+    """Says what a model has lost, if its files list the layers."""
+    if layers := json.loads(model.path.with_name(LAYERS).read_text(encoding="utf-8")).get("layers"):
+        narrowed = sum(0 < after < before for before, after in layers.values())
+        skipped = f", and skips {counted(len(model.skipped), 'block')}" * bool(model.skipped)
+        yield f"Within {model.bound:g}, the chosen model narrows {narrowed} of {counted(len(layers), 'layer')}{skipped}."
+
+
 class Shrinking:
     """One call of shrink(), after its preparation."""
 
@@ -61,8 +72,6 @@ class Shrinking:
         self._given_rate = learning_rate
         self._launch = Launch(_KIND, self._job, prepared.device, quiet)
         self._job.bounds = bounds
-        groups, blocks = len(self._elastic.groups), len(self._elastic.blocks)
-        self._launch.say(f"Groups of channels: {groups}. Blocks that can be skipped: {blocks}. {prepared.whole()}")
         if prepared.obstacle:
             self._warn_of_graph(prepared.obstacle)
         elif self._job.blueprint and self._job.original:
@@ -94,12 +103,16 @@ class Shrinking:
         )
 
     def run(self, given: Mapping[str, Any], deadline: float | None, cluster: str | None) -> SmallerModels:
+        groups, blocks = counted(len(self._elastic.groups), "group"), counted(len(self._elastic.blocks), "block")
+        scope = f"The search can narrow {groups} of channels, and skip {blocks}. {self._prepared.whole()}"
+        self._launch.say("\n".join(screen.wrapped(scope, ending=" ... See result.whole.")))
         # Each model is traced again and loaded twice, which nas does not foresee.
         closing = len(self._bounds) * 0.6 * self._prepared.tracing_seconds + self._prepared.measuring_seconds / 2
         bound = sorted(self._bounds)[(len(self._bounds) - 1) // 2]
         # No measured time may choose the rate, because a repeated call must continue with the same one.
         *_, middle = [self._job.space.uniform(bound)] if self._job.timed else self._yardsticks[bound].values()
-        self._job.learning_rate = self._given_rate or self._prepared.learning_rate(middle)
+        with step("choosing the learning rate", self._quiet):
+            self._job.learning_rate = self._given_rate or self._prepared.learning_rate(middle)
         self._job.rate_size = None if self._given_rate else middle[SIZE]
         keys = self._keys() | dict(given)
         stem = self._stem(keys, cluster)
@@ -107,9 +120,10 @@ class Shrinking:
             keys["budget.time"] = timedelta(seconds=max(1, round(deadline - monotonic() - closing)))
         recipe = f"with distill={self._job.task.distill!r} and learning_rate={self._job.learning_rate:g}"
         trials = self._launch.search(keys, stem, cluster, recipe)
-        models = self._models(trials)
+        with step("measuring the chosen models", self._quiet):
+            models = self._models(trials)
         if not self._quiet:
-            print(models, flush=True)
+            print(models._text(warnings=()), flush=True)  # they have just been raised
         return models
 
     def _keys(self) -> dict[str, Any]:
@@ -173,28 +187,36 @@ class Shrinking:
             }
             for module, seconds in zip(modules, export.latencies(modules, call, _LATENCY_ROUNDS))
         ]
-        timed = f"{prepared.timed_rows} row{'s' * (prepared.timed_rows != 1)}"
+        timed = counted(prepared.timed_rows, "row")
         models, notes = [], [f"FLOPs are per row. Latency is for {timed} on {prepared.device}."]
+        rivals: list[str] = []
+        concerned: dict[str, list[str]] = {}
         for bound, winner, path, cost, build in zip(self._bounds, winners, paths, costs[1:], builders):
             numbers = with_shares({**winner["numbers"], **cost}, costs[0])
             models.append(SmallerModel(bound, path, winner.get("name") or "searched", numbers, read))
             if build:
                 models[-1]._build = build
-            with contextlib.suppress(OSError):  # only nas show needs it
-                times = {"rows": prepared.timed_rows, "original_ms": costs[0]["latency_ms"], "ms": cost["latency_ms"]}
-                path.with_name(LATENCY).write_text(json.dumps(times) + "\n", encoding="utf-8")
+            write_latency(path.parent, prepared.timed_rows, costs[0]["latency_ms"], cost["latency_ms"])
             for doubt in self._doubts(models[-1], winner["leader"]):
-                warn(f"The model for the bound {bound:g} {doubt}")
-            notes += (
-                f"Within {bound:g}, {one['name']} was dropped after {one['minibatches']} minibatches: "
+                concerned.setdefault(doubt, []).append(f"{bound:g}")
+            notes += _changes(models[-1])
+            rivals += (
+                f"Within {bound:g}, {one['name']} was dropped after {counted(one['minibatches'], 'minibatch')}: "
                 f"loss {one['numbers']['loss']:#.4g} against {one['leader']:#.4g}."
                 for one in entrants
                 if one.get("name") and one["bracket"] == winner["bracket"] and one["minibatches"] and not one["folder"]
             )
         whole = prepared.whole_layers(self._elastic)
-        return SmallerModels(
-            models, with_shares({**prepared.quality, **costs[0]}, costs[0]), whole, trials.folder, notes
-        )
+        original = with_shares({**prepared.quality, **costs[0]}, costs[0])
+        result = SmallerModels(models, original, whole, trials.folder, notes + rivals)
+        warnings = [
+            f"{'Each model for the bounds' if bounds[1:] else 'The model for the bound'} {', '.join(bounds)} {text}"
+            for text, bounds in concerned.items()
+        ]
+        for text in warnings:
+            warn(text)
+        result._warnings, result._cluster = [*warnings, *trials.doubts], trials._cluster
+        return result
 
     def _builder(self, folder: Path, graph: Any) -> Callable[[Any], Any] | None:
         """Returns the function that builds a result as a module, if that module computes what its graph does."""

@@ -55,7 +55,7 @@ def supernet(
         evaluate: (model, choices, batch) -> named numbers, each a mean over the batch.
         train: a DataLoader, a Dataset, a tensor, or a tuple, dict or dataclass of tensors.
         valid: the data that ranks architectures.
-        test: the data for the winner's test_* numbers.
+        test: the data for the chosen model's numbers `test_*`.
         optimizer: (parameters) -> a torch.optim.Optimizer, or a list of them. `parameters.named` is a dict of them.
         loss: (model, choices, batch) -> the tensor to minimize.
         step: (model, choices, batch, optimizer) -> the loss; a whole training step instead of `loss`.

@@ -1,0 +1,74 @@
+"""What a call shows while it runs."""
+
+import contextlib
+import io
+import json
+import os
+import time
+from pathlib import Path
+from unittest import mock
+
+from actornas._client import status_line
+from actornas._client.diagnostics import warn
+from actornas._client.progress import Progress
+from search_case import SearchCase
+
+
+def write(name, *entries):
+    Path(name).write_text("".join(json.dumps(one) + "\n" for one in entries))
+
+
+def trials(*losses):
+    lines = ({"step": n, "choices": {"n": n}, "reward": -one, "numbers": {"loss": one}} for n, one in enumerate(losses))
+    write("history.jsonl", *({"stage": "controller", **one} for one in lines))
+
+
+class ProgressTest(SearchCase):
+    def test_a_function_shows_its_best_trial_and_forgets_what_a_resume_drops(self):
+        progress = Progress(self.folder, {"evaluation.kind": "command"})
+        trials(3, 1)
+        self.assertRegex(progress.text(70), "^2 trials, best loss: 1, 1m 10s so far\n")
+        trials(3)
+        self.assertRegex(progress.text(70), "^1 trial, best loss: 3,")
+
+    def test_a_supernet_shows_its_search_and_then_the_loss_of_its_training(self):
+        progress = Progress(self.folder, {"evaluation.kind": "supernet"})
+        trials(3, 1, 2)
+        write("progress.json", {"phase": "controller", "remaining_seconds": 3700})
+        self.assertEqual(progress.text(1), "search: 3 trials, recent loss 2.000, 1h 01m left")
+
+        point = {"finalist": "yardstick", "minibatches": 800, "total": 1500}
+        write("training.jsonl", {**point, "loss": 0.5}, {**point, "loss": None, "validation": 0.7})
+        write("progress.json", {"phase": "finals", "remaining_seconds": 9})
+        self.assertEqual(progress.text(1), "training the baseline model: step 800 of 1,500, loss 0.5000, 9s left")
+
+    def test_a_text_shows_its_perplexity(self):
+        write("history.jsonl", {"stage": "controller", "step": 0, "perplexity": 38.0, "reward": 2.0})
+        self.assertEqual(Progress(self.folder, {}).text(1), "search: 1 trial, recent perplexity 38.00, 1s so far")
+
+
+class StatusLineTest(SearchCase):
+    def test_a_pipe_gets_nothing_from_a_short_step_and_a_line_a_minute_from_a_long_one(self):
+        with contextlib.redirect_stderr(io.StringIO()) as shown, status_line.step("tracing", quiet=False):
+            time.sleep(0.7)
+
+        self.assertEqual(shown.getvalue(), "")
+        self.assertEqual([status_line.pause(seconds) for seconds in (0, 60, 3600)], [15, 60, 60])
+
+    def test_a_terminal_gets_one_line_that_gives_way_to_a_warning_and_to_the_result(self):
+        screen, device = os.openpty()
+        self.addCleanup(os.close, screen)
+        with (
+            open(device, "w") as terminal,
+            contextlib.redirect_stderr(terminal),
+            mock.patch.dict(os.environ, TERM="xterm"),
+            mock.patch("warnings.warn", lambda text, stacklevel: terminal.write(text)),
+        ):
+            with status_line.step("x" * 200, quiet=False):
+                shown = os.read(screen, 1000)
+                warn("careful")
+            print("result", file=terminal, flush=True)
+            while b"result" not in shown:
+                shown += os.read(screen, 1000)
+
+        self.assertEqual({part.strip() for part in shown.split(b"\r\033[K")}, {b"", b"x" * 79, b"careful", b"result"})
