@@ -46,12 +46,15 @@ public final class SmallerModelFiles {
       Path folder = run.resolve(entrant.folder());
       Optional<Layers> layers = JsonText.readFile(folder.resolve(LAYERS), Layers.class);
       if (layers.isPresent() && entrant.bracket() < layers.get().bounds().size()) {
-        models.add(
-            new Model(
-                entrant, layers.get(), JsonText.readFile(folder.resolve(LATENCY), Latency.class)));
+        models.add(new Model(entrant, layers.get(), latency(folder)));
       }
     }
     return models;
+  }
+
+  /** Reads the times in a model's folder. {@code actornas.search_model} writes them too. */
+  public static Optional<Latency> latency(Path folder) throws IOException {
+    return JsonText.readFile(folder.resolve(LATENCY), Latency.class);
   }
 
   /** The files that {@link #read} needs, whether they exist or not. */

@@ -35,7 +35,38 @@ final class ShrinkTables {
 
   static List<ResultTable> read(Path run) throws IOException {
     List<Model> models = SmallerModelFiles.read(run);
-    return models.isEmpty() ? List.of() : List.of(numbers(models), widths(models));
+    if (models.isEmpty()) {
+      return List.of();
+    }
+    ResultTable dropped =
+        dropped(FinalsResult.read(run).orElseThrow(), models.get(0).layers().bounds());
+    return dropped.rows().isEmpty()
+        ? List.of(numbers(models), widths(models))
+        : List.of(numbers(models), widths(models), dropped);
+  }
+
+  private static ResultTable dropped(FinalsResult finals, List<Double> bounds) {
+    return new ResultTable(
+        "baseline-models",
+        "Baseline models that were dropped",
+        "The best loss is that of the best model within the same bound, after as many minibatches.",
+        List.of("model", "minibatches", "loss", "best loss"),
+        finals.entrants().stream()
+            .filter(
+                one ->
+                    !one.name().isEmpty()
+                        && one.folder().isEmpty()
+                        && one.minibatches() > 0
+                        && one.bracket() < bounds.size())
+            .sorted(Comparator.comparingInt(FinalsResult.Entrant::bracket))
+            .map(
+                one ->
+                    List.of(
+                        within(bounds, one) + ", " + one.name(),
+                        Long.toString(one.minibatches()),
+                        number(one.numbers().get("loss")),
+                        number(one.leader())))
+            .toList());
   }
 
   private static ResultTable numbers(List<Model> models) {
@@ -72,7 +103,7 @@ final class ShrinkTables {
         "smaller-models",
         "Smaller models",
         "FLOPs are per row."
-            + timed.map(own -> " Latency is for %d rows.".formatted(own.rows())).orElse(""),
+            + timed.map(own -> " Latency is for a batch of %d.".formatted(own.rows())).orElse(""),
         row("model", quality.stream(), "FLOPs", PARAMETERS, "latency, ms", "folder"),
         rows);
   }
@@ -101,7 +132,7 @@ final class ShrinkTables {
     return new ResultTable(
         "widths",
         "Widths of the layers",
-        "A layer's width is the number of channels of its output. The search's decisions width.* are only factors.",
+        "A width counts the channels of a layer's output. The search's decisions width.* are only factors.",
         row(
             "layer",
             Stream.concat(Stream.of("original"), models.stream().map(ShrinkTables::title))),
@@ -109,9 +140,12 @@ final class ShrinkTables {
   }
 
   private static String title(Model model) {
-    List<Double> bounds =
-        model.layers().bounds().stream().sorted(Comparator.reverseOrder()).toList();
-    return "within " + BigDecimal.valueOf(bounds.get(model.entrant().bracket())).toPlainString();
+    return within(model.layers().bounds(), model.entrant());
+  }
+
+  private static String within(List<Double> bounds, FinalsResult.Entrant entrant) {
+    List<Double> sorted = bounds.stream().sorted(Comparator.reverseOrder()).toList();
+    return "within " + BigDecimal.valueOf(sorted.get(entrant.bracket())).toPlainString();
   }
 
   static List<String> row(String first, Stream<String> middle, String... last) {

@@ -41,25 +41,35 @@ class ChoiceTablesTest {
   }
 
   @Test
-  void the_found_model_stands_beside_the_first_choices() throws IOException {
+  void the_chosen_model_stands_beside_the_baseline_model() throws IOException {
     assertThat(lines("{\"loss\": 0.5, \"flops\": 6000, \"latency_ms\": 1}"))
         .startsWith(
             "model | loss | test_loss | FLOPs | latency, ms | folder",
-            "first choices | 0.5000 | - | 6k (100%) | 1 (100%) | best/yardstick/",
-            "found | 0.2500 | 0.3000 | 1.5k (25%) | 0.5 (50%) | best/",
+            "baseline model | 0.5000 | - | 6k (100%) | 1 (100%) | best/yardstick/",
+            "chosen model | 0.2500 | 0.3000 | 1.5k (25%) | 0.5 (50%) | best/",
             "Trained for 1,200 minibatches. FLOPs are per row. Latency is for a batch of 8.",
-            "place | decision | found | first choices",
+            "place | decision | chosen model | baseline model",
             "body | body | 1 block | 0 blocks",
             "body.0 | kernel | 5x5 | -");
   }
 
   @Test
-  void without_a_baseline_the_found_model_stands_alone() throws IOException {
-    assertThat(lines("{}").get(1)).startsWith("found | 0.2500");
+  void without_a_baseline_the_chosen_model_stands_alone() throws IOException {
+    assertThat(lines("{}").get(1)).startsWith("chosen model | 0.2500");
   }
 
   @Test
   void a_running_search_has_no_tables() throws IOException {
     assertThat(ChoiceTables.read(run)).isEmpty();
+  }
+
+  @Test
+  void the_latency_that_the_call_has_measured_is_shown() throws IOException {
+    Files.writeString(
+        Files.createDirectories(run.resolve("best")).resolve("latency.json"),
+        "{\"rows\": 8, \"original_ms\": 8, \"ms\": 2}");
+
+    assertThat(String.join("\n", lines("{\"loss\": 0.5}")))
+        .contains("8 (100%) | best/yardstick/", "2 (25%) | best/");
   }
 }

@@ -35,7 +35,8 @@ class ShrinkTablesTest {
         """
         {"winner": {}, "yardstick": {}, "entrants": [
           {"name": "fewer blocks", "bracket": 1, "folder": "best/front-2", "numbers": {"loss": 0.7}},
-          {"name": "uniform pruning", "bracket": 0, "folder": "", "numbers": {"loss": 0.9}},
+          {"name": "uniform pruning", "bracket": 0, "folder": "", "numbers": {"loss": 0.9},
+           "minibatches": 62, "leader": 0.85},
           {"name": "", "bracket": 0, "folder": "best", "numbers": {"loss": 0.6, "test_loss": 0.8}}]}
         """);
   }
@@ -59,6 +60,8 @@ class ShrinkTablesTest {
     assertThat(tables.get(1).rows())
         .containsExactly(
             List.of("stem", "64", "32", "32"), List.of("block", "128", "96", "skipped"));
+    assertThat(tables.get(2).rows())
+        .containsExactly(List.of("within 0.5, uniform pruning", "62", "0.9000", "0.8500"));
   }
 
   @Test
