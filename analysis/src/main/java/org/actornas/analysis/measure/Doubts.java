@@ -34,26 +34,33 @@ public final class Doubts {
 
   /** Returns the warnings for the first run of each seed. Warnings about the data come first. */
   static List<String> of(List<StrategyRuns> strategies) {
+    return ofGroups(strategies.stream().map(StrategyRuns::seeds).toList());
+  }
+
+  /** Returns each kind of warning once for all strategies. */
+  static List<String> merged(List<StrategyRuns> strategies) {
+    return ofGroups(List.of(strategies.stream().flatMap(one -> one.seeds().stream()).toList()));
+  }
+
+  private static List<String> ofGroups(List<List<RunEvidence>> groups) {
     List<String> sentences = new ArrayList<>();
-    List<RunEvidence> runs =
-        strategies.stream().flatMap(strategy -> strategy.seeds().stream()).toList();
-    runs.stream()
+    groups.stream()
+        .flatMap(List::stream)
         .flatMap(run -> Stream.ofNullable(run.additions().texts().get(Passage.DATA_DOUBT)))
         .distinct()
         .forEach(sentences::add);
     List<Function<RunEvidence, Optional<String>>> checks =
         List.of(Doubts::memory, Doubts::quality, Doubts::duplicates, Doubts::training);
-    for (StrategyRuns strategy : strategies) {
-      checks.forEach(check -> once(strategy, check).ifPresent(sentences::add));
+    for (List<RunEvidence> runs : groups) {
+      checks.forEach(check -> once(runs, check).ifPresent(sentences::add));
     }
     return sentences;
   }
 
-  /** Gives the warning of the first seed that has one, and counts the other seeds. */
+  /** Gives the warning of the first run that has one, and counts the other runs. */
   private static Optional<String> once(
-      StrategyRuns strategy, Function<RunEvidence, Optional<String>> check) {
-    List<RunEvidence> doubted =
-        strategy.seeds().stream().filter(run -> check.apply(run).isPresent()).toList();
+      List<RunEvidence> runs, Function<RunEvidence, Optional<String>> check) {
+    List<RunEvidence> doubted = runs.stream().filter(run -> check.apply(run).isPresent()).toList();
     String others = doubted.size() > 1 ? " (and %d more)".formatted(doubted.size() - 1) : "";
     return doubted.stream()
         .findFirst()
@@ -61,7 +68,7 @@ public final class Doubts {
             run ->
                 "%s, seed %s%s: %s"
                     .formatted(
-                        strategy.plainLabel(), run.seed(), others, check.apply(run).orElseThrow()));
+                        run.plainLabel(), run.seed(), others, check.apply(run).orElseThrow()));
   }
 
   /** Whether the shared weights of all seeds have learned enough to judge architectures. */

@@ -26,8 +26,7 @@ final class Verdict {
     List<Comparison> deciding =
         comparisons.stream().filter(one -> one.criterion().decides()).toList();
     deciding.forEach(comparison -> sentences.add(sentence(comparison)));
-    tooFewSeeds(deciding).ifPresent(sentences::add);
-    sentences.addAll(missing(strategies, deciding));
+    sentences.addAll(undecided(strategies, deciding));
     List<Comparison> shared =
         comparisons.stream().filter(one -> !one.criterion().decides()).toList();
     // the report's table has those with other rows too
@@ -39,6 +38,19 @@ final class Verdict {
           terms.say(
               "Shared weights favour the {nouns} that their search has repeated, good or not. So only {training} decides whether a strategy is better."));
     }
+    sentences.addAll(caveats(strategies, comparisons));
+    return sentences;
+  }
+
+  /** Says which rows lack the seeds or the runs for a verdict. */
+  static List<String> undecided(List<StrategyRuns> strategies, List<Comparison> deciding) {
+    return Stream.concat(tooFewSeeds(deciding).stream(), missing(strategies, deciding).stream())
+        .toList();
+  }
+
+  /** Names the unfair comparisons, and the runs that do not count. */
+  static List<String> caveats(List<StrategyRuns> strategies, List<Comparison> comparisons) {
+    List<String> sentences = new ArrayList<>();
     comparisons.stream().flatMap(one -> caveat(one).stream()).distinct().forEach(sentences::add);
     strategies.forEach(strategy -> sentences.addAll(repeatedSeeds(strategy)));
     return sentences;
@@ -92,7 +104,7 @@ final class Verdict {
         conclusion(comparison));
   }
 
-  private static String number(SearchTerms terms, double value) {
+  static String number(SearchTerms terms, double value) {
     return Double.isFinite(value) ? terms.objective().text(value) : "not finite";
   }
 
@@ -124,7 +136,7 @@ final class Verdict {
     };
   }
 
-  private static boolean lacksSeeds(Comparison comparison) {
+  static boolean lacksSeeds(Comparison comparison) {
     return comparison.outcome() == Comparison.Outcome.NOT_SHOWN
         && comparison.unfair().isEmpty()
         && comparison.better() + comparison.worse() < comparison.seedsNeeded();

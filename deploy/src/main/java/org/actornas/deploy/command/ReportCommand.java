@@ -6,9 +6,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.deploy.study.StudyRecord;
 import org.actornas.deploy.terminal.TerminalProbe;
+import org.actornas.deploy.terminal.TextTable;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.search.config.Runs;
 import org.actornas.search.evidence.IncomparableRunsException;
@@ -132,7 +135,19 @@ final class ReportCommand implements Callable<Integer> {
     TerminalProbe probe = TerminalProbe.ofThisProcess();
     probe.wrapped(List.of(Printable.of(report.summary()))).forEach(console::println);
     console.println();
-    probe.wrapped(report.verdict().stream().map(Printable::of).toList()).forEach(console::println);
+    for (ResultTable table : report.tables()) {
+      probe.wrapped(List.of(Printable.of(table.title()))).forEach(console::println);
+      TextTable.lines(Stream.concat(Stream.of(table.head()), table.rows().stream()).toList())
+          .forEach(console::println);
+      console.println();
+    }
+    List<String> sentences =
+        Stream.concat(
+                report.tables().stream().map(ResultTable::caption).distinct(),
+                report.verdict().stream())
+            .map(Printable::of)
+            .toList();
+    probe.wrapped(sentences).forEach(console::println);
     console.println();
     console.println("report  " + report.page());
     console.flush();

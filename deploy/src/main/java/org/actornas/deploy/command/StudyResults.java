@@ -66,7 +66,7 @@ record StudyResults(
     for (int i = 0; i < groups.size(); i++) {
       int trained = trains ? trainBest(groups.get(i)) : ExitCode.OK.code();
       if (trained != ExitCode.OK.code()) {
-        stopped.accept("the training of the best cell");
+        stopped.accept("the training of the best architecture");
         return trained;
       }
       int reported =
@@ -129,11 +129,10 @@ record StudyResults(
         || Files.exists(RunFile.TRAINING_RESULT.in(run))) {
       return ExitCode.OK.code();
     }
-    out.printf(Locale.ROOT, "%nthe best cell, from scratch: %s%n", run);
+    out.printf(Locale.ROOT, "%nTraining the best architecture from scratch: %s%n", run);
     if (settings.retrainedCells() > 0) {
       out.println(
-          "The retraining kept only scores, so the cell trains again to be tested and exported.");
-      out.println("--no-training skips this step.");
+          "The retraining kept only scores, so this step exports the model. --no-training skips it.");
     }
     out.println();
     return Nas.execute(runner, out, err, "train", "--run", run.toString());

@@ -182,7 +182,7 @@ class ExtendedStudyTest {
         .content()
         .contains("\npredictor,random,", "\npredictor,evolution,");
     assertThat(SmallSearch.plain("report", folder.resolve("s").toString()).out())
-        .containsIgnoringWhitespaces("and that of evolution");
+        .containsPattern("\\npredictor +\\S+ +evolution ");
   }
 
   @Test

@@ -80,6 +80,6 @@ final class ModelsReport {
     Path page =
         ReportFiles.write(
             directory, new ResultTable("models", "Trained models", CAPTION, HEAD, rows));
-    return new RunReport(page, sentences.get(0), sentences.stream().skip(1).toList());
+    return new RunReport(page, sentences.get(0), List.of(), sentences.stream().skip(1).toList());
   }
 }

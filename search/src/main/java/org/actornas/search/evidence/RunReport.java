@@ -4,10 +4,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.actornas.analysis.evidence.ReportAdditions;
+import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.measure.MeasureSettings;
+import org.actornas.analysis.measure.ShortVerdict;
 import org.actornas.analysis.measure.StudyFindings;
 import org.actornas.analysis.report.ReportFiles;
 import org.actornas.runs.Plan;
@@ -19,9 +22,10 @@ import org.actornas.runs.UnreadableRunException;
  *
  * @param page the path of the HTML page
  * @param summary the result in one sentence
+ * @param tables the comparisons of the strategies, if there are any
  * @param verdict further sentences about the result, the most important first
  */
-public record RunReport(Path page, String summary, List<String> verdict) {
+public record RunReport(Path page, String summary, List<ResultTable> tables, List<String> verdict) {
 
   /**
    * Writes the report into a folder.
@@ -54,6 +58,12 @@ public record RunReport(Path page, String summary, List<String> verdict) {
     StudyFindings findings =
         StudyFindings.of(
             evidence, new MeasureSettings(settings.permutations(), settings.seed(), against));
+    Path page = ReportFiles.write(directory, findings);
+    Optional<ShortVerdict> compared = ShortVerdict.of(findings);
+    if (compared.isPresent()) {
+      return new RunReport(
+          page, findings.summary(), compared.get().tables(), compared.get().sentences());
+    }
     List<String> sentences = new ArrayList<>();
     if (runs.size() == 1) {
       findings
@@ -67,9 +77,6 @@ public record RunReport(Path page, String summary, List<String> verdict) {
     if (runs.size() == 1) {
       findings.runs().values().forEach(run -> run.rankingSentence().ifPresent(sentences::add));
     }
-    return new RunReport(
-        ReportFiles.write(directory, findings),
-        sentences.get(0),
-        sentences.stream().skip(1).toList());
+    return new RunReport(page, sentences.get(0), List.of(), sentences.stream().skip(1).toList());
   }
 }
