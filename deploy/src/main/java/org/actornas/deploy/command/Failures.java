@@ -25,11 +25,20 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
   public int handleParseException(ParameterException wrong, String[] arguments) {
     CommandLine command = wrong.getCommandLine();
     PrintWriter err = command.getErr();
-    err.println("nas: " + wrong.getMessage());
+    err.println("nas: " + message(wrong, command));
     meant(wrong, command).ifPresent(near -> err.println("Did you mean " + near + "?"));
     err.println("See " + command.getCommandSpec().qualifiedName() + " --help.");
     err.flush();
     return ExitCode.USAGE.code();
+  }
+
+  private static String message(ParameterException wrong, CommandLine command) {
+    return wrong instanceof UnmatchedArgumentException further
+            && further.getUnmatched().stream()
+                .noneMatch(word -> word.startsWith("-") || word.endsWith(".conf"))
+            && command.getMixins().get(TextArgument.NAME) instanceof TextArgument text
+        ? text.tooMany(further.getUnmatched())
+        : String.valueOf(wrong.getMessage());
   }
 
   private static Optional<String> meant(ParameterException wrong, CommandLine command) {

@@ -20,6 +20,7 @@ import org.actornas.deploy.terminal.Screen;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.Terminal;
 import org.actornas.deploy.terminal.TerminalProbe;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.Summary;
 import org.actornas.search.config.ConfigSources;
@@ -76,6 +77,9 @@ final class RunCommand implements Callable<Integer> {
   private final PrintStream out;
   private final PrintStream err;
 
+  @Mixin(name = TextArgument.NAME)
+  private TextArgument text = new TextArgument();
+
   @Mixin private ConfigOptions config = new ConfigOptions();
 
   @Option(
@@ -105,6 +109,8 @@ final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    text.rejectBeside(Optional.ofNullable(resumed).map(run -> "--resume " + run.text()));
+    text.addTo(config);
     return resumed == null
         ? begin(config.sourcesOfSearch(), err::println)
         : resume(resumed.folder());
@@ -121,6 +127,10 @@ final class RunCommand implements Callable<Integer> {
     written.notes().forEach(lines);
     ResolvedConfig resolved =
         CorpusChecks.here(CorpusChecks.fitted(written, output.isQuiet() ? line -> {} : lines));
+    TextArgument.suggestion(written, "run")
+        .filter(any -> !output.isQuiet())
+        .map(Diagnostic::line)
+        .ifPresent(lines);
     List<SettingNote> notes = inStudy ? List.of() : SettingNotes.of(written);
     LocalRun run = LifeCycle.create(resolved, LifeCycle::load);
     try (run) {

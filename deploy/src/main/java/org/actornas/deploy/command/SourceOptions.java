@@ -63,6 +63,20 @@ class SourceOptions {
       description = "Most weights of the language model, such as 500k or 3M; 0 for fixed sizes.")
   private @Nullable String parameters;
 
+  /** The value of the {@link TextArgument}, in the commands that have one. */
+  private @Nullable String argument;
+
+  final void setArgument(String path) {
+    argument = path;
+  }
+
+  /** Returns the option that names a text, as the user has typed it. */
+  final Optional<String> textOption() {
+    return text != null
+        ? Optional.of("--text " + text)
+        : Optional.ofNullable(data).map("--data "::concat);
+  }
+
   final boolean namesText() {
     return text != null || data != null;
   }
@@ -104,6 +118,9 @@ class SourceOptions {
 
   /** Adds the command-line overrides to the sources. */
   ConfigSources over(ConfigSources sources) {
+    if (argument != null) {
+      sources.textArgument(argument);
+    }
     assignments.forEach(sources::assignment);
     if (data != null) {
       set(sources, "--data", "corpus.path", data);

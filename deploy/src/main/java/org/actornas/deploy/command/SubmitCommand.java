@@ -18,6 +18,7 @@ import org.actornas.deploy.terminal.DistinctLines;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.WaitScreen;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.recurrent.fit.ExpectedWorkers;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.ConfigSources;
@@ -52,6 +53,9 @@ final class SubmitCommand implements Callable<Integer> {
 
   private final Consumer<String> notes =
       new DistinctLines(line -> spec.commandLine().getErr().println(line));
+
+  @Mixin(name = TextArgument.NAME)
+  private TextArgument text = new TextArgument();
 
   @Mixin private SearchOptions config = new SearchOptions();
 
@@ -110,6 +114,7 @@ final class SubmitCommand implements Callable<Integer> {
     if (directory != null) {
       throw rejected("--out", "the core node sets run.directory");
     }
+    text.addTo(config);
     requireExpectable("--expect-workers", expectedWorkers);
     requireExpectable("--expect-gpu-memory", expectedGib);
     ResolvedConfig resolved = StartFolder.record(config.sources().forCluster()).resolve();
@@ -217,6 +222,7 @@ final class SubmitCommand implements Callable<Integer> {
       notes.accept(
           "note: this machine cannot read the text, so size, vocabulary and dropout are not fitted to it");
     }
+    TextArgument.suggestion(resolved, "submit").map(Diagnostic::line).ifPresent(notes);
     String run =
         client.submit(
             resolved.settings().run().id(),

@@ -24,6 +24,9 @@ import picocli.CommandLine.Spec;
 final class ValidateCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
+  @Mixin(name = TextArgument.NAME)
+  private TextArgument text = new TextArgument();
+
   @Mixin private ConfigOptions config = new ConfigOptions();
 
   @Option(names = "--quiet", description = "Print only mistakes.")
@@ -34,6 +37,7 @@ final class ValidateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InvalidConfigException, CommandException, SearchFailedException {
+    text.addTo(config);
     ResolvedConfig resolved = config.sourcesOfSearch().resolve();
     PrintWriter err = spec.commandLine().getErr();
     resolved.notes().stream()

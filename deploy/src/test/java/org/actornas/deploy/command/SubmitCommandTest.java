@@ -346,4 +346,12 @@ class SubmitCommandTest {
     assertThat(submit("--expect-gpu-memory=NaN").code()).isEqualTo(ExitCode.USAGE.code());
     assertThat(submitted).isEmpty();
   }
+
+  @Test
+  void a_text_as_the_argument_submits_the_search_of_the_long_form() {
+    assertThat(submit("glosses").code()).isZero();
+    assertThat(submit("--text=glosses", "--recipe=one-stage").code()).isZero();
+
+    assertThat(submitted.get(0)).isEqualTo(submitted.get(1));
+  }
 }

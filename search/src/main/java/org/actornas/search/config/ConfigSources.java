@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.search.text.FailureText;
+import org.actornas.text.corpus.Reading;
 import org.actornas.text.file.Utf8;
 
 /**
@@ -329,6 +330,18 @@ public final class ConfigSources {
   public ConfigSources option(String option, String key, Object value) {
     layers.options = layers.options.withValue("nas." + key, WrittenValue.plain(value, option));
     return this;
+  }
+
+  /**
+   * Reads a raw text with the main recipe. A later assignment or option may name another recipe.
+   */
+  public ConfigSources textArgument(String path) {
+    String origin = "the argument " + path;
+    layers.assignments =
+        layers.assignments.withValue(
+            "nas." + NamedRecipe.KEY.path(), WrittenValue.plain(OneStageKeys.NAME.label(), origin));
+    return option(origin, "corpus.path", path)
+        .option(origin, "corpus.tokens", Reading.Tokens.SUBWORDS.label());
   }
 
   /**

@@ -19,7 +19,7 @@ import org.actornas.recurrent.training.model.LstmSize;
  */
 final class OneStageKeys {
   static final String FILE = "one-stage-defaults.conf";
-  private static final RecipeName NAME = RecipeName.ONE_STAGE;
+  static final RecipeName NAME = RecipeName.ONE_STAGE;
 
   static final Key<CostModel> DEVICE = Key.choice("search.assumed-device", CostModel.class);
 
