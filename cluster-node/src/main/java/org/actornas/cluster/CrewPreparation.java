@@ -15,7 +15,6 @@ import org.actornas.search.WorkerCrew;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.kept.KeptTrials;
 import org.actornas.search.lifecycle.WorkFolders;
-import org.actornas.search.notes.SettingNote;
 import org.actornas.search.notes.SettingNotes;
 import org.actornas.search.problem.FoundDevices;
 import org.actornas.search.problem.OutOfMemoryEnd;
@@ -49,11 +48,11 @@ record CrewPreparation(NodeSettings node, WorkFolders work) {
         sent.hasCommand() ? node.of(search.run(), search.config() + "\n" + program) : sent;
     SearchConfig settings = work.withText(prepared, search.identity(), leader);
     SearchParts own = new SearchParts(settings, folder, settings.problem().load());
-    SettingNotes.onNode(own.config()).forEach(SettingNote::log);
+    SettingNotes.onNode(own.config()).forEach(SettingNotes::log);
     if (node.own().cluster().access().allowPrograms() && own.config().text().isPresent()) {
       FoundDevices.open(own.config());
     }
-    own.workload().log();
+    own.workload().logLoaded();
     TransferSettings transfer = links.transfer(own);
     SearchParts parts = isShared ? own : own.copying(leader);
     NativeResources natives = new NativeResources(OutOfMemoryEnd.ofThisProcess());

@@ -130,8 +130,8 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored, Opti
     }
   }
 
-  /** Logs the sizes of a corpus, and warnings if it seems misread or has many unknown words. */
-  public static void log(Corpus corpus) {
+  /** Logs the sizes of a corpus. */
+  static void logLoaded(Corpus corpus) {
     // The logger is not static, so that the corpus can be read while TensorFlow is being loaded.
     // Starting Logback would block until TensorFlow is loaded.
     Logger log = LoggerFactory.getLogger(ConfiguredCorpus.class);
@@ -148,12 +148,21 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored, Opti
         unknown.train(),
         unknown.valid(),
         unknown.test());
+  }
+
+  /** Logs the sizes of a corpus, and warnings if it seems misread or has many unknown words. */
+  public static void log(Corpus corpus) {
+    logLoaded(corpus);
+    Logger log = LoggerFactory.getLogger(ConfiguredCorpus.class);
     corpus.note().ifPresent(note -> LogEvent.TEXT_READ.log(log, corpus.name(), note));
     corpus.doubt().ifPresent(doubt -> LogEvent.TEXT_DOUBTFUL.log(log, corpus.name(), doubt));
     corpus
         .repetition()
         .warning()
         .ifPresent(doubt -> LogEvent.TEXT_DOUBTFUL.log(log, corpus.name(), doubt));
-    unknown.warning().ifPresent(warning -> LogEvent.WORDS_UNKNOWN.log(log, corpus.name(), warning));
+    corpus
+        .unknownWords()
+        .warning()
+        .ifPresent(warning -> LogEvent.WORDS_UNKNOWN.log(log, corpus.name(), warning));
   }
 }

@@ -1,6 +1,8 @@
 package org.actornas.recurrent;
 
+import java.util.List;
 import java.util.Optional;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.TextFiles;
 import org.actornas.text.corpus.Corpus;
@@ -26,13 +28,8 @@ public abstract class CorpusWorkload implements Workload {
   }
 
   @Override
-  public Optional<String> warning() {
-    return text.warning();
-  }
-
-  @Override
-  public Optional<String> note() {
-    return text.note();
+  public List<Diagnostic> diagnostics() {
+    return text.diagnostics();
   }
 
   @Override
@@ -43,5 +40,10 @@ public abstract class CorpusWorkload implements Workload {
   @Override
   public void log() {
     ConfiguredCorpus.log(text);
+  }
+
+  @Override
+  public void logLoaded() {
+    ConfiguredCorpus.logLoaded(text);
   }
 }

@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.actornas.protocol.trial.NumberText;
+import org.actornas.protocol.log.Diagnostic;
+import org.actornas.recurrent.fit.FirstLines;
 import org.actornas.recurrent.fit.Fit;
 import org.actornas.recurrent.fit.FitRemarks;
 import org.actornas.recurrent.fit.FitRequest;
 import org.actornas.recurrent.fit.OpenKeys;
+import org.actornas.recurrent.training.TrainingLength;
 import org.actornas.recurrent.training.TrainingSettings;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.plan.FinalsPlan;
@@ -23,78 +25,83 @@ public final class FitLines {
    * @param given the problem before the fit
    * @param fitted the problem with the values of the fit
    */
-  public static List<String> of(TextFit fit, RecurrentProblem given, RecurrentProblem fitted) {
+  public static FirstLines of(TextFit fit, RecurrentProblem given, RecurrentProblem fitted) {
     FitRemarks remarks = given.recipe().remarks(fit.request(), fit.chosen());
     int scored = fitted.corpus().maxScored();
     TrainingSettings training = fitted.recipe().training();
     Fit model = fit.chosen();
-    List<String> lines = new ArrayList<>();
-    lines.add(
+    String size =
         String.format(
             Locale.ROOT,
-            "the model for %s%,d tokens and about %s passes: %s %,d parameters, %,d %s, dropout %s%s%s%s%s",
-            given.corpus().reading().isRaw() ? "about " : "",
-            model.rules().tokens(),
-            NumberText.decimal(model.passes(), model.passes() < 0.05 ? 3 : 1),
+            "model: %s %,d parameters and %,d %s, for about %s over the text",
             remarks.precision(),
             model.parameters(),
             model.vocabulary(),
             fit.request().text().units(),
-            training.regularization().dropouts().output(),
-            training.method().fitted(),
-            fit.request().open().hasDropout()
-                ? ""
-                : ". A rate of dropout is set, so the others are not fitted",
-            scored == given.corpus().maxScored()
-                ? ""
-                : String.format(
-                    Locale.ROOT,
-                    ". To save time, validation and test score %,d tokens each",
-                    scored),
-            remarks.hint().map(". "::concat).orElse("")));
-    lines.addAll(remarks.lines());
+            TrainingLength.inWords(model.passes()));
+    List<Diagnostic> notes = new ArrayList<>();
+    if (!fit.request().open().hasDropout()) {
+      notes.add(
+          Diagnostic.note(
+              "dropout-given", "a rate of dropout is set, so the others are not fitted"));
+    }
+    if (scored != given.corpus().maxScored()) {
+      notes.add(
+          Diagnostic.note(
+              "splits-shortened",
+              String.format(
+                  Locale.ROOT, "to save time, validation and test score %,d tokens each", scored)));
+    }
     if (!fit.request().time().isZero()
         && model.passes() * model.rules().tokens()
             < (double) FinalsPlan.SHORTEST_ROUND
                 * training.sizes().batch()
                 * training.sizes().steps()) {
-      lines.add(
-          "warning: the search may take several times as long as --time, which is too short for %d minibatches of this model and its tests. Raise --time, or lower --parameters"
-              .formatted(FinalsPlan.SHORTEST_ROUND));
+      notes.add(
+          Diagnostic.warning(
+              "time-short",
+              "the search may take several times as long as --time, which is too short for %d minibatches of this model and its tests. Raise --time, or lower --parameters"
+                  .formatted(FinalsPlan.SHORTEST_ROUND)));
     }
-    cutVocabulary(fit.request(), fitted.corpus().maxVocabulary()).ifPresent(lines::add);
-    return lines;
+    cutVocabulary(fit.request(), fitted.corpus().maxVocabulary()).ifPresent(notes::add);
+    return remarks.lines().after(List.of(size)).plus(notes);
   }
 
   /** Warns if a prepared corpus, which has its own unknown words, loses words. */
-  private static Optional<String> cutVocabulary(FitRequest request, int kept) {
+  private static Optional<Diagnostic> cutVocabulary(FitRequest request, int kept) {
     CorpusFacts text = request.text().facts();
     return request.fitsVocabulary()
             && text.unknownWords().train() > 0
             && kept > 0
             && kept < text.vocabulary()
         ? Optional.of(
-            String.format(
-                Locale.ROOT,
-                "warning: only %,d of the %,d words are kept, so the perplexity is too good beside published ones. --set corpus.vocabulary.max-size=0 keeps all",
-                kept,
-                text.vocabulary()))
+            Diagnostic.warning(
+                "vocabulary-cut",
+                String.format(
+                    Locale.ROOT,
+                    "only %,d of the %,d words are kept, so the perplexity is too good beside published ones. --set corpus.vocabulary.max-size=0 keeps all",
+                    kept,
+                    text.vocabulary())))
         : Optional.empty();
   }
 
   /** Says why a search has no fit, if the user may expect one. */
-  public static List<String> whyNone(RecurrentProblem given, OpenKeys open) {
+  public static List<Diagnostic> whyNone(RecurrentProblem given, OpenKeys open) {
     if (given.recipe().fitsToText() && given.hasFinals()) {
       return List.of();
     }
     if (given.recipe().fitsToText() && open.areIndependent()) {
       return List.of(
-          "note: this search has no finals, so size, vocabulary and dropout are not fitted to the text");
+          Diagnostic.note(
+              "not-fitted",
+              "this search trains no model at its end, so size, vocabulary and dropout are not fitted to the text"));
     }
     boolean isTimed = !given.schedule().budget().time().isZero();
     return isTimed && TextFit.fitsVocabulary(given, open) && !given.corpus().isGlosses()
         ? List.of(
-            "note: this search has fixed sizes or no finals, so model and vocabulary do not follow from --time. See docs/recipes.md")
+            Diagnostic.note(
+                "not-fitted",
+                "this search has fixed sizes or no finals, so model and vocabulary do not follow from --time. See docs/recipes.md"))
         : List.of();
   }
 }

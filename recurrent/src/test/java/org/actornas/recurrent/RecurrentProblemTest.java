@@ -168,7 +168,7 @@ class RecurrentProblemTest {
     assertThat(shown.sentence(summary, summary.best().orElseThrow()))
         .contains("lstm + gate", "bits per byte");
     assertThat(shown.mainFacts(result).get("recipe"))
-        .startsWith(isOneStage ? "one-stage: one LSTM" : "parts: cells of up to 2 nodes");
+        .startsWith(isOneStage ? "one-stage: an LSTM" : "parts: cells of up to 2 nodes");
     assertThat(shown.facts(result))
         .containsEntry(
             isOneStage ? "hidden size" : "hidden size of the shared model",

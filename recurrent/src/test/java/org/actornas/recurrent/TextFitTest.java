@@ -134,12 +134,12 @@ class TextFitTest {
     assertThat(fit.values())
         .containsEntry(TRAINING + "batch-size", 64)
         .containsEntry("nas.finals.average-gradients", false);
-    assertThat(String.join("\n", FitLines.of(fit, problem, problem)))
+    assertThat(String.join("\n", FitLines.of(fit, problem, problem).lines()))
         .contains(
             "may end the training before --time",
             "sized for 1 GPU, ",
             "minibatches of 64 x 20",
-            "the model will contain");
+            "search-space.lookup=false");
   }
 
   @Test
@@ -165,7 +165,7 @@ class TextFitTest {
     assertThat(value(fit(problem, ALL, Device.CPU), "parameters")).isEqualTo(110_000);
     assertThat(value(fit(problem, ALL, Device.CPU, Device.CPU), "parameters")).isEqualTo(160_000);
     assertThat(value(onGpu, "parameters")).isEqualTo(500_000);
-    assertThat(String.join("\n", FitLines.of(onGpu, problem, problem)))
+    assertThat(String.join("\n", FitLines.of(onGpu, problem, problem).lines()))
         .contains("at most 500,000 parameters", "one GPU with the speed of 20 CPU cores");
   }
 
@@ -215,7 +215,7 @@ class TextFitTest {
     assertThat(value(tight, "hidden-size"))
         .isEqualTo(value(ample, "hidden-size"))
         .isGreaterThan(value(tiny, "hidden-size"));
-    assertThat(String.join("\n", FitLines.of(tiny, problem, problem)))
+    assertThat(String.join("\n", FitLines.of(tiny, problem, problem).lines()))
         .contains("has 2.6 GiB per worker, which limits the model")
         .doesNotContain("warning");
   }
@@ -232,7 +232,7 @@ class TextFitTest {
   void a_given_size_that_exceeds_a_card_gets_a_warning_with_its_key() throws SearchFailedException {
     RecurrentProblem problem = withBound(100_000_000);
 
-    assertThat(FitLines.of(onCards(problem, ALL, 4096), problem, problem))
+    assertThat(FitLines.of(onCards(problem, ALL, 4096), problem, problem).lines())
         .anyMatch(
             line ->
                 line.matches(

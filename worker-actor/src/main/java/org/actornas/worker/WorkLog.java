@@ -99,7 +99,7 @@ final class WorkLog {
     if (work instanceof Work.TrainModel own) {
       return own.isRetraining()
           ? "trains candidates"
-          : own.yardstick() ? "trains the yardstick" : "trains a finalist";
+          : own.yardstick() ? "trains the baseline model" : "trains a model";
     }
     if (work instanceof Work.Evaluate) {
       return meters.runsTrials() ? "runs trials" : "evaluates";

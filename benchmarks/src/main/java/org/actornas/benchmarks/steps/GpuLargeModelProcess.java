@@ -76,7 +76,7 @@ final class GpuLargeModelProcess {
             .assignment("evaluation.split-streams=" + 2 * streams);
     given.stream().skip(3).forEach(sources::assignment);
     config =
-        FittedDefaults.of(sources.resolve(), 1, lines::add)
+        FittedDefaults.of(sources.resolve(), 1, first -> lines.addAll(first.lines()))
             .on(Runtime.getRuntime().availableProcessors())
             .settings();
     var unused = Gpus.open(config.session(GPU), config.gpuMath());

@@ -136,7 +136,7 @@ public final class ClosingPhases {
       return Optional.empty();
     }
     if (stage.hasBegun()) {
-      return Optional.of("each finalist has diverged or failed, so there is no trained model");
+      return Optional.of("each training has diverged or failed, so there is no trained model");
     }
     return scored().stream().map(Trial::result).anyMatch(subject.objectives()::accepts)
         ? Optional.empty()

@@ -374,7 +374,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
             .map(text -> text.replaceFirst("\\.?$", ". "))
             .orElse("");
     return new SearchEnd.Failed(
-        "the search diverged: none of its %d candidates has a finite %s. %s%s"
+        "the search diverged: none of its %d final candidates has a finite %s. %s%s"
             .formatted(
                 scored().size(),
                 subject.objectives().main().name(),

@@ -535,7 +535,7 @@ class ControllerCoreTest {
     }
 
     assertThat(((SearchEnd.Failed) ended().how()).reason())
-        .startsWith("the search diverged: none of its 3 candidates has a finite perplexity");
+        .startsWith("the search diverged: none of its 3 final candidates has a finite perplexity");
   }
 
   @Test

@@ -19,7 +19,7 @@ final class BudgetOptions {
       names = "--time",
       paramLabel = "TIME",
       description =
-          "Start no trial after this time in all, such as 90s, 30m or 2h. With shared weights, the finals end by then too.")
+          "Time in all, such as 90s, 30m or 2h. No trial starts after it, and the training of the chosen model ends by then.")
   private @Nullable String time;
 
   @Option(

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import org.actornas.checkpoint.Disk;
 import org.actornas.cluster.client.ClusterException;
 import org.actornas.deploy.study.SearchFolders;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.RunDirectory;
@@ -123,7 +124,11 @@ final class ClusterRuns implements Closeable {
         throw new CommandException(
             ExitCode.UNREADABLE_RUN, "no search of the study %s has finished yet".formatted(name));
       }
-      notes.accept("note: the report lacks the unfinished searches " + String.join(", ", open));
+      notes.accept(
+          Diagnostic.note(
+                  "searches-unfinished",
+                  "the report lacks the unfinished searches " + String.join(", ", open))
+              .line());
     }
     return finished;
   }

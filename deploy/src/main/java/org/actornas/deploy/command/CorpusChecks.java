@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.actornas.recurrent.ConfiguredCorpus;
+import org.actornas.recurrent.fit.FirstLines;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.RunFacts;
 import org.actornas.runs.SearchFailedException;
@@ -37,7 +38,7 @@ final class CorpusChecks {
   }
 
   /** Fits the defaults of a new search on this machine to its text. */
-  static ResolvedConfig fitted(ResolvedConfig written, Consumer<String> lines)
+  static ResolvedConfig fitted(ResolvedConfig written, Consumer<FirstLines> lines)
       throws CommandException, SearchFailedException {
     return FittedDefaults.of(written, here(written).settings().workers().count(), lines);
   }

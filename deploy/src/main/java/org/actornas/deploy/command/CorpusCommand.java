@@ -48,8 +48,7 @@ final class CorpusCommand implements Callable<Integer> {
       throw new CommandException(
           ExitCode.CONFIGURATION, "the text can't be written: " + FailureText.of(e), e);
     }
-    corpus.note().ifPresent(text -> spec.commandLine().getErr().println("note: " + text));
-    corpus.warning().ifPresent(text -> spec.commandLine().getErr().println("warning: " + text));
+    corpus.diagnostics().forEach(one -> spec.commandLine().getErr().println(one.line()));
     spec.commandLine().getErr().flush();
     PrintWriter console = spec.commandLine().getOut();
     for (Split split : Split.values()) {

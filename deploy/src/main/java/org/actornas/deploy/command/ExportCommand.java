@@ -35,7 +35,7 @@ final class ExportCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "CELL",
       description =
-          "A run (its best cell), a file, or text such as '0 0 1' or 'lstm + gate + copying 1600'.")
+          "A run (its chosen model), a file, or text such as '0 0 1' or 'lstm + gate + copying 1600'.")
   private String cell = "";
 
   @Option(

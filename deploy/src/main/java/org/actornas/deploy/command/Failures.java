@@ -6,6 +6,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.Spelling;
@@ -85,7 +86,10 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
       try {
         Files.writeString(file.get(), Labelled.labelOf(failure.reason()) + "\n");
       } catch (IOException e) {
-        err.println("warning: NAS_REASON_FILE can't be written: " + FailureText.of(e));
+        err.println(
+            Diagnostic.warning(
+                    "reason-unwritten", "NAS_REASON_FILE can't be written: " + FailureText.of(e))
+                .line());
       }
     }
   }

@@ -17,6 +17,7 @@ import org.actornas.cluster.client.ClusterException;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.programs.files.TrialFiles;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.runs.LeftFiles;
 import org.actornas.runs.UnfinishedModel;
@@ -192,7 +193,9 @@ final class FetchCommand implements Callable<Integer> {
       Path rest = download("best", List.of(run), "best", usual);
       spec.commandLine()
           .getErr()
-          .println("warning: " + Printable.of(String.valueOf(e.getMessage())));
+          .println(
+              Diagnostic.warning("files-missing", Printable.of(String.valueOf(e.getMessage())))
+                  .line());
       return rest;
     }
   }
@@ -211,7 +214,8 @@ final class FetchCommand implements Callable<Integer> {
             new String(Files.readAllBytes(note), StandardCharsets.UTF_8).lines().toList();
         isIncomplete |=
             LeftFiles.in(note.resolveSibling("")).orElseThrow().cause() != LeftFiles.Cause.LIMIT;
-        err.println("warning: " + Printable.of(note.toString()) + " says:");
+        err.println(
+            Diagnostic.warning("files-missing", Printable.of(note.toString()) + " says:").line());
         lines.stream()
             .limit(MOST_LEFT_LINES)
             .forEach(line -> err.println("  " + Printable.of(line)));

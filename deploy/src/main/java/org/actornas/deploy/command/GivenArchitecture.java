@@ -116,7 +116,8 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
     if (!Files.isRegularFile(file)) {
       throw new CommandException(
           ExitCode.UNREADABLE_RUN,
-          run + " has no best/architecture.json; expected the folder of a run that found a cell");
+          run
+              + " has no best/architecture.json; expected the folder of a run that has chosen a model");
     }
     try {
       return file(file, ExitCode.UNREADABLE_RUN);

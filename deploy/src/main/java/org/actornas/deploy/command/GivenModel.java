@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.SuggestedCommand;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.recurrent.inference.ExportedModel;
 import org.actornas.runs.Run;
 import org.actornas.runs.SearchFailedException;
@@ -54,7 +55,12 @@ final class GivenModel {
 
     try {
       UnfinishedModel.in(best)
-          .ifPresent(model -> command.commandLine().getErr().println("note: " + model.sentence()));
+          .ifPresent(
+              model ->
+                  command
+                      .commandLine()
+                      .getErr()
+                      .println(Diagnostic.note("model-unfinished", model.sentence()).line()));
       return ModelFolder.open(best);
     } catch (IOException e) {
       throw new CommandException(ExitCode.UNREADABLE_RUN, e);

@@ -13,6 +13,7 @@ import org.actornas.cluster.client.ClusterException;
 import org.actornas.deploy.terminal.Numbers;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TextTable;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.json.ObjectiveRow;
 import org.actornas.runs.results.ShownObjectives;
@@ -62,12 +63,15 @@ final class ListCommand implements Callable<Integer> {
               ClusterRuns.list(cluster),
               "in %s, or on the cluster at %s".formatted(folder, cluster.address()));
         } catch (ClusterException e) {
-          err.println("warning: " + e.getMessage());
+          err.println(Diagnostic.warning("cluster-silent", e.getMessage()).line());
         }
       } else {
         err.println(
-            "note: these runs are on this machine. For those of the cluster: "
-                + SuggestedCommand.of("ls", "--core", cluster.address().toString()));
+            Diagnostic.note(
+                    "runs-local",
+                    "these runs are on this machine. For those of the cluster: "
+                        + SuggestedCommand.of("ls", "--core", cluster.address().toString()))
+                .line());
       }
     }
     return print(local, "in " + folder);

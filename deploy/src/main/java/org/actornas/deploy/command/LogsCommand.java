@@ -15,6 +15,7 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.ClusterException;
 import org.actornas.deploy.terminal.TerminalProbe;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.Run;
 import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
@@ -117,7 +118,11 @@ final class LogsCommand implements Callable<Integer> {
       if (first.gap()) {
         spec.commandLine()
             .getErr()
-            .printf("note: a core node sends at most %d lines at once%n", found);
+            .println(
+                Diagnostic.note(
+                        "log-incomplete",
+                        "a core node sends at most %d lines at once".formatted(found))
+                    .line());
       }
       print(first.lines().subList(Math.max(0, found - lines), found), form);
       if (follow) {
@@ -147,7 +152,11 @@ final class LogsCommand implements Callable<Integer> {
         if (next.gap() && !hadGap) {
           spec.commandLine()
               .getErr()
-              .println("note: some lines may be left out here. The log's files have them");
+              .println(
+                  Diagnostic.note(
+                          "log-incomplete",
+                          "some lines may be left out here. The log's files have them")
+                      .line());
         }
         hadGap = next.gap();
         cursor = next.cursor();

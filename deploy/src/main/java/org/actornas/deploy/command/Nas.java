@@ -23,8 +23,14 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 /** The {@code nas} command. */
 @Command(
     name = "nas",
-    description =
-        "Tune the hyperparameters of any program, or search for recurrent cells of language models, on one machine or a cluster.",
+    description = {
+      "Search for a language model of your text and train it, on one machine or a cluster. Or tune the hyperparameters of any program.",
+      "",
+      "  nas run book.txt --time 10m    make a model of a text",
+      "  nas run                        try the demo",
+      "  nas run --config tune.conf     tune your own program",
+      ""
+    },
     subcommands = {CommandLine.HelpCommand.class, AutoComplete.GenerateCompletion.class},
     mixinStandardHelpOptions = true,
     versionProvider = Nas.VersionLine.class,
@@ -41,7 +47,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
       "5:search failed",
       "6:unfit machine (doctor)",
       "7:unreadable run or checkpoint",
-      "8:format cannot express the cell (export)",
+      "8:format cannot express the model (export)",
       "9:cluster removed the node (node)",
       "10:cluster does not answer",
       "11:cluster rejects the request",

@@ -28,7 +28,7 @@ final class NewRunOptions {
   @Option(
       names = "--new-run",
       description =
-          "Train the model of RUN on in a new run, with all workers. The text may be the same or another one.")
+          "Train the model of RUN further in a new run, with all workers. The text may be the same or another one.")
   private boolean isLocal;
 
   @Option(names = "--submit", description = "Like --new-run, but on a running cluster.")

@@ -15,6 +15,7 @@ import org.actornas.cluster.hosting.NodeSettings;
 import org.actornas.cluster.log.LogOutbox;
 import org.actornas.cluster.metrics.NodeMetrics;
 import org.actornas.deploy.terminal.TerminalProbe;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.transfer.DaemonThreads;
 import org.actornas.runs.SearchFailedException;
@@ -65,13 +66,16 @@ final class NodeCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     ResolvedConfig resolved = sources().resolve();
-    resolved.notes().forEach(out::println);
+    resolved.notes().forEach(note -> out.println(note.line()));
     SearchConfig settings = resolved.settings();
     ClusterConfig cluster = settings.cluster();
     if (!cluster.joining().leaveWhenIdle().isZero()
         && cluster.joining().discovery() == ClusterConfig.Discovery.KUBERNETES) {
       out.println(
-          "note: nas.cluster.leave-when-idle frees only the pod of a Job. A Deployment starts the node again");
+          Diagnostic.note(
+                  "node-restarts",
+                  "nas.cluster.leave-when-idle frees only the pod of a Job. A Deployment starts the node again")
+              .line());
     }
     String name = name(cluster);
     TerminalProbe probe = TerminalProbe.ofThisProcess();

@@ -21,6 +21,7 @@ import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.files.CodeArchive;
 import org.actornas.programs.files.ProjectFiles;
 import org.actornas.programs.files.ScriptHash;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.RunState;
 import org.actornas.search.config.ConfigChanges;
@@ -39,7 +40,7 @@ final class ProjectUpload {
 
   private static final int NAMED = 8;
   private static final String OWN_COPY =
-      "Each worker node runs its own copy, and a script that differs becomes a doubt in the result";
+      "Each worker node runs its own copy, and a script that differs becomes a warning in the result";
 
   private final ClusterClient client;
   private final Consumer<String> lines;
@@ -76,18 +77,27 @@ final class ProjectUpload {
             .ifPresent(
                 name ->
                     lines.accept(
-                        "warning: there is no '%s' in %s, so only nodes that have it can run the search"
-                            .formatted(Printable.of(name), project)));
+                        Diagnostic.warning(
+                                "program-missing",
+                                "there is no '%s' in %s, so only nodes that have it can run the search"
+                                    .formatted(Printable.of(name), project))
+                            .line()));
         script
             .fixedPlace()
             .ifPresent(
                 place ->
                     lines.accept(
-                        "warning: the program has '%s', which leads to the node's own files instead of those sent. For code and settings, use relative paths"
-                            .formatted(Printable.of(place))));
+                        Diagnostic.warning(
+                                "path-absolute",
+                                "the program has '%s', which leads to the node's own files instead of those sent. For code and settings, use relative paths"
+                                    .formatted(Printable.of(place)))
+                            .line()));
       } else if (files.isPresent()) {
         lines.accept(
-            "warning: the code is not sent, because only a core node takes it. " + OWN_COPY);
+            Diagnostic.warning(
+                    "code-not-sent",
+                    "the code is not sent, because only a core node takes it. " + OWN_COPY)
+                .line());
       }
       return version.text();
     } catch (IOException e) {
@@ -127,22 +137,29 @@ final class ProjectUpload {
     String snapshot = search.shipping().version().snapshot();
     if (!snapshot.isEmpty()) {
       lines.accept(
-          "note: the search keeps its code %s. nas resume --code sends corrected code"
-              .formatted(snapshot));
+          Diagnostic.note(
+                  "code-kept",
+                  "the search keeps its code %s. nas resume --code sends corrected code"
+                      .formatted(snapshot))
+              .line());
     }
     return Optional.empty();
   }
 
   private Optional<ProjectFiles> chosen(Path project) throws IOException {
-    GitView.refusal(project).ifPresent(refusal -> lines.accept("warning: " + refusal));
+    GitView.refusal(project)
+        .ifPresent(refusal -> lines.accept(Diagnostic.warning("git-failed", refusal).line()));
     ProjectFiles files = new ProjectFiles(project, client::isTokenFile);
     files
         .excess()
         .ifPresent(
             limit ->
                 lines.accept(
-                    "warning: the code is not sent, because %s has more than %s, most of it in %s. %s. To send the code, name the rest in .gitignore"
-                        .formatted(project, limit, largest(project, files), OWN_COPY)));
+                    Diagnostic.warning(
+                            "code-not-sent",
+                            "the code is not sent, because %s has more than %s, most of it in %s. %s. To send the code, name the rest in .gitignore"
+                                .formatted(project, limit, largest(project, files), OWN_COPY))
+                        .line()));
     return Optional.of(files).filter(all -> all.excess().isEmpty());
   }
 
@@ -184,13 +201,19 @@ final class ProjectUpload {
                 lines.accept("  left out (%s): %s".formatted(reason, some(paths.stream()))));
     if (!version.script().isEmpty()) {
       lines.accept(
-          "warning: the command uses %s, which is not sent. %s"
-              .formatted(version.script().replaceFirst("@\\w+$", ""), OWN_COPY));
+          Diagnostic.warning(
+                  "code-not-sent",
+                  "the command uses %s, which is not sent. %s"
+                      .formatted(version.script().replaceFirst("@\\w+$", ""), OWN_COPY))
+              .line());
     }
     if (search.evaluation().program().folders().working() == ProgramSettings.WorkingDirectory.START
         && search.hasTrialFolders()) {
       lines.accept(
-          "note: the program runs in each node's copy of this folder. nas fetch brings only the files that it writes to NAS_TRIAL_DIRECTORY");
+          Diagnostic.note(
+                  "folder-copied",
+                  "the program runs in each node's copy of this folder. nas fetch brings only the files that it writes to NAS_TRIAL_DIRECTORY")
+              .line());
     }
   }
 

@@ -12,6 +12,7 @@ import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.deploy.study.StudyRecord;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TextTable;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.search.config.Runs;
 import org.actornas.search.evidence.IncomparableRunsException;
@@ -122,7 +123,7 @@ final class ReportCommand implements Callable<Integer> {
               Runs.PLANS,
               new MeasureSettings(permutations, MeasureSettings.DEFAULT.seed(), references),
               warning -> {
-                err.println("nas: " + remote.named(warning));
+                err.println(Diagnostic.warning("run-incomplete", remote.named(warning)).line());
                 err.flush();
               });
     } catch (IOException e) {

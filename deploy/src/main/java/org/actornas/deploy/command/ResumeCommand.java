@@ -57,7 +57,7 @@ final class ResumeCommand implements Callable<Integer> {
   @Option(
       names = "--parameters",
       paramLabel = "N",
-      description = "Most weights of the language model in the next finals.")
+      description = "Most weights of the language model in the next training.")
   private @Nullable String parameters;
 
   @Mixin private BudgetOptions budget = new BudgetOptions();
@@ -224,7 +224,7 @@ final class ResumeCommand implements Callable<Integer> {
             ? ConfigChanges.NONE
             : CommandLine.populateCommand(new SearchOptions(), options.toArray(String[]::new))
                 .sources()
-                .changes(spec.commandLine().getErr()::println);
+                .changes(note -> spec.commandLine().getErr().println(note.line()));
     ConfigChanges changes = name.isEmpty() ? given : withCode(client, name, given);
     try {
       String answer =

@@ -34,7 +34,6 @@ import org.actornas.search.lifecycle.RunningSearch;
 import org.actornas.search.lifecycle.SearchRunner;
 import org.actornas.search.logging.LogOrigin;
 import org.actornas.search.logging.RunLogging;
-import org.actornas.search.notes.SettingNote;
 import org.actornas.search.notes.SettingNotes;
 import org.actornas.search.problem.StartFolder;
 import org.actornas.search.text.Style;
@@ -46,7 +45,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(description = "Run a whole search on this machine.")
+@Command(description = "Search on this machine, and train the chosen model.")
 final class RunCommand implements Callable<Integer> {
   static final String IN_STUDY = "--in-study";
 
@@ -124,14 +123,18 @@ final class RunCommand implements Callable<Integer> {
 
   private int begin(ConfigSources sources, Consumer<String> lines) throws Exception {
     ResolvedConfig written = StartFolder.record(sources).resolve();
-    written.notes().forEach(lines);
+    Diagnostic.lines(written.notes(), output.isQuiet()).forEach(lines);
     ResolvedConfig resolved =
-        CorpusChecks.here(CorpusChecks.fitted(written, output.isQuiet() ? line -> {} : lines));
-    TextArgument.suggestion(written, "run")
-        .filter(any -> !output.isQuiet())
-        .map(Diagnostic::line)
-        .ifPresent(lines);
-    List<SettingNote> notes = inStudy ? List.of() : SettingNotes.of(written);
+        CorpusChecks.here(
+            CorpusChecks.fitted(
+                written,
+                first ->
+                    first
+                        .plus(TextArgument.suggestion(written, "run"))
+                        .lines(output.isQuiet())
+                        .forEach(lines)));
+
+    List<Diagnostic> notes = inStudy ? List.of() : SettingNotes.of(written);
     LocalRun run = LifeCycle.create(resolved, LifeCycle::load);
     try (run) {
       return run(run, notes);
@@ -164,7 +167,8 @@ final class RunCommand implements Callable<Integer> {
     if (config.hasPreset()) {
       throw LifeCycle.fixedSetting("--preset cannot be used", run);
     }
-    try (LocalRun amended = LifeCycle.amend(run, config::resuming, err::println, LifeCycle::load)) {
+    try (LocalRun amended =
+        LifeCycle.amend(run, config::resuming, note -> Diagnostic.lines(List.of(note), output.isQuiet()).forEach(err::println), LifeCycle::load)) {
       if (!output.isQuiet() && !inStudy) {
         RecipeLines.ofSearch(amended.config().settings()).forEach(err::println);
       }
@@ -172,7 +176,7 @@ final class RunCommand implements Callable<Integer> {
     }
   }
 
-  private int run(LocalRun prepared, List<SettingNote> notes)
+  private int run(LocalRun prepared, List<Diagnostic> notes)
       throws SearchFailedException, InterruptedException, CommandException {
     RunDirectory run = prepared.directory();
     ResolvedConfig resolved = prepared.config();
@@ -201,7 +205,7 @@ final class RunCommand implements Callable<Integer> {
       }
       LoggedDiagnostics said = output.diagnostics(resolved.settings().log(), showsLog, screen::log);
       logging.observe(said);
-      notes.forEach(SettingNote::log);
+      notes.forEach(SettingNotes::log);
       search(prepared, interruption, screen, logging, said);
       return interruption.exitCode();
     }

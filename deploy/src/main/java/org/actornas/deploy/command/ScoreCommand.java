@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import org.actornas.deploy.terminal.ScorePrinter;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.recurrent.inference.ArrivingLines;
 import org.actornas.recurrent.inference.ExportedModel;
 import org.actornas.recurrent.inference.ScoredText;
@@ -141,6 +142,6 @@ final class ScoreCommand implements Callable<Integer> {
   }
 
   private void warn(String message) {
-    spec.commandLine().getErr().println("nas: " + message);
+    spec.commandLine().getErr().println(Diagnostic.warning("text-doubtful", message).line());
   }
 }

@@ -28,7 +28,7 @@ class SourceOptions {
       names = "--recipe",
       paramLabel = "NAME",
       description =
-          "Recipe of the language model: fixed, bounded, parts or one-stage. With it, a key changes only itself.")
+          "Recipe of the language model: one-stage, parts, bounded or fixed. With it, a key changes only itself.")
   private @Nullable String recipe;
 
   @Option(

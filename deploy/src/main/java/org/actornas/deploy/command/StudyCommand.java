@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 
 @Command(
     description = {
-      "Run the paper's experiment: search with each strategy and seed, train cells of each search"
+      "Run the paper's experiment: search with each strategy and seed, train architectures of each search"
           + " from scratch, and write one report. Without shared weights, nothing"
           + " is trained.",
       "By default, it compares random, enas and enas-memory with the seed of the configuration,"
@@ -57,7 +57,8 @@ final class StudyCommand implements Callable<Integer> {
 
   @Option(
       names = "--no-training",
-      description = "Do not train the study's best cell at the end; nas train can do it later.")
+      description =
+          "Do not train the study's best architecture at the end; nas train can do it later.")
   private boolean noTraining;
 
   StudyCommand(SearchRunner runner, PrintStream out, PrintStream err) {
@@ -71,10 +72,10 @@ final class StudyCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     ResolvedConfig written =
         StartFolder.record(config.sources().forStudy().continuingNamedRun()).resolve();
-    written.notes().forEach(notes);
+    written.notes().forEach(note -> notes.accept(note.line()));
     RecipeLines.ofSearch(written.settings()).forEach(notes);
-    SettingNotes.ofEvaluation(written).forEach(note -> notes.accept(note.text()));
-    SettingNotes.ofDevices(written).forEach(note -> notes.accept(note.text()));
+    SettingNotes.ofEvaluation(written).forEach(note -> notes.accept(note.line()));
+    SettingNotes.ofDevices(written).forEach(note -> notes.accept(note.line()));
     ResolvedConfig resolved = CorpusChecks.here(written);
     Optional<Path> known = LifeCycle.findStudy(resolved);
     if (known.isPresent()) {

@@ -13,15 +13,17 @@ import org.actornas.deploy.study.StudyLists;
 import org.actornas.deploy.study.StudyRun;
 import org.actornas.deploy.study.StudyRun.Method;
 import org.actornas.deploy.study.VariedKeys;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.LifeCycle;
-import org.actornas.search.notes.SettingNote;
 import org.actornas.search.notes.SettingNotes;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** The options that select the strategies and seeds to compare. */
 final class StudyOptions {
@@ -29,6 +31,7 @@ final class StudyOptions {
       names = "--seeds",
       paramLabel = "N",
       split = ",",
+      converter = Seed.class,
       description = "Seeds, such as 1,2,3; every strategy runs with each.")
   private List<Long> seeds = new ArrayList<>();
 
@@ -45,6 +48,20 @@ final class StudyOptions {
       description =
           "Compare values of a key, such as policy.entropy-weight=0,0.01; may be repeated.")
   private List<String> varied = new ArrayList<>();
+
+  /** Reads one seed, and shows the form of the whole list if that fails. */
+  static final class Seed implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      try {
+        return Long.valueOf(text);
+      } catch (NumberFormatException e) {
+        throw new TypeConversionException(
+            "expected whole numbers with commas between them, such as 1,2,3, but found '%s'"
+                .formatted(text));
+      }
+    }
+  }
 
   /** Whether an option or the configuration asks for a study. */
   boolean areGiven(SearchConfig.Study study) {
@@ -143,7 +160,7 @@ final class StudyOptions {
     return run.variant().isEmpty()
         ? List.of()
         : SettingNotes.ofEvaluation(config).stream()
-            .map(SettingNote::text)
+            .map(Diagnostic::line)
             .filter(text -> run.variant().keySet().stream().anyMatch(text::contains))
             .toList();
   }

@@ -16,6 +16,7 @@ import org.actornas.deploy.study.StudyLists;
 import org.actornas.deploy.study.StudyRecord;
 import org.actornas.deploy.study.StudyRun;
 import org.actornas.deploy.study.StudyRun.Method;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ConfigSources;
@@ -84,8 +85,11 @@ record StudyPlan(StudyRecord record, Map<String, StudyRun> searches, SearchPlann
     if (earlier.sources().isEmpty()
         && searches.values().stream().anyMatch(run -> !run.variant().isEmpty())) {
       notes.accept(
-          "warning: this study has no record of its first options, so a varied key changes no other key."
-              + " For example, from-scratch.hidden-size does not follow model.hidden-size, as it does in a new study");
+          Diagnostic.warning(
+                  "study-unrecorded",
+                  "this study has no record of its first options, so a varied key changes no other key."
+                      + " For example, from-scratch.hidden-size does not follow model.hidden-size, as it does in a new study")
+              .line());
     }
     return new StudyPlan(earlier.plus(lists, searches), searches, planner);
   }

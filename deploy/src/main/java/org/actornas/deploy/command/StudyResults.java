@@ -14,6 +14,7 @@ import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.study.SearchFolders;
 import org.actornas.deploy.study.StudyRecord;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.search.config.Runs;
@@ -57,7 +58,11 @@ record StudyResults(
       return ExitCode.SEARCH_FAILED.code();
     }
     if (!open.isEmpty()) {
-      err.println("note: the report lacks the unfinished searches " + String.join(", ", open));
+      err.println(
+          Diagnostic.note(
+                  "searches-unfinished",
+                  "the report lacks the unfinished searches " + String.join(", ", open))
+              .line());
     }
     List<List<Path>> groups =
         record.lists().varies()
@@ -91,7 +96,10 @@ record StudyResults(
           groups.size());
       if (Files.exists(study.resolve("report.html"))) {
         err.println(
-            "note: %s has only the earlier searches".formatted(study.resolve("report.html")));
+            Diagnostic.note(
+                    "report-outdated",
+                    "%s has only the earlier searches".formatted(study.resolve("report.html")))
+                .line());
       }
     }
     return List.copyOf(groups.values());
@@ -104,7 +112,9 @@ record StudyResults(
       return code;
     }
     // the row's searches may have failed, or belong to another report
-    err.println("note: so this report compares only with random search");
+    err.println(
+        Diagnostic.note("reference-missing", "so this report compares only with random search")
+            .line());
     return report(runs, folder, List.of());
   }
 

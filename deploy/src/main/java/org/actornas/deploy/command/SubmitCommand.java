@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Submit a search to a running cluster. The search does not need this terminal.",
       "With --strategies, --seeds, --vary or their keys in study, submit a study: a search for each strategy and seed, at whose"
-          + " end some cells are trained from scratch."
+          + " end some architectures are trained from scratch."
     })
 final class SubmitCommand implements Callable<Integer> {
   private static final int MOST_EXPECTED = 10_000;
@@ -118,16 +118,19 @@ final class SubmitCommand implements Callable<Integer> {
     requireExpectable("--expect-workers", expectedWorkers);
     requireExpectable("--expect-gpu-memory", expectedGib);
     ResolvedConfig resolved = StartFolder.record(config.sources().forCluster()).resolve();
-    PrintWriter err = spec.commandLine().getErr();
-    resolved.notes().forEach(err::println);
-    SettingNotes.ofEvaluation(resolved).forEach(note -> err.println(note.text()));
+    resolved.notes().forEach(this::print);
+    SettingNotes.ofEvaluation(resolved).forEach(this::print);
     ClusterClient client = cluster.clientOnceStarted();
     if (!searches.areGiven(resolved.settings().study())) {
       Snapshots sent = send(client, resolved);
-      SettingNotes.ofStrategy(resolved).forEach(note -> err.println(note.text()));
+      SettingNotes.ofStrategy(resolved).forEach(this::print);
       return follow(client, List.of(submit(client, config.sourcesOfSearch(), sent)));
     }
     return submitStudy(client, resolved);
+  }
+
+  private void print(Diagnostic diagnostic) {
+    notes.accept(diagnostic.line());
   }
 
   private int submitStudy(ClusterClient client, ResolvedConfig resolved) throws Exception {
@@ -216,13 +219,20 @@ final class SubmitCommand implements Callable<Integer> {
       throws InvalidConfigException, ClusterException, InterruptedException, SearchFailedException {
     ResolvedConfig resolved = StartFolder.record(sources.forCluster()).resolve();
     try {
-      resolved = FittedDefaults.onCluster(resolved, nodes(client, resolved), announced(), notes);
+      resolved =
+          FittedDefaults.onCluster(
+              resolved,
+              nodes(client, resolved),
+              announced(),
+              first -> first.lines().forEach(notes));
     } catch (SearchFailedException e) {
       RecipeLines.ofSearch(resolved.settings()).forEach(notes);
-      notes.accept(
-          "note: this machine cannot read the text, so size, vocabulary and dropout are not fitted to it");
+      print(
+          Diagnostic.note(
+              "not-fitted",
+              "this machine cannot read the text, so size, vocabulary and dropout are not fitted to it"));
     }
-    TextArgument.suggestion(resolved, "submit").map(Diagnostic::line).ifPresent(notes);
+    TextArgument.suggestion(resolved, "submit").forEach(this::print);
     String run =
         client.submit(
             resolved.settings().run().id(),

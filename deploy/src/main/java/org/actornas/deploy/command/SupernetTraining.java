@@ -13,6 +13,7 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.deploy.terminal.TextTable;
 import org.actornas.programs.supernet.SupernetResult;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
@@ -53,7 +54,10 @@ record SupernetTraining(PrintStream out, PrintStream err, boolean json, boolean 
     try {
       if (result(folder).isPresent()) {
         err.println(
-            "note: the architecture is already trained, so this command only shows the result. To train it again, pass other --minibatches, or another --seed or --run-id.");
+            Diagnostic.note(
+                    "already-trained",
+                    "the architecture is already trained, so this command only shows the result. To train it again, pass other --minibatches, or another --seed or --run-id.")
+                .line());
       } else {
         if (!quiet) {
           err.printf(
@@ -82,7 +86,11 @@ record SupernetTraining(PrintStream out, PrintStream err, boolean json, boolean 
 
   private void print(Work.TrainModel work, Report report, Objective main) {
     if (report.hasFailed()) {
-      err.printf("warning: attempt %d has diverged: %s%n", work.restarts() + 1, report.failure());
+      err.println(
+          Diagnostic.warning(
+                  "training-diverged",
+                  "attempt %d has diverged: %s".formatted(work.restarts() + 1, report.failure()))
+              .line());
     } else if (!quiet && work.until() < work.total()) {
       SupernetResult reached =
           new SupernetResult(work.until(), SupernetResult.numbers(report, main));

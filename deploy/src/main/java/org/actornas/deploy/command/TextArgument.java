@@ -76,7 +76,7 @@ final class TextArgument {
    * Points to the argument if a user's text gets its recipe by default. A recipe that a key has
    * chosen has a note of its own.
    */
-  static Optional<Diagnostic> suggestion(ResolvedConfig written, String command) {
+  static List<Diagnostic> suggestion(ResolvedConfig written, String command) {
     SearchConfig settings = written.settings();
     boolean isDefault =
         written.isDefault("nas.run.recipe")
@@ -93,6 +93,8 @@ final class TextArgument {
                     "this text gets the older recipe %s by default. For one-stage: %s"
                         .formatted(
                             settings.recipe().name().label(),
-                            SuggestedCommand.of(command, own.path()))));
+                            SuggestedCommand.of(command, own.path()))))
+        .stream()
+        .toList();
   }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.ClusterException;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.recurrent.export.BaseModel;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.SearchFailedException;
@@ -33,13 +34,16 @@ final class TextUpload {
       String snapshot = fits ? client.upload(SentText.archive(model, found)) : "";
       lines.accept(
           snapshot.isEmpty()
-              ? "note: the text is not sent, because %s. Each node needs the same files at %s, at that path relative to its own folder, or at its cluster.corpus-path"
-                  .formatted(
-                      fits
-                          ? "only a core node takes it"
-                          : "it has more than %d MiB"
-                              .formatted((CodeVersion.MOST_BYTES - bytes(model)) >> 20),
-                      search.corpus().path())
+              ? Diagnostic.note(
+                      "text-not-sent",
+                      "the text is not sent, because %s. Each node needs the same files at %s, at that path relative to its own folder, or at its cluster.corpus-path"
+                          .formatted(
+                              fits
+                                  ? "only a core node takes it"
+                                  : "it has more than %d MiB"
+                                      .formatted((CodeVersion.MOST_BYTES - bytes(model)) >> 20),
+                              search.corpus().path()))
+                  .line()
               : String.format(
                   Locale.ROOT,
                   "text %s takes %,d file%s (%,d KiB) from %s",
@@ -53,7 +57,10 @@ final class TextUpload {
           : text.versionBeside(sendAlone(model, client)).text();
     } catch (SearchFailedException e) {
       lines.accept(
-          "note: the text is not sent, so the nodes need their own copy. " + e.getMessage());
+          Diagnostic.note(
+                  "text-not-sent",
+                  "the text is not sent, so the nodes need their own copy. " + e.getMessage())
+              .line());
       return "";
     } catch (IOException e) {
       throw new CommandException(
@@ -68,8 +75,11 @@ final class TextUpload {
       return files;
     }
     lines.accept(
-        "note: the model is not sent, because it has more than %d MiB. Each node needs the same files at %s"
-            .formatted(CodeVersion.MOST_BYTES >> 20, search.corpus().base().orElseThrow()));
+        Diagnostic.note(
+                "model-not-sent",
+                "the model is not sent, because it has more than %d MiB. Each node needs the same files at %s"
+                    .formatted(CodeVersion.MOST_BYTES >> 20, search.corpus().base().orElseThrow()))
+            .line());
     return List.of();
   }
 

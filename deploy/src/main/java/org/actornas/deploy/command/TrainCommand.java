@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -22,6 +21,7 @@ import org.actornas.deploy.terminal.TrainingJson;
 import org.actornas.deploy.terminal.TrainingScreen;
 import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.export.BaseModel;
@@ -66,8 +66,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     description = {
-      "Train one architecture from scratch, score it on the test split and export it.",
-      "With RUN, a cell continues the training of the finals. More --epochs extend a finished training.",
+      "Train the model of a run further, or an architecture from scratch. Then test and export it.",
+      "With RUN, a language model goes on from its weights. More --epochs extend a finished training.",
       "With RUN and another --text or --data, the model goes on from its weights, in a new folder.",
       "With --new-run or --submit, it does so on all workers, with any text.",
       "To continue a training that was stopped, repeat the command with RUN or the same --run-id."
@@ -84,7 +84,7 @@ final class TrainCommand implements Callable<Integer> {
       paramLabel = "RUN",
       arity = "0..1",
       description =
-          "Name or folder of a run. Takes its configuration and best cell, and writes to its"
+          "Name or folder of a run. Takes its configuration and chosen model, and writes to its"
               + " folder best/. A supernet is trained in a new folder beside it.")
   private @Nullable GivenRun argument;
 
@@ -93,9 +93,9 @@ final class TrainCommand implements Callable<Integer> {
 
   @Option(
       names = "--architecture",
-      paramLabel = "CELL",
+      paramLabel = "MODEL",
       description =
-          "best (the best cell of RUN, the default), a file, or text: a cell such as '0 0 1 + copying 1600', or JSON choices. A"
+          "best (the chosen model of RUN, the default), a file, or text: a model such as '0 0 1 + copying 1600', or JSON choices. A"
               + " file or text is trained in a folder of its own.")
   private @Nullable String architecture;
 
@@ -155,10 +155,16 @@ final class TrainCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     if (workers != null && !newRun.areGiven()) {
       err.println(
-          "note: --workers has no effect, because nas train uses one worker. With --new-run, the model of a run trains on with several");
+          Diagnostic.note(
+                  "option-ignored",
+                  "--workers has no effect, because nas train uses one worker. With --new-run, the model of a run trains further with several")
+              .line());
     }
     if (strategy != null) {
-      err.println("note: --strategy has no effect, because nas train does not search");
+      err.println(
+          Diagnostic.note(
+                  "option-ignored", "--strategy has no effect, because nas train does not search")
+              .line());
     }
     if (tokenTimes != null && (!json || isBest())) {
       throw new CommandException(
@@ -174,7 +180,7 @@ final class TrainCommand implements Callable<Integer> {
     if (isBest() && run == null) {
       throw new CommandException(
           ExitCode.USAGE,
-          "nas train needs an architecture: name a run to train its best cell, or use"
+          "nas train needs an architecture: name a run to train its chosen model, or use"
               + " --architecture");
     }
     ConfigSources sources =
@@ -234,14 +240,14 @@ final class TrainCommand implements Callable<Integer> {
         SentText.orOfRun((newRun.submits() ? sources.forCluster() : sources).resolve(), run);
     TrainingRun.requireModel(run, wanted.settings());
     config.requireUnit(false);
-    wanted.notes().forEach(err::println);
+    wanted.notes().forEach(note -> err.println(note.line()));
     CorpusChecks.requireFiles(wanted);
     FineTuning next = nextOf(run, wanted.absolute());
     TrainingChecks.require(
         next.config().settings().training(), cellsOf(next.cell()), next.corpus());
     noteLookup(next.cell());
     if (next.repeatsFiles()) {
-      err.println("warning: " + TrainingSummary.REPEATS_FILES);
+      err.println(Diagnostic.warning("text-seen", TrainingSummary.REPEATS_FILES).line());
     }
     ResolvedConfig further = BaseKeys.with(next.config(), RunFile.BEST.in(run), next.cell());
     return newRun.submits()
@@ -253,13 +259,15 @@ final class TrainCommand implements Callable<Integer> {
   private int trainSupernet(@Nullable Path run, ResolvedConfig wanted, String given)
       throws Exception {
     if (tokenTimes != null) {
-      throw new CommandException(ExitCode.USAGE, "--token-times needs a recurrent cell");
+      throw new CommandException(ExitCode.USAGE, "--token-times needs a language model");
     }
-    wanted.notes().forEach(err::println);
+    wanted.notes().forEach(note -> err.println(note.line()));
     Architecture choices = GivenArchitecture.choices(given, wanted.settings());
     LocalTraining training;
     try {
-      training = LocalTraining.open(Optional.ofNullable(run), wanted, choices, err::println);
+      training =
+          LocalTraining.open(
+              Optional.ofNullable(run), wanted, choices, note -> err.println(note.line()));
     } catch (IOException e) {
       throw new CommandException(ExitCode.UNREADABLE_RUN, FailureText.of(e), e);
     }
@@ -321,10 +329,12 @@ final class TrainCommand implements Callable<Integer> {
       return false;
     }
     LookupSetting.require(earlier.get().cell(), wanted, wanted.boundTurnsLookupOff());
-    err.printf(
-        "note: the cell is already trained, so this command only shows the result. To continue,"
-            + " pass a higher limit, such as --epochs. To start again in a new folder, add --architecture %s.%n",
-        RunFile.BEST_ARCHITECTURE.in(folder));
+    err.println(
+        Diagnostic.note(
+                "already-trained",
+                "the model is already trained, so this command only shows the result. To continue, pass a higher limit, such as --epochs. To start again in a new folder, add --architecture %s."
+                    .formatted(RunFile.BEST_ARCHITECTURE.in(folder)))
+            .line());
     print(earlier.get(), null);
     return true;
   }
@@ -353,11 +363,11 @@ final class TrainCommand implements Callable<Integer> {
   /** Adapts a configuration to this machine, and describes it. */
   private ResolvedConfig here(ResolvedConfig wanted, boolean isNew) throws CommandException {
     ResolvedConfig resolved = CorpusChecks.here(wanted.withTrainingPrecision());
-    resolved.notes().forEach(err::println);
+    resolved.notes().forEach(note -> err.println(note.line()));
     if (!json) {
       RecipeLines.ofTraining(resolved.settings(), isNew).forEach(this::log);
     }
-    SettingNotes.ofTraining(resolved).forEach(note -> err.println(note.text()));
+    SettingNotes.ofTraining(resolved).forEach(note -> err.println(note.line()));
     return resolved;
   }
 
@@ -384,9 +394,12 @@ final class TrainCommand implements Callable<Integer> {
       noteOtherSize(run, resolved);
     }
     if (resolved.source("nas.run.id").startsWith("--")) {
-      err.printf(
-          "note: --run-id has no effect without another text, so the training continues in %s. --new-run makes a new run%n",
-          run);
+      err.println(
+          Diagnostic.note(
+                  "option-ignored",
+                  "--run-id has no effect without another text, so the training continues in %s. --new-run makes a new run"
+                      .formatted(run))
+              .line());
     }
     Optional<BaseModel> base = FineTuning.baseOf(run, settings);
     Corpus corpus = settings.corpus().load(base.map(BaseModel::lexicon));
@@ -472,14 +485,16 @@ final class TrainCommand implements Callable<Integer> {
         && searched.isPresent()
         && trained.isPresent()
         && !searched.equals(trained)) {
-      err.printf(
-          Locale.ROOT,
-          "note: the search used %s.hidden-size = %d, but the training uses"
-              + " from-scratch.hidden-size = %d (%s)%n",
-          stored.recipe().sharedKeys(),
-          searched.getAsInt(),
-          trained.getAsInt(),
-          training.source("nas.from-scratch.hidden-size"));
+      err.println(
+          Diagnostic.note(
+                  "size-differs",
+                  "the search used %s.hidden-size = %d, but the training uses from-scratch.hidden-size = %d (%s)"
+                      .formatted(
+                          stored.recipe().sharedKeys(),
+                          searched.getAsInt(),
+                          trained.getAsInt(),
+                          training.source("nas.from-scratch.hidden-size")))
+              .line());
     }
   }
 

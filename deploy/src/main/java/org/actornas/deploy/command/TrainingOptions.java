@@ -12,7 +12,8 @@ final class TrainingOptions extends SourceOptions {
   @Option(
       names = "--minibatches",
       paramLabel = "N",
-      description = "Number of training steps for a supernet (default: as many as its winner had).")
+      description =
+          "Number of training steps for a supernet (default: as many as its chosen model had).")
   private @Nullable String minibatches;
 
   @Option(
@@ -61,14 +62,14 @@ final class TrainingOptions extends SourceOptions {
     }
     if (isSupernet && time != null) {
       throw new CommandException(
-          ExitCode.USAGE, "--time is for a recurrent cell. A supernet takes --minibatches");
+          ExitCode.USAGE, "--time is for a language model. A supernet takes --minibatches");
     }
     if ((isSupernet ? epochs : minibatches) != null) {
       throw new CommandException(
           ExitCode.USAGE,
           isSupernet
-              ? "--epochs is for a recurrent cell. A supernet takes --minibatches"
-              : "--minibatches is for a supernet. A recurrent cell takes --epochs");
+              ? "--epochs is for a language model. A supernet takes --minibatches"
+              : "--minibatches is for a supernet. A language model takes --epochs");
     }
   }
 }

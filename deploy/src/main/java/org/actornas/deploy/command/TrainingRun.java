@@ -16,6 +16,7 @@ import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.deploy.terminal.TextTable;
 import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.deploy.terminal.TrainingSummary.Origin;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.recurrent.TrainedResult;
 import org.actornas.recurrent.export.BaseModel;
 import org.actornas.recurrent.export.TrainingResult;
@@ -101,8 +102,11 @@ final class TrainingRun {
       return;
     }
     notes.accept(
-        "warning: the search is unfinished, and this training begins at random weights. To go on from what the search has saved, press Ctrl-C and use: "
-            + SuggestedCommand.of("resume", run.toString()));
+        Diagnostic.warning(
+                "search-unfinished",
+                "the search is unfinished, and this training begins at random weights. To go on from what the search has saved, press Ctrl-C and use: "
+                    + SuggestedCommand.of("resume", run.toString()))
+            .line());
   }
 
   /** The weights at which the model of a run has begun. */

@@ -1,7 +1,10 @@
 package org.actornas.deploy.command;
 
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
@@ -29,7 +32,7 @@ final class ValidateCommand implements Callable<Integer> {
 
   @Mixin private ConfigOptions config = new ConfigOptions();
 
-  @Option(names = "--quiet", description = "Print only mistakes.")
+  @Option(names = "--quiet", description = "Print only mistakes and warnings.")
   private boolean quiet;
 
   @Option(names = "--json", description = "Print the configuration as JSON.")
@@ -38,26 +41,35 @@ final class ValidateCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InvalidConfigException, CommandException, SearchFailedException {
     text.addTo(config);
-    ResolvedConfig resolved = config.sourcesOfSearch().resolve();
-    PrintWriter err = spec.commandLine().getErr();
-    resolved.notes().stream()
-        .filter(note -> !quiet || note.startsWith("warning:"))
-        .forEach(err::println);
-    SettingNotes.of(StartFolder.record(config.sourcesOfSearch()).resolve())
-        .forEach(note -> err.println(note.text()));
-    resolved = CorpusChecks.fitted(resolved, quiet || json ? line -> {} : err::println);
-    Workload data = LifeCycle.check(CorpusChecks.here(resolved).settings(), ValidateCommand::load);
-    data.note().filter(any -> !quiet && !json).ifPresent(note -> err.println("note: " + note));
-    data.warning().ifPresent(warning -> err.println("warning: " + warning));
-    err.flush();
-    PrintWriter out = spec.commandLine().getOut();
-    if (json) {
-      out.println(resolved.withWorkers(Runtime.getRuntime().availableProcessors()).json());
-    } else if (!quiet) {
-      out.print(resolved.text());
-      err.println("The configuration is correct.");
+    ResolvedConfig written = config.sourcesOfSearch().resolve();
+    // These lines follow the long list of keys, so that a terminal still shows them.
+    List<String> last = new ArrayList<>(Diagnostic.lines(written.notes(), quiet));
+    try {
+      SettingNotes.of(StartFolder.record(config.sourcesOfSearch()).resolve())
+          .forEach(warning -> last.add(warning.line()));
+      boolean onlyWarnings = quiet || json;
+      ResolvedConfig resolved =
+          CorpusChecks.fitted(
+              written,
+              first ->
+                  last.addAll(
+                      first
+                          .plus(TextArgument.suggestion(written, "validate"))
+                          .lines(onlyWarnings)));
+      Workload data =
+          LifeCycle.check(CorpusChecks.here(resolved).settings(), ValidateCommand::load);
+      last.addAll(Diagnostic.lines(data.diagnostics(), onlyWarnings));
+      PrintWriter out = spec.commandLine().getOut();
+      if (json) {
+        out.println(resolved.withWorkers(Runtime.getRuntime().availableProcessors()).json());
+      } else if (!quiet) {
+        out.print(resolved.text());
+        last.add("The configuration is correct.");
+      }
+      out.flush();
+    } finally {
+      last.forEach(spec.commandLine().getErr()::println);
     }
-    out.flush();
     return ExitCode.OK.code();
   }
 

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.study.StudyRun.Method;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
@@ -34,7 +35,11 @@ public final class SearchFolders {
         try {
           searches.put(name, runOf(name, LifeCycle.stored(folder), shared));
         } catch (InvalidConfigException e) {
-          warnings.accept("warning: the study leaves out %s: %s".formatted(folder, e.getMessage()));
+          warnings.accept(
+              Diagnostic.warning(
+                      "search-unreadable",
+                      "the study leaves out %s: %s".formatted(folder, e.getMessage()))
+                  .line());
         }
       }
     }
@@ -103,8 +108,11 @@ public final class SearchFolders {
           .ifPresentOrElse(
               twin ->
                   notes.accept(
-                      "note: %s has the settings of %s, so the report counts them once"
-                          .formatted(search.getFileName(), twin.getKey().getFileName())),
+                      Diagnostic.note(
+                              "search-repeated",
+                              "%s has the settings of %s, so the report counts them once"
+                                  .formatted(search.getFileName(), twin.getKey().getFileName()))
+                          .line()),
               () -> distinct.put(search, config));
     }
     return List.copyOf(distinct.keySet());

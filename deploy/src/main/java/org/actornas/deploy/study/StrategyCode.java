@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.lifecycle.RunDirectory;
 
@@ -51,12 +52,15 @@ public final class StrategyCode {
         if (wouldRun) {
           throw new SearchFailedException(SearchFailedException.Reason.CONFIGURATION, message);
         }
-        warnings.accept("warning: " + message);
+        warnings.accept(Diagnostic.warning("code-changed", message).line());
         return record;
       }
       warnings.accept(
-          "note: the code of %s has changed; its searches run with the new code"
-              .formatted(method.text()));
+          Diagnostic.note(
+                  "code-changed",
+                  "the code of %s has changed; its searches run with the new code"
+                      .formatted(method.text()))
+              .line());
     }
     Map<String, String> code = new TreeMap<>(record.code());
     code.put(method.text(), fingerprint);

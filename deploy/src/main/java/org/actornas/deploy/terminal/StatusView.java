@@ -10,6 +10,7 @@ import org.actornas.cluster.client.ClusterStatus.Leased;
 import org.actornas.cluster.client.ClusterStatus.NodeRow;
 import org.actornas.cluster.client.ClusterStatus.WorkerRow;
 import org.actornas.protocol.cluster.NodeStatus;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.runs.results.ShownObjectives;
 import org.actornas.search.lifecycle.Progress;
@@ -42,7 +43,7 @@ public final class StatusView {
     int width = style.width();
     List<String> lines = new ArrayList<>(ofSearch(status, style));
     if (!status.disk().isEmpty()) {
-      lines.addAll(wrapped("warning: " + status.disk(), width));
+      lines.addAll(wrapped(Diagnostic.warning("disk-stalled", status.disk()).line(), width));
     }
     if (status.usefulWorkers() > 0) {
       int present = status.nodes().stream().mapToInt(node -> node.devices().size()).sum();

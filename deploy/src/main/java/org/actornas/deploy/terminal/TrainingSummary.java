@@ -113,9 +113,12 @@ public record TrainingSummary(
       return limits
           .map(
               known ->
-                  " of %d, cut short by from-scratch.time-budget = %s"
-                      .formatted(known.maxEpochs(), text(known.timeBudget().orElse(Duration.ZERO))))
-          .orElse(", cut short by from-scratch.time-budget");
+                  " of %d, cut short by %s = %s"
+                      .formatted(
+                          known.maxEpochs(),
+                          timeLimit(),
+                          text(known.timeBudget().orElse(Duration.ZERO))))
+          .orElse(", cut short by its time limit");
     }
     if (result.ended().equals(EndReason.NO_GAIN.label())) {
       return limits
@@ -131,6 +134,11 @@ public record TrainingSummary(
     return result.ended().equals(EndReason.FINALS_BUDGET.label())
         ? "; the last one may be incomplete"
         : "";
+  }
+
+  /** Names the key only if the option, which also lets the learning rate decay, has not set it. */
+  private String timeLimit() {
+    return limits.map(Limits::decaysWithTime).orElse(true) ? "--time" : "from-scratch.time-budget";
   }
 
   private static String text(Duration budget) {
@@ -168,7 +176,7 @@ public record TrainingSummary(
 
   private String longer() {
     return result.ended().equals(EndReason.TIME_BUDGET.label())
-        ? "Raise nas.from-scratch.time-budget."
+        ? "Raise %s.".formatted(timeLimit())
         : Remedy.SHORT_TRAINING.sentence();
   }
 

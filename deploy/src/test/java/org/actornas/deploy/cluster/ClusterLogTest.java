@@ -82,7 +82,8 @@ class ClusterLogTest {
         .allSatisfy(row -> assertThat(Double.parseDouble(row.get(4))).isBetween(0.0, 1.0));
     assertThat(answer(queries.get(3))).hasSize(2 * SmallRuns.CANDIDATES);
     assertThat(answer(queries.get(4)))
-        .as("the only warning is that the text repeats itself")
+        .as("the only warning is that the text repeats itself, once in each search")
+        .hasSameSizeAs(SEARCHES)
         .allMatch(row -> row.contains("text-doubtful"));
   }
 

@@ -372,8 +372,15 @@ class NasTest {
   }
 
   @Test
-  void the_help_mentions_tuning() {
+  void the_help_begins_with_the_main_path_and_mentions_tuning() {
     assertThat(nas("--help")).isZero();
-    assertThat(console.out()).contains("Tune the hyperparameters");
+    assertThat(console.out())
+        .containsSubsequence("language model", "hyperparameters", "nas run book.txt");
+  }
+
+  @Test
+  void a_range_of_seeds_is_told_the_form_of_a_list() {
+    assertThat(nas("study", "--seeds=1-7")).isEqualTo(ExitCode.USAGE.code());
+    assertThat(console.err()).contains("such as 1,2,3, but found '1-7'");
   }
 }

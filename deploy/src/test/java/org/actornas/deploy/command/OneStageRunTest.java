@@ -119,9 +119,9 @@ class OneStageRunTest {
   void the_run_says_that_its_model_contains_the_text_and_trains_no_yardstick() throws IOException {
     assertThat(summary)
         .startsWith("recipe one-stage")
-        .contains("the model will contain its training text")
-        .containsPattern("The model contains its training text \\(6\\d,\\d+ tokens, 0.5 MB")
-        .doesNotContain("from scratch", "LSTM could not", "warning:");
+        .contains("note: a lookup stores the text in the model")
+        .containsPattern("The model contains its training text \\(6\\d,\\d+ tokens, \\d+ kB")
+        .doesNotContain("from scratch", "LSTM could not"); assertThat(printed.err()).doesNotContain("warning:");
     assertThat(nas("show", run))
         .contains("contains its training text")
         .doesNotContain("from scratch");
@@ -173,7 +173,9 @@ class OneStageRunTest {
     assertThat(Files.readAllLines(copy.resolve("figures/figure1-parts.csv")))
         .as("the untrained policy already prefers the default")
         .anyMatch(line -> line.startsWith("untrained,gate,0.8"));
-    assertThat(nas("train", copy, "--epochs=2")).contains("the training continues", "+ lookup");
+    assertThat(nas("train", copy, "--epochs=2", "--verbose"))
+        .contains("training-resumed", "+ lookup")
+        .doesNotContain("best_perplexity=infinite");
     assertThat(copy.resolve("best-of-finals-1")).doesNotExist();
   }
 

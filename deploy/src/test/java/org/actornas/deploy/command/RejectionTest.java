@@ -155,7 +155,7 @@ class RejectionTest {
           """
           export --format=foo 1           | '--format': expected ints, fixed-arc, dag-json, genotype, json, dot, svg, but found 'foo'
           export --format=svg --node=x 1  | '--node': expected highway, plain, but found 'x'
-          study --seeds=1,x               | expected a whole number of at most 9,223,372,036,854,775,807, but found 'x'
+          study --seeds=1,x               | expected whole numbers with commas between them, such as 1,2,3, but found 'x'
           report --permutations=1.5 r     | '--permutations': expected a whole number of at most 2,147,483,647, but found '1.5'
           top --interval=99999999999      | '--interval': expected a whole number
           status --core=a^b               | '--core': expected http://HOST:PORT, but found 'a^b'

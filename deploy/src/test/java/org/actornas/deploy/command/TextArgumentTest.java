@@ -2,7 +2,10 @@ package org.actornas.deploy.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
@@ -10,9 +13,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.deploy.command.SmallSearch.Ended;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TextArgumentTest {
   @TempDir private static Path folder;
@@ -76,5 +81,55 @@ class TextArgumentTest {
 
     assertThat(ended.err()).contains(message);
     assertThat(ended.code()).isEqualTo(code.code());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--text ~/books, true",
+    "--data ~/books/a.txt, true",
+    "--text ~/books --recipe parts, false",
+    "--text ~/books --set model.hidden-size=8, false",
+    "--data glosses, false"
+  })
+  void only_an_own_text_with_a_default_recipe_is_shown_the_short_form(
+      String options, boolean isShown) {
+    assertThat(nas("validate " + options).err().lines())
+        .contains("The configuration is correct.")
+        .filteredOn(line -> line.startsWith("note: ") && line.contains("nas validate " + folder))
+        .hasSize(isShown ? 1 : 0);
+  }
+
+  @Test
+  void a_few_short_lines_follow_the_keys() {
+    var terminal = new ByteArrayOutputStream();
+    var both = new PrintStream(terminal, true, StandardCharsets.UTF_8);
+    assertThat(
+            Nas.execute(
+                request -> {
+                  throw new AssertionError();
+                },
+                both,
+                both,
+                words("validate ~/books/a.txt")))
+        .isZero();
+
+    assertThat(
+            terminal
+                .toString(StandardCharsets.UTF_8)
+                .lines()
+                .dropWhile(line -> !line.startsWith("recipe one-stage: ")))
+        .hasSizeLessThan(7)
+        .allMatch(line -> line.length() <= 100)
+        .endsWith("The configuration is correct.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"validate", "run"})
+  void a_quiet_command_prints_the_warnings_about_its_model(String command) {
+    // the name is taken, so the command ends before the search
+    assertThat(
+            nas(command + " ~/books --quiet --time 2s --parameters 9M --out ~ --run-id run").err())
+        .startsWith("warning: the search may take several times")
+        .doesNotContain("note: ", "model: ");
   }
 }

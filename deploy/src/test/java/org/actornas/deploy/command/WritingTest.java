@@ -324,7 +324,7 @@ class WritingTest {
             .out();
 
     assertThat(tried("train", book, "--text", sequel, "--time=300").err()).contains("needs a unit");
-    assertThat(rows).contains("cut short by from-scratch.time-budget = 2 s");
+    assertThat(rows).contains("cut short by --time = 2 s");
     List<Double> rates =
         rows.lines()
             .filter(row -> row.matches(" +\\d+ .*"))

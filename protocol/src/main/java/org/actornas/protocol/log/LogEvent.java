@@ -53,7 +53,7 @@ public enum LogEvent implements Labelled {
           "rounds",
           "finals_minibatches"),
       "The controller's plan. Each epoch has `minibatches` of shared training and `steps` of the controller. Then it scores `candidates`, and trains"
-          + " at most `finalists` in `rounds`, the winner for `finals_minibatches`. Parts that the search lacks, or that a `budget` decides, are left out."),
+          + " at most `finalists` in `rounds`, the chosen model for `finals_minibatches`. Parts that the search lacks, or that a `budget` decides, are left out."),
   SEARCH_PROGRESS(
       Level.INFO,
       List.of(
@@ -71,8 +71,8 @@ public enum LogEvent implements Labelled {
   SEARCH_FINISHED(
       Level.INFO,
       List.of("perplexity", "architecture", "seconds", "reward", "choices", "model"),
-      "All epochs are done, the candidates are scored and the best cell is written."
-          + " `perplexity` is the perplexity of the best candidate on the whole validation split,"
+      "All epochs are done, the final candidates are scored and the chosen model is written."
+          + " `perplexity` is the perplexity of the best final candidate on the whole validation split,"
           + " `architecture` lists that candidate's decisions, and `model` names it. If a program evaluates the"
           + " architectures, there is no `perplexity`, `reward` is the reward of the best, and"
           + " `choices` has the names and values of its choices as JSON text. A named objective has a field of its own."),
@@ -109,7 +109,7 @@ public enum LogEvent implements Labelled {
   RESULT_POOR(
       Level.WARN,
       List.of("perplexity", "unigram_perplexity", "vocabulary", "remedy"),
-      "The best cell of the search is worse than a model that uses only word frequencies,"
+      "The chosen model is worse than a model that uses only word frequencies,"
           + " or no better than guessing words at random. `vocabulary` is the vocabulary size."
           + " `remedy` lists the settings to change."),
   SEARCH_STOPPED(
@@ -188,7 +188,7 @@ public enum LogEvent implements Labelled {
       Level.DEBUG,
       List.of("epoch", "phase"),
       "An epoch enters a phase: `shared`, `controller`, `memory` (if the epoch stores"
-          + " cells) or `epoch-end`. At the end of the search, the phases are `derivation`,"
+          + " architectures) or `epoch-end`. At the end of the search, the phases are `derivation`,"
           + " `retraining` (if `search.retrained-cells` is above 0), `finals` (if `finals.budget` is above 0) and `done`."),
   EPOCH_FINISHED(
       Level.INFO,
@@ -205,7 +205,7 @@ public enum LogEvent implements Labelled {
           "favourite",
           "agreement"),
       "An epoch is over. The values are those of its row in epochs.csv, with four digits."
-          + " Empty columns are omitted. `perplexity` is the mean over the cells evaluated in the"
+          + " Empty columns are omitted. `perplexity` is the mean over the architectures evaluated in the"
           + " controller phase. `reconstruction_loss` is `none` if no update used that loss."
           + " `favourite` has the choice of each decision that the controller has sampled most often in this epoch, and `agreement` is the mean share of the samples that have these choices."),
   EPOCH_LIMITED(
@@ -226,24 +226,24 @@ public enum LogEvent implements Labelled {
   SEARCH_DIVERGED(
       Level.WARN,
       List.of("epoch", "best_perplexity", "vocabulary", "remedy"),
-      "The epoch's best cell is no better than guessing words at random. The warning is not"
+      "The epoch's best architecture is no better than guessing words at random. The warning is not"
           + " repeated while this remains true. `vocabulary` is the vocabulary size. `remedy`"
           + " lists the settings to lower."),
   CELLS_DIVERGED(
       Level.WARN,
       List.of("epoch", "infinite", "evaluations"),
-      "Some cells of the epoch (`infinite` out of `evaluations`) have no finite perplexity."
+      "Some architectures of the epoch (`infinite` out of `evaluations`) have no finite perplexity."
           + " The epoch's mean leaves them out."),
   POLICY_COLLAPSED(
       Level.WARN,
       List.of("epoch", "entropy", "remedy"),
-      "The policy samples the same cell in at least nine of ten cases: its entropy is below"
-          + " 0.1 nats per cell. `remedy` lists the settings to change."),
+      "The policy samples the same architecture in at least nine of ten cases: its entropy is below"
+          + " 0.1 nats per architecture. `remedy` lists the settings to change."),
   LEASE_GRANTED(
       Level.DEBUG,
       List.of("task", "attempt", "worker", "work", "architectures"),
       "The controller leased a task to a worker. `work` is `train-shared`, `evaluate`,"
-          + " `score`, `train-from-scratch` or `train-finalist`; `architectures` counts the cells."),
+          + " `score`, `train-from-scratch` or `train-finalist`; `architectures` counts the architectures."),
   LEASE_REISSUED(
       Level.INFO,
       List.of("task", "attempt", "worker"),
@@ -335,7 +335,7 @@ public enum LogEvent implements Labelled {
   REWARD_ACCEPTED(
       Level.DEBUG,
       List.of("task", "step", "worker", "perplexity", "reward", "choices"),
-      "One cell of a controller step was evaluated on a validation minibatch. `step` counts"
+      "One architecture of a controller step was evaluated on a validation minibatch. `step` counts"
           + " the controller steps of the whole search, from 0. If a program evaluates the"
           + " architectures, `choices` has the names and values of the choices as JSON text."),
   CANDIDATE_SCORED(
@@ -349,7 +349,7 @@ public enum LogEvent implements Labelled {
   TEAMS_RESIZED(
       Level.INFO,
       List.of("workers"),
-      "From now on, this many workers train each model of the finals together. At first it is one."),
+      "From now on, this many workers train each model together after the search. At first it is one."),
   AVERAGING_CHANGED(
       Level.INFO,
       List.of("averages", "steps"),
@@ -377,23 +377,23 @@ public enum LogEvent implements Labelled {
           "finalist",
           "architecture",
           "model"),
-      "A lease of the finals is done. `candidate` is -1 for the LSTM. `minibatches` counts from the"
+      "A lease of the training after the search is done. `candidate` is -1 for the baseline model. `minibatches` counts from the"
           + " start of its training, and the `round` ends at `round_minibatches`. `settings` appears if the finals try several."
-          + " `finalist` is a name that no other model of the finals has."),
+          + " `finalist` is a name that no other model of the run has."),
   FINALIST_DIVERGED(
       Level.INFO,
       List.of("task", "candidate", "minibatches", "restarts"),
-      "A finalist has diverged, or a cell is no better than guessing. It starts again with a lower learning rate, unless it"
-          + " has had three `restarts`. `candidate` is -1 for the LSTM."),
+      "A model has diverged in its training, or a language model is no better than guessing. It starts again with a lower learning rate, unless it"
+          + " has had three `restarts`. `candidate` is -1 for the baseline model."),
   WINNER_MISSING(
       Level.WARN,
       List.of("reason"),
-      "The search ends without a trained model, because no final candidate meets the constraints or no finalist could be trained."),
+      "The search ends without a trained model, because no final candidate meets the constraints or none could be trained."),
   REWARD_STALE(
       Level.INFO,
       List.of("task", "step", "staleness"),
       "The controller dropped a controller step. The policy has had more than"
-          + " `policy.max-staleness` updates since it sampled the step's cells; `staleness` says"
+          + " `policy.max-staleness` updates since it sampled the step's architectures; `staleness` says"
           + " how many. A new step replaces the dropped one."),
   POLICY_UPDATED(
       Level.DEBUG,
@@ -408,7 +408,7 @@ public enum LogEvent implements Labelled {
           "gradient_norm"),
       "The policy took a step of Adam. `step` is the zero-based index of this update."
           + " `version` counts the updates applied so far. The losses and the entropy (in nats per"
-          + " cell) are measured before the update. `baseline` is the value after the update."
+          + " architecture) are measured before the update. `baseline` is the reward baseline after the update."
           + " `gradient_norm` is the global norm of the gradient."),
   POLICY_STEP_DROPPED(
       Level.WARN,
@@ -417,12 +417,12 @@ public enum LogEvent implements Labelled {
   BUFFER_STORED(
       Level.DEBUG,
       List.of("epoch", "stored", "size"),
-      "Cells were added to the memory buffer at the end of an epoch. `size` is the new"
-          + " number of cells."),
+      "Architectures were added to the memory buffer at the end of an epoch. `size` is the new"
+          + " number of architectures."),
   BUFFER_REPLACED(
       Level.DEBUG,
       List.of("epoch", "replaced", "size"),
-      "Random cells of the full memory buffer were replaced at the end of an epoch."),
+      "Random architectures of the full memory buffer were replaced at the end of an epoch."),
   BUFFER_UPDATED(
       Level.INFO,
       List.of("epoch", "stored", "replaced", "handed_out", "size"),
@@ -528,7 +528,7 @@ public enum LogEvent implements Labelled {
   TRAINING_STARTED(
       Level.INFO,
       List.of("architecture", "parameters", "epochs", "seed"),
-      "`nas train` starts to train a cell from scratch. `epochs` is the maximum number of"
+      "`nas train` starts to train a model. `epochs` is the maximum number of"
           + " epochs, and `parameters` is the number of weights."),
   TRAINING_RESUMED(
       Level.INFO,
@@ -552,7 +552,7 @@ public enum LogEvent implements Labelled {
   MODEL_SET_ASIDE(
       Level.INFO,
       List.of("folder", "reason"),
-      "The model of the finals has moved to `folder`, because the search gets more epochs, or because"
+      "The chosen model has moved to `folder`, because the search gets more epochs, or because"
           + " `nas train` cannot continue it and begins with new weights."),
   TRAINING_DIVERGED(
       Level.WARN,

@@ -1,7 +1,7 @@
 package org.actornas.recurrent.training;
 
-import java.util.Locale;
 import java.util.Optional;
+import org.actornas.protocol.trial.NumberText;
 
 /**
  * How long a model has trained.
@@ -15,14 +15,27 @@ public record TrainingLength(long minibatches, double passes) {
   /** A model with fewer minibatches is hardly trained unless it has read all of its text. */
   private static final int FEW = 500;
 
-  /** Says that the model is hardly trained, without advice; empty if it is not. */
+  /** After so many passes, a model lacks text rather than training. */
+  private static final int MANY_PASSES = 4;
+
+  /** Says why the model has had few minibatches, without advice; empty if it has had enough. */
   public Optional<String> doubt() {
+    if (minibatches >= (passes < 1 ? FEW : FEWEST)) {
+      return Optional.empty();
+    }
     return Optional.of(
-            String.format(
-                Locale.ROOT,
-                "The model is hardly trained: it has had %,d minibatches, or %.2f passes over the text.",
-                minibatches,
-                passes))
-        .filter(any -> minibatches < (passes < 1 ? FEW : FEWEST));
+        passes < MANY_PASSES
+            ? "The model is hardly trained: it has had %d minibatches, or %s over the text."
+                .formatted(minibatches, inWords(passes))
+            : "The text is short: %s over it are only %d minibatches."
+                .formatted(inWords(passes), minibatches));
+  }
+
+  /** Words a number of passes without needless digits, as in "0.5 passes". */
+  public static String inWords(double passes) {
+    String number =
+        NumberText.decimal(passes, passes < 0.1 ? 3 : passes < 10 ? 1 : 0)
+            .replaceFirst("\\.0+$|(\\.\\d*[1-9])0+$", "$1");
+    return number + (number.equals("1") ? " pass" : " passes");
   }
 }

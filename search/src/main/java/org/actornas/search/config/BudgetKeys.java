@@ -132,7 +132,7 @@ final class BudgetKeys {
       return Optional.of("expected 0 unless nas.evaluation.kind is command or java");
     } else if (config.goals().objectives().size() > 1) {
       return Optional.of(
-          "expected 0 with several objectives, which have no single winner. Use nas.evaluation.repeats, or turn the others into constraints");
+          "expected 0 with several objectives, which have no single best architecture. Use nas.evaluation.repeats, or turn the others into constraints");
     } else if (config.evaluation().repeats() == 0
         || config.search().controller().architecturesPerStep() > 1) {
       return Optional.of(

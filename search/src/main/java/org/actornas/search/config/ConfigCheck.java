@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.actornas.protocol.log.Diagnostic;
 
 /**
  * Resolves the {@link ConfigLayers} and validates the result.
@@ -52,7 +53,7 @@ record ConfigCheck(ConfigLayers layers, ConfigMessages messages, Origin origin) 
 
     messages.requireNoMistake();
     SearchConfig settings = read.orElseThrow();
-    List<String> notes =
+    List<Diagnostic> notes =
         Stream.concat(
                 messages.notes().stream(),
                 Typos.neverActive(settings.space(), placeOfDecisions(values)).stream())
@@ -84,8 +85,10 @@ record ConfigCheck(ConfigLayers layers, ConfigMessages messages, Origin origin) 
     }
     if (merged.hasPath(JOURNAL)) {
       messages.note(
-          "note: %s has no effect, because each search is saved in the folder of its run"
-              .formatted(JOURNAL));
+          Diagnostic.note(
+              "key-ignored",
+              "%s has no effect, because each search is saved in the folder of its run"
+                  .formatted(JOURNAL)));
       return merged.withoutPath(JOURNAL);
     }
     return merged;

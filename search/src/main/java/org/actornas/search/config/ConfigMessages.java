@@ -9,12 +9,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.actornas.protocol.log.Diagnostic;
 
 /** Collects the mistakes and the notes about the sources of one configuration. */
 final class ConfigMessages {
   private final HoconReader reader = new HoconReader();
   private final List<ConfigProblem> problems = new ArrayList<>();
-  private final Set<String> notes = new LinkedHashSet<>();
+  private final Set<Diagnostic> notes = new LinkedHashSet<>();
 
   /** The reader of the user's own sources, which adds its warnings. */
   HoconReader reader() {
@@ -26,12 +27,12 @@ final class ConfigMessages {
     return problems;
   }
 
-  void note(String line) {
-    notes.add(line);
+  void note(Diagnostic note) {
+    notes.add(note);
   }
 
   /** The notes, and then the warnings of the reader. */
-  List<String> notes() {
+  List<Diagnostic> notes() {
     return Stream.concat(notes.stream(), reader.warnings().stream()).distinct().toList();
   }
 

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.search.text.FailureText;
 import org.actornas.text.corpus.Reading;
 import org.actornas.text.file.Utf8;
@@ -81,7 +82,9 @@ public final class ConfigSources {
         layers.file = messages.reader().file(path);
         if (layers.file.root().isEmpty()) {
           messages.note(
-              "warning: %s sets no key: it is empty or has only comments".formatted(path));
+              Diagnostic.warning(
+                  "config-empty",
+                  "%s sets no key: it is empty or has only comments".formatted(path)));
         }
         rejectOtherRoots();
         if (AddedKeys.areAllThatIsMissing(layers.file)) {
@@ -109,8 +112,10 @@ public final class ConfigSources {
       untrusted(Utf8.read(path), path.toString(), List.of("nas.cluster"));
       if (layers.file.root().containsKey("akka")) {
         messages.note(
-            "note: the akka keys in %s have no effect, because they can name code to execute"
-                .formatted(path));
+            Diagnostic.note(
+                "key-ignored",
+                "the akka keys in %s have no effect, because they can name code to execute"
+                    .formatted(path)));
       }
       // A release without this key stored a submitted text cut at commas, but ran it cut at blanks.
       storesItsCommand = layers.file.hasPath(REPEATS);
@@ -157,7 +162,7 @@ public final class ConfigSources {
   }
 
   /** Returns the file and the command line in a form that needs nothing of this machine. */
-  public ConfigChanges changes(Consumer<String> warnings) throws InvalidConfigException {
+  public ConfigChanges changes(Consumer<Diagnostic> warnings) throws InvalidConfigException {
     rejectNodeKeys();
     try {
       ConfigChanges changes = ConfigChanges.of(layers);

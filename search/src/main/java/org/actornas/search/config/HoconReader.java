@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.search.config.HoconScan.Typed;
 import org.actornas.search.text.FailureText;
 import org.actornas.text.file.TextFile;
@@ -44,15 +45,17 @@ final class HoconReader {
   /** A number such as -.5, which Typesafe Config takes for a text. */
   private static final Pattern SHORT_FRACTION = Pattern.compile("-\\.\\d+([eE][+-]?\\d+)?");
 
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Diagnostic> warnings = new LinkedHashSet<>();
 
   /** The first warnings about the texts that were read. */
-  List<String> warnings() {
+  List<Diagnostic> warnings() {
     return warnings.size() <= MAX_WARNINGS
         ? List.copyOf(warnings)
         : Stream.concat(
                 warnings.stream().limit(MAX_WARNINGS),
-                Stream.of("warning: and %,d more".formatted(warnings.size() - MAX_WARNINGS)))
+                Stream.of(
+                    Diagnostic.warning(
+                        "config-typo", "and %,d more".formatted(warnings.size() - MAX_WARNINGS))))
             .toList();
   }
 
@@ -121,7 +124,7 @@ final class HoconReader {
   }
 
   void warn(String place, String sentence) {
-    warnings.add("warning: %s: %s".formatted(place, sentence));
+    warnings.add(Diagnostic.warning("config-typo", sentence).about(place));
   }
 
   /** Reads the files that a file includes. The library handles URLs and the class path. */

@@ -2,6 +2,7 @@ package org.actornas.search.config;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.actornas.protocol.log.Diagnostic;
 
 /** Reports all mistakes of a configuration. */
 public final class InvalidConfigException extends Exception {
@@ -12,9 +13,9 @@ public final class InvalidConfigException extends Exception {
   }
 
   /**
-   * @param warnings lines about text that looks mistyped, which may be the cause of a mistake
+   * @param warnings those about text that looks mistyped, which may be the cause of a mistake
    */
-  InvalidConfigException(List<ConfigProblem> problems, List<String> warnings) {
+  InvalidConfigException(List<ConfigProblem> problems, List<Diagnostic> warnings) {
     super(describe(problems) + lines(warnings));
     this.problems = List.copyOf(problems);
   }
@@ -27,9 +28,9 @@ public final class InvalidConfigException extends Exception {
     return problems;
   }
 
-  private static String lines(List<String> warnings) {
+  private static String lines(List<Diagnostic> warnings) {
     return warnings.stream()
-        .map(warning -> System.lineSeparator() + "  " + warning)
+        .map(warning -> System.lineSeparator() + "  " + warning.line())
         .collect(Collectors.joining());
   }
 

@@ -31,7 +31,7 @@ final class OneStageKeys {
               "regularization",
               "search.learning-rate"),
           unused(
-              "Remove it, because only the best candidate trains on. --recipe parts has several finalists",
+              "Remove it, because only the chosen model is trained. --recipe parts has several finalists",
               "finals.candidates",
               "finals.halving-share",
               "finals.choose"),

@@ -3,6 +3,7 @@ package org.actornas.search.config;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.GpuMath;
 import org.actornas.tensorflow.Precision;
@@ -43,9 +44,11 @@ public enum PrecisionChoice {
   }
 
   /** Says so if {@link #AUTO} gives float32 only because the shared model is small. */
-  public static Optional<String> note(SearchConfig config) {
+  public static Optional<Diagnostic> note(SearchConfig config) {
     return Optional.of(
-            "note: the precision follows the small shared model, so it is float32. On a device with matrix units, try --set tensorflow.precision=bfloat16")
+            Diagnostic.note(
+                "precision-float32",
+                "the precision follows the small shared model, so it is float32. On a device with matrix units, try --set tensorflow.precision=bfloat16"))
         .filter(
             any ->
                 config.precision() == AUTO

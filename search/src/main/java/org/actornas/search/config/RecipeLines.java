@@ -2,6 +2,7 @@ package org.actornas.search.config;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.actornas.protocol.log.Diagnostic;
 
 /** The first lines of a run, which name its recipe. A run without a language model has none. */
 public final class RecipeLines {
@@ -25,7 +26,7 @@ public final class RecipeLines {
     List<String> lines = new ArrayList<>();
     config.recipeName().ifPresent(name -> lines.add("recipe %s: %s".formatted(name, description)));
     if (!note.isEmpty()) {
-      lines.add("note: " + note);
+      lines.add(Diagnostic.note("defaults-changed", note).line());
     }
     return lines;
   }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.MatrixUnits;
@@ -23,10 +24,10 @@ import org.actornas.tensorflow.MatrixUnits;
  * @param settings the typed settings
  * @param merged the raw configuration behind the settings. It contains all {@code nas} keys and any
  *     Akka keys that the user has set
- * @param notes lines for the user: a note about each group of keys that is set but has no effect,
- *     and a warning about each value that looks mistyped
+ * @param notes a note about each group of keys that is set but has no effect, and a warning about
+ *     each value that looks mistyped
  */
-public record ResolvedConfig(SearchConfig settings, Config merged, List<String> notes) {
+public record ResolvedConfig(SearchConfig settings, Config merged, List<Diagnostic> notes) {
   /** The {@link #source} of a value that no user has set. */
   public static final String MACHINE = "this machine";
 

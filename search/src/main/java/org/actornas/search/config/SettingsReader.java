@@ -31,7 +31,7 @@ final class SettingsReader {
           "evaluation.kind",
           "; further kinds come from the class path, such as a jar in the distribution's lib/",
           "finals.yardstick",
-          "; the yardstick of a supernet is nas.yardstick");
+          "; the baseline model of a supernet is nas.yardstick");
 
   private final Config config;
   private final Set<String> known = new LinkedHashSet<>();

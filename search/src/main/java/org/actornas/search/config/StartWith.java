@@ -93,7 +93,7 @@ final class StartWith {
           KEY.path(),
           "expected fewer entries than nas.search.final-samples, which is "
               + samples
-              + ": each takes the place of one, and so does a yardstick");
+              + ": each takes the place of one, and so does a baseline model");
       return;
     }
     try {

@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.actornas.protocol.architecture.Requirements;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.search.config.HoconScan.Role;
 import org.actornas.search.config.HoconScan.Typed;
 import org.actornas.search.text.Printable;
@@ -112,15 +113,17 @@ final class Typos {
   }
 
   /** Returns a warning for each decision whose conditions contradict each other. */
-  static List<String> neverActive(SearchSpace space, String place) {
+  static List<Diagnostic> neverActive(SearchSpace space, String place) {
     return space.decisions().stream()
         .filter(each -> each.conditions().size() > 1)
         .filter(each -> !Requirements.of(space.decisions(), each.conditions()).canBeMet())
         .map(
             each ->
-                ("warning: %s: the decision '%s' is never active, because its conditions can't all"
-                        + " hold. For alternatives, write when = [{ a = 1 }, { b = 2 }]")
-                    .formatted(place, Printable.of(each.name())))
+                Diagnostic.warning(
+                        "decision-inactive",
+                        "the decision '%s' is never active, because its conditions can't all hold. For alternatives, write when = [{ a = 1 }, { b = 2 }]"
+                            .formatted(Printable.of(each.name())))
+                    .about(place))
         .toList();
   }
 

@@ -11,6 +11,7 @@ import org.actornas.recurrent.FitLines;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.TextFit;
 import org.actornas.recurrent.fit.ExpectedWorkers;
+import org.actornas.recurrent.fit.FirstLines;
 import org.actornas.recurrent.fit.OpenKeys;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.PrecisionChoice;
@@ -35,7 +36,7 @@ public final class FittedDefaults {
    * @param lines receives the lines that say what was chosen
    * @throws SearchFailedException if the text cannot be read
    */
-  public static ResolvedConfig of(ResolvedConfig written, int workers, Consumer<String> lines)
+  public static ResolvedConfig of(ResolvedConfig written, int workers, Consumer<FirstLines> lines)
       throws SearchFailedException {
     SearchConfig.Workers own = written.settings().workers();
     List<Device> devices = IntStream.range(0, workers).mapToObj(own::device).toList();
@@ -56,7 +57,7 @@ public final class FittedDefaults {
       ResolvedConfig written,
       List<ExpectedWorkers.Node> nodes,
       ExpectedWorkers.Announced announced,
-      Consumer<String> lines)
+      Consumer<FirstLines> lines)
       throws SearchFailedException {
     return of(written, expected(written, nodes, announced, true), System::nanoTime, lines);
   }
@@ -77,13 +78,13 @@ public final class FittedDefaults {
       ResolvedConfig written,
       ExpectedWorkers workers,
       LongSupplier nanoTime,
-      Consumer<String> lines)
+      Consumer<FirstLines> lines)
       throws SearchFailedException {
     ResolvedConfig config =
         WarmStart.earlier(written.settings())
             .map(earlier -> following(earlier, written))
             .orElse(written);
-    List<String> said = List.of();
+    FirstLines said = FirstLines.NONE;
     if (config.settings().problem() instanceof RecurrentProblem) {
       config = with(config, config.settings().recipe().defaultsFor(workers));
       RecurrentProblem given = problemOf(config);
@@ -93,13 +94,12 @@ public final class FittedDefaults {
       said =
           fit.isPresent()
               ? FitLines.of(fit.get(), given, problemOf(config))
-              : FitLines.whyNone(given, open);
+              : said.plus(FitLines.whyNone(given, open));
     }
-    RecipeLines.ofSearch(config.settings()).forEach(lines);
-    said.forEach(lines);
-    if (!said.isEmpty()) {
-      PrecisionChoice.note(config.settings()).ifPresent(lines);
+    if (!said.equals(FirstLines.NONE)) {
+      said = said.plus(PrecisionChoice.note(config.settings()).stream().toList());
     }
+    lines.accept(said.after(RecipeLines.ofSearch(config.settings())));
     return config;
   }
 

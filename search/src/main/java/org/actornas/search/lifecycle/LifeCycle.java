@@ -18,6 +18,7 @@ import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.finals.FinalStage;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.Run;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
@@ -195,12 +196,12 @@ public final class LifeCycle {
    * Amends a run on this machine, and finds its files again if they have moved.
    *
    * @param changes lays the user's changes over a config.conf
-   * @param notes receives lines for the user
+   * @param notes receives the notes and warnings about the configuration
    */
   public static LocalRun amend(
       RunDirectory run,
       Function<Path, ConfigSources> changes,
-      Consumer<String> notes,
+      Consumer<Diagnostic> notes,
       Loader loader)
       throws SearchFailedException, InvalidConfigException, IOException {
     Change change =

@@ -237,7 +237,7 @@ public record RunDirectory(String id, Path path) {
       if (Files.exists(trained) && !isOfFinals) {
         throw new SearchFailedException(
             Reason.CONFIGURATION,
-            "nas train has trained the best cell of this search: %s. A resumed search may find a better cell. To resume it, first move best/ and checkpoints/from-scratch/ elsewhere."
+            "nas train has trained the chosen model of this search: %s. A resumed search may find a better architecture. To resume it, first move best/ and checkpoints/from-scratch/ elsewhere."
                 .formatted(trained));
       }
     }
@@ -312,7 +312,7 @@ public record RunDirectory(String id, Path path) {
       throw new SearchFailedException(
           Reason.COMPLETE,
           part == Budget.Part.TIME && !run.ranksAllTrials()
-              ? "the run in %s is complete: budget.time = %s leaves too little for new finals. To continue it, add --time with a total of at least %ds.%s"
+              ? "the run in %s is complete: its time of %s leaves too little to train a new model. To continue it, add --time with a total of at least %ds.%s"
                   .formatted(
                       path,
                       schedule.budget().text(part),

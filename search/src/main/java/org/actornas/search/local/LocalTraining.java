@@ -16,6 +16,7 @@ import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work.TrainModel;
 import org.actornas.runs.FinalsResult;
@@ -49,10 +50,13 @@ public record LocalTraining(Path folder, SearchConfig config, Architecture archi
    * decides the result, so a repeated command continues, and a changed one replaces nothing.
    *
    * @param run the search or the training run from which the configuration comes
-   * @param notes receives lines for the user
+   * @param notes receives the notes and warnings about the configuration
    */
   public static LocalTraining open(
-      Optional<Path> run, ResolvedConfig wanted, Architecture architecture, Consumer<String> notes)
+      Optional<Path> run,
+      ResolvedConfig wanted,
+      Architecture architecture,
+      Consumer<Diagnostic> notes)
       throws SearchFailedException, InvalidConfigException, IOException {
     ResolvedConfig config =
         wanted.with("nas.finals.minibatches", length(run, wanted)).with("nas.workers.count", 1);

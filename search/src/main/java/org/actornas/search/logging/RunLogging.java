@@ -104,6 +104,11 @@ public final class RunLogging implements AutoCloseable {
 
     Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     root.setLevel(Level.INFO);
+    if (!origin.run().isEmpty()) {
+      // only on a node does Akka's start or end tell the user anything
+      context.getLogger("akka.event.slf4j.Slf4jLogger").setLevel(Level.WARN);
+      context.getLogger("akka.actor.CoordinatedShutdown").setLevel(Level.WARN);
+    }
     root.addAppender(screen);
     root.addAppender(background);
     context

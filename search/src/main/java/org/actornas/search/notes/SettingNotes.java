@@ -16,6 +16,8 @@ import org.actornas.programs.command.CommandPaths;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.command.ProgramSettings.WorkingDirectory;
 import org.actornas.programs.trial.TrialSettings;
+import org.actornas.protocol.log.Diagnostic;
+import org.actornas.protocol.log.LogEvent;
 import org.actornas.recurrent.training.model.Sizing;
 import org.actornas.runs.plan.AuxiliaryTask;
 import org.actornas.runs.plan.StrategyName;
@@ -31,6 +33,7 @@ import org.actornas.search.config.UnusedKeys;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Gpus;
 import org.actornas.tensorflow.MatrixUnits;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the settings of a search that have no effect, or one that is easy to overlook. It needs the
@@ -82,7 +85,7 @@ public final class SettingNotes {
 
   private final ResolvedConfig resolved;
   private final SearchConfig config;
-  private final List<SettingNote> notes = new ArrayList<>();
+  private final List<Diagnostic> notes = new ArrayList<>();
 
   private record Group(Keys name, String keys, String reason) {}
 
@@ -91,46 +94,62 @@ public final class SettingNotes {
     this.config = resolved.settings();
   }
 
+  /**
+   * Returns a warning about a setting.
+   *
+   * @param keys one or more keys, without {@code nas.}
+   * @param reason what happens, and what to change
+   */
+  public static Diagnostic warning(String keys, String reason) {
+    return Diagnostic.warning(LogEvent.SETTING_DOUBTFUL.label(), reason).about(keys);
+  }
+
+  /** Logs a {@link #warning}. */
+  public static void log(Diagnostic warning) {
+    LogEvent.SETTING_DOUBTFUL.log(
+        LoggerFactory.getLogger(SettingNotes.class), warning.subject(), warning.text());
+  }
+
   /** Returns all notes about a search that runs on this machine. */
-  public static List<SettingNote> of(ResolvedConfig resolved) {
+  public static List<Diagnostic> of(ResolvedConfig resolved) {
     return Stream.of(ofEvaluation(resolved), ofStrategy(resolved), ofDevices(resolved))
         .flatMap(List::stream)
         .toList();
   }
 
   /** Returns the notes that hold for every strategy. */
-  public static List<SettingNote> ofEvaluation(ResolvedConfig resolved) {
+  public static List<Diagnostic> ofEvaluation(ResolvedConfig resolved) {
     return collect(resolved, SettingNotes::addKind);
   }
 
-  public static List<SettingNote> ofStrategy(ResolvedConfig resolved) {
+  public static List<Diagnostic> ofStrategy(ResolvedConfig resolved) {
     return collect(resolved, SettingNotes::addStrategy);
   }
 
-  public static List<SettingNote> ofDevices(ResolvedConfig resolved) {
+  public static List<Diagnostic> ofDevices(ResolvedConfig resolved) {
     return collect(resolved, SettingNotes::addDevices);
   }
 
   /** Returns the notes about the device of a single training. */
-  public static List<SettingNote> ofTraining(ResolvedConfig resolved) {
+  public static List<Diagnostic> ofTraining(ResolvedConfig resolved) {
     return collect(resolved, SettingNotes::addHardware);
   }
 
-  private static List<SettingNote> collect(ResolvedConfig resolved, Consumer<SettingNotes> add) {
+  private static List<Diagnostic> collect(ResolvedConfig resolved, Consumer<SettingNotes> add) {
     SettingNotes all = new SettingNotes(resolved);
     add.accept(all);
     return List.copyOf(all.notes);
   }
 
   /** Returns the notes about the program of a search on a worker node. */
-  public static List<SettingNote> onNode(SearchConfig config) {
+  public static List<Diagnostic> onNode(SearchConfig config) {
     return Stream.of(
             hiddenGpus(config)
                 .map(
                     note ->
-                        new SettingNote(
+                        warning(
                             DEVICES,
-                            note.reason()
+                            note.text()
                                 + ". A node with conf/worker.conf takes them from NAS_DEVICES when it starts"))
                 .stream(),
             withoutMatrixUnits(config, MatrixUnits::existOn).stream(),
@@ -140,7 +159,7 @@ public final class SettingNotes {
   }
 
   /** Returns a note if the run asks for bfloat16 on a device that has no hardware for it. */
-  public static Optional<SettingNote> withoutMatrixUnits(
+  public static Optional<Diagnostic> withoutMatrixUnits(
       SearchConfig config, Predicate<Device> hasMatrixUnits) {
     // The values are those of the run, even where a node has chosen float32 instead.
     if (!"bfloat16".equals(config.values().get(PrecisionChoice.KEY))) {
@@ -155,14 +174,17 @@ public final class SettingNotes {
         .findFirst()
         .map(
             device ->
-                new SettingNote(
+                warning(
                     "tensorflow.precision",
                     "%s has no matrix units for bfloat16, so %s".formatted(device, effect)));
   }
 
   private void addFinals() {
     boolean areOn = config.finals().budget() > 0;
-    idle(!areOn, "finals.minibatches", "with finals.budget = 0, which turns the finals off");
+    idle(
+        !areOn,
+        "finals.minibatches",
+        "with finals.budget = 0, which turns off the training after the search");
     idle(
         areOn && config.finals().minibatches().isPresent(),
         "finals.budget",
@@ -170,7 +192,11 @@ public final class SettingNotes {
     idle(
         areOn && !config.search().budget().time().isZero(),
         "finals.budget finals.minibatches finals.rounds",
-        "with budget.time, which decides the length of the finals");
+        "with %s, which decides the length of the training"
+            .formatted(
+                resolved.source("nas.budget.time").startsWith("--time")
+                    ? "--time"
+                    : "budget.time"));
   }
 
   private void addKind() {
@@ -212,7 +238,7 @@ public final class SettingNotes {
         && sizing.bound().isPresent()
         && sizing.givenHidden().isPresent()) {
       notes.add(
-          new SettingNote(
+          warning(
               "from-scratch.parameters",
               "the hidden size is set (%s), so it does not follow from the bound. from-scratch.hidden-size = 0 lets it"
                   .formatted(resolved.source("nas.from-scratch.hidden-size"))));
@@ -244,7 +270,7 @@ public final class SettingNotes {
     float factor = config.search().shared().learningRate().initial();
     if (factor < 1 / USUAL_FACTOR || factor > USUAL_FACTOR) {
       notes.add(
-          new SettingNote(
+          warning(
               "search.learning-rate.initial",
               "%s, this is a factor, so the program trains at %s times its own learning rate. The usual value is 1"
                   .formatted(withKind, factor)));
@@ -289,14 +315,14 @@ public final class SettingNotes {
     // a search of one epoch is short, and its summary has the warning
     if (strategy.usesMemory() && epochs > 1 && epochs < reconstructsFrom) {
       notes.add(
-          new SettingNote(
+          warning(
               "memory-buffer.reconstruct-from-epoch",
               "the reconstruction loss begins in epoch %d, so a search of %d epochs is plain enas"
                   .formatted(reconstructsFrom, epochs)));
     }
     if (strategy.mixesCells()) {
       notes.add(
-          new SettingNote(
+          warning(
               "run.strategy",
               "darts-mixture trains only the mixture. So a single cell may have a huge perplexity under the shared weights, and only training from scratch judges it"));
     }
@@ -305,7 +331,7 @@ public final class SettingNotes {
         && !config.recipeChoice().isNamed()
         && resolved.isDefault("nas.search-space.parts")) {
       notes.add(
-          new SettingNote(
+          warning(
               "search-space.parts",
               withStrategy
                   + ", the model gets no parts such as copying, because their choice has no gradient. Another strategy usually finds a much better model for raw text"));
@@ -318,7 +344,7 @@ public final class SettingNotes {
     TrialSettings trial = config.evaluation().trial();
     if (!resources.idle().isEmpty()) {
       notes.add(
-          new SettingNote(
+          warning(
               DEVICES,
               "%d devices are listed, but workers.count is %d, so %s stay idle. %s"
                   .formatted(
@@ -356,11 +382,12 @@ public final class SettingNotes {
                 .filter(this::isSetByUser)
                 .filter(key -> !Objects.equals(config.values().get(key), Defaults.VALUES.get(key)))
                 .filter(key -> !isInRunFile(key))
+                .filter(key -> !resolved.source(key).equals(ResolvedConfig.MACHINE))
                 .filter(key -> !sizesTrainingFromScratch(key))
                 .map(key -> key.substring("nas.".length()))
                 .toList();
     if (!keys.isEmpty()) {
-      notes.add(new SettingNote(String.join(", ", keys), "no effect " + reason));
+      notes.add(warning(String.join(", ", keys), "no effect " + reason));
     }
   }
 
@@ -414,7 +441,7 @@ public final class SettingNotes {
     }
   }
 
-  private static Optional<SettingNote> hiddenGpus(SearchConfig config) {
+  private static Optional<Diagnostic> hiddenGpus(SearchConfig config) {
     return hiddenGpus(
         config,
         Optional.ofNullable(System.getenv("CUDA_VISIBLE_DEVICES")),
@@ -426,7 +453,7 @@ public final class SettingNotes {
    * @param visible the value of {@code CUDA_VISIBLE_DEVICES}; empty if it is not set
    * @param hasGpu whether this machine has NVIDIA's driver
    */
-  static Optional<SettingNote> hiddenGpus(
+  static Optional<Diagnostic> hiddenGpus(
       SearchConfig config, Optional<String> visible, boolean hasGpu) {
     boolean isOffered = visible.map(ids -> !ids.isBlank() && !ids.startsWith("-")).orElse(hasGpu);
     if (!isOffered
@@ -435,7 +462,7 @@ public final class SettingNotes {
       return Optional.empty();
     }
     return Optional.of(
-        new SettingNote(
+        warning(
             DEVICES,
             "%s, but all workers use the CPU%s. To use the first GPU, set workers.devices = gpu:0, and for all GPUs auto%s"
                 .formatted(
@@ -450,7 +477,7 @@ public final class SettingNotes {
                         : "")));
   }
 
-  private static List<SettingNote> paths(SearchConfig config, Path start) {
+  private static List<Diagnostic> paths(SearchConfig config, Path start) {
     ProgramSettings program = config.evaluation().program();
     if (program.folders().working() == WorkingDirectory.START) {
       return List.of();
@@ -467,6 +494,6 @@ public final class SettingNotes {
           "the program does not see %s of %s, because nas takes it for an output, of which each evaluation has its own. If it is an input, write its absolute path"
               .formatted(String.join(", ", paths.outputs()), start.toAbsolutePath()));
     }
-    return reasons.stream().map(reason -> new SettingNote("evaluation.command", reason)).toList();
+    return reasons.stream().map(reason -> warning("evaluation.command", reason)).toList();
   }
 }

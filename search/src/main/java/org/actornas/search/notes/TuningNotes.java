@@ -10,6 +10,7 @@ import org.actornas.programs.command.CommandTemplate;
 import org.actornas.programs.command.DirectoryPlaceholder;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SearchProgram;
 import org.actornas.search.text.Printable;
@@ -20,8 +21,8 @@ final class TuningNotes {
 
   private TuningNotes() {}
 
-  static List<SettingNote> of(SearchConfig config) {
-    List<SettingNote> notes = new ArrayList<>();
+  static List<Diagnostic> of(SearchConfig config) {
+    List<Diagnostic> notes = new ArrayList<>();
     for (SearchSpace.Decision decision : config.writtenSpace().decisions()) {
       decision
           .range()
@@ -34,11 +35,11 @@ final class TuningNotes {
               bounds ->
                   "'%s' takes only the integers from %2$s to %3$s. For real numbers, write min = %2$s.0, max = %3$s.0. For these integers, write choices"
                       .formatted(Printable.of(decision.name()), bounds.min(), bounds.max()))
-          .ifPresent(reason -> notes.add(new SettingNote("search-space.decisions", reason)));
+          .ifPresent(reason -> notes.add(SettingNotes.warning("search-space.decisions", reason)));
     }
     if (DirectoryPlaceholder.staysIn(config.command())) {
       notes.add(
-          new SettingNote(
+          SettingNotes.warning(
               COMMAND,
               DirectoryPlaceholder.TEXT
                   + " stays unchanged in code, after a $, and in a shell text that has a here-document. Pass it as a further argument, or read the variable NAS_TRIAL_DIRECTORY"));
@@ -54,18 +55,18 @@ final class TuningNotes {
           .map(
               advice ->
                   Printable.of("{%s} reaches the program unchanged. %s".formatted(text, advice)))
-          .ifPresent(reason -> notes.add(new SettingNote(COMMAND, reason)));
+          .ifPresent(reason -> notes.add(SettingNotes.warning(COMMAND, reason)));
     }
     for (String name : template.onlyInCode()) {
       notes.add(
-          new SettingNote(
+          SettingNotes.warning(
               COMMAND,
               "{%s} stays unchanged in code, in an argument with a field that is no decision, and in a shell text that reads its choices itself or has a here-document. Pass it as a further argument. If the braces belong to the code, evaluation.placeholders = false avoids this warning"
                   .formatted(Printable.of(name))));
     }
     for (String name : template.alsoInFormats()) {
       notes.add(
-          new SettingNote(
+          SettingNotes.warning(
               COMMAND,
               "{%s} stays unchanged in an argument with a field that is no decision. Unless the program fills in both, remove that field"
                   .formatted(Printable.of(name))));
@@ -74,7 +75,7 @@ final class TuningNotes {
     decisions.stream()
         .flatMap(decision -> changed.warnings(decision).stream())
         .distinct()
-        .forEach(reason -> notes.add(new SettingNote(COMMAND, Printable.of(reason))));
+        .forEach(reason -> notes.add(SettingNotes.warning(COMMAND, Printable.of(reason))));
     List<String> passed = template.passed();
     List<String> others =
         decisions.stream()
@@ -88,10 +89,10 @@ final class TuningNotes {
             name ->
                 "${%1$s} is a variable, which nas does not set. For the value of the decision, write {%1$s}"
                     .formatted(Printable.of(name)))
-        .forEach(reason -> notes.add(new SettingNote(COMMAND, reason)));
+        .forEach(reason -> notes.add(SettingNotes.warning(COMMAND, reason)));
     if (!passed.isEmpty() && !others.isEmpty()) {
       notes.add(
-          new SettingNote(
+          SettingNotes.warning(
               COMMAND,
               "nas fills in %.200s, but the command does not pass %.200s, which the program must read from architecture.json. If the program fills in the braces itself, set evaluation.placeholders = false"
                   .formatted(

@@ -15,6 +15,7 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.programs.command.CommandPaths;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.command.ProgramSettings.WorkingDirectory;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.config.ConfigSources;
@@ -71,7 +72,7 @@ public final class StartFolder {
    * @throws SearchFailedException if the script of the program is missing
    */
   public static ResolvedConfig follow(
-      Path run, SearchConfig stored, ResolvedConfig wanted, Consumer<String> notes)
+      Path run, SearchConfig stored, ResolvedConfig wanted, Consumer<Diagnostic> notes)
       throws SearchFailedException {
     SearchConfig settings = wanted.settings();
     StartFolder start = new StartFolder(settings);
@@ -87,9 +88,12 @@ public final class StartFolder {
       if (!folder.equals(start.current)
           || !folder.equals(new StartFolder(stored).recorded.orElse(folder))) {
         notes.accept(
-            "note: the paths in %s refer to %s"
-                .formatted(
-                    settings.hasCommand() ? "evaluation.command" : "run.strategy-class", folder));
+            Diagnostic.note(
+                "paths-moved",
+                "the paths in %s refer to %s"
+                    .formatted(
+                        settings.hasCommand() ? "evaluation.command" : "run.strategy-class",
+                        folder)));
       }
     }
     boolean hasOwnText =
@@ -101,7 +105,8 @@ public final class StartFolder {
       Optional<Path> moved = start.moved(Path.of(wanted.merged().getString("nas." + key)), run);
       if (moved.isPresent()) {
         next = next.with("nas." + key, moved.get().toString());
-        notes.accept("note: %s has moved to %s".formatted(key, moved.get()));
+        notes.accept(
+            Diagnostic.note("paths-moved", "%s has moved to %s".formatted(key, moved.get())));
       }
     }
     return SentText.orOfRun(next, run);

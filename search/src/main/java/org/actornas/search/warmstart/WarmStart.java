@@ -30,7 +30,7 @@ import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
-import org.actornas.search.notes.SettingNote;
+import org.actornas.search.notes.SettingNotes;
 import org.actornas.tensorflow.SessionSettings;
 import org.slf4j.LoggerFactory;
 
@@ -114,7 +114,7 @@ public final class WarmStart {
     try {
       Optional<Source> found = source(config);
       if (found.orElse(null) instanceof Nothing nothing) {
-        new SettingNote("run.warm-start", nothing.reason()).log();
+        warn(nothing.reason());
         return Optional.empty();
       }
       return found.map(
@@ -268,7 +268,7 @@ public final class WarmStart {
   /** Trains a new strategy on earlier results, and tells the user how many it could use. */
   private static PolicySnapshot learned(History history, SearchConfig config) {
     EarlierResults results = history.results();
-    history.warnings().forEach(warning -> new SettingNote("run.warm-start", warning).log());
+    history.warnings().forEach(WarmStart::warn);
     LogEvent.WARM_STARTED.log(
         LoggerFactory.getLogger(WarmStart.class),
         results.history(),
@@ -322,5 +322,9 @@ public final class WarmStart {
     return isNamed && cells.nodes() != now.recipe().cells().nodes()
         ? ". Set search-space.nodes = " + cells.nodes()
         : "";
+  }
+
+  private static void warn(String reason) {
+    SettingNotes.log(SettingNotes.warning("run.warm-start", reason));
   }
 }

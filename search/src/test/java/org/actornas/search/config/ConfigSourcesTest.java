@@ -141,7 +141,7 @@ class ConfigSourcesTest {
   @Test
   void an_include_that_finds_no_file_gets_a_warning() throws Exception {
     assertThat(new ConfigSources().file(write("include \"missing.conf\"")).resolve().notes())
-        .anyMatch(note -> note.contains("includes missing.conf, which was not found"));
+        .anyMatch(note -> note.text().contains("includes missing.conf, which was not found"));
   }
 
   @Test

@@ -164,7 +164,7 @@ class HoconReaderTest {
         .hasMessageContaining("inner.conf");
 
     Files.writeString(inner, Configs.text("{ name = x, choices = [None] }", "[p]"));
-    assertThat(Configs.file(folder, include).resolve().notes().get(0))
+    assertThat(Configs.file(folder, include).resolve().notes().get(0).line())
         .contains("inner.conf:4: None");
 
     Files.writeString(inner, "nas.run.seed = " + "[".repeat(5000));

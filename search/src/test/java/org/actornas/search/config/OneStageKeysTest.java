@@ -78,7 +78,7 @@ class OneStageKeysTest {
   @ParameterizedTest
   @CsvSource({
     "one-stage, model.hidden-size=32, such as from-scratch.hidden-size",
-    "one-stage, finals.choose=[dropout], only the best candidate trains on",
+    "one-stage, finals.choose=[dropout], only the chosen model is trained",
     "one-stage, finals.yardstick=same-width, expected none or same-time",
     "one-stage, from-scratch.hidden-size=0, no bound to fill",
     "one-stage, run.strategy=darts, has no gradient",
@@ -206,7 +206,10 @@ class OneStageKeysTest {
     List<Device> workers =
         Stream.of(devices.split(" ")).filter(one -> !one.isEmpty()).map(Device::new).toList();
     return FittedDefaults.onCluster(
-            demo(keys), List.of(new Node(workers, 0)), Announced.NOTHING, lines::add)
+            demo(keys),
+            List.of(new Node(workers, 0)),
+            Announced.NOTHING,
+            first -> lines.addAll(first.lines()))
         .settings();
   }
 }

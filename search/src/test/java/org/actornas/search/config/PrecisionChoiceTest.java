@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.actornas.search.notes.SettingNote;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.search.notes.SettingNotes;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.GpuMath;
@@ -75,8 +75,7 @@ class PrecisionChoiceTest {
         .isEqualTo(Precision.BFLOAT16);
     assertThat(SettingNotes.withoutMatrixUnits(plain.settings(), any -> false)).isEmpty();
     assertThat(SettingNotes.withoutMatrixUnits(mixed.settings(), any -> true)).isEmpty();
-    assertThat(
-            SettingNotes.withoutMatrixUnits(mixed.settings(), any -> false).orElseThrow().reason())
+    assertThat(SettingNotes.withoutMatrixUnits(mixed.settings(), any -> false).orElseThrow().text())
         .contains("slower than float32");
   }
 
@@ -93,7 +92,7 @@ class PrecisionChoiceTest {
 
     assertThat(search.session(Device.gpu(0)).precision()).isEqualTo(Precision.FLOAT32);
     assertThat(SettingNotes.onNode(search))
-        .extracting(SettingNote::reason)
+        .extracting(Diagnostic::text)
         .contains("gpu:0 has no matrix units for bfloat16, so this node computes in float32");
   }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.actornas.programs.process.ProgramVariables;
-import org.actornas.search.notes.SettingNote;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.search.notes.SettingNotes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,7 +101,7 @@ class SupernetKeysTest {
       throws Exception {
     assertThat(
             SettingNotes.ofEvaluation(config(assignments)).stream()
-                .map(SettingNote::setting)
+                .map(Diagnostic::subject)
                 .toList())
         .hasToString(keys);
   }

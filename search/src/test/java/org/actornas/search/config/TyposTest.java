@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import org.actornas.protocol.log.Diagnostic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,7 @@ class TyposTest {
 
     assertThat(config.settings().space().json(0, 0)).isEqualTo(first);
     assertThat(config.notes())
+        .map(Diagnostic::line)
         .first()
         .asString()
         .startsWith("warning: " + folder.resolve("s.conf") + ":4: ")
@@ -109,6 +111,7 @@ class TyposTest {
             .resolve();
 
     assertThat(config.notes())
+        .map(Diagnostic::line)
         .singleElement()
         .asString()
         .startsWith("warning: --set search-space.decisions: None reaches the program as a text");

@@ -224,4 +224,15 @@ class RunLoggingTest {
         .containsExactly("broken", "otherwise", "gone");
     assertThat(written()).hasSize(7);
   }
+
+  @Test
+  void a_local_run_logs_the_shutdown_of_akka_only_if_it_goes_wrong() throws Exception {
+    Logger shutdown = LoggerFactory.getLogger("akka.actor.CoordinatedShutdown");
+    try (RunLogging logging = open(Level.INFO, 1 << 20)) {
+      shutdown.info("running");
+      shutdown.warn("timed out");
+    }
+
+    assertThat(written()).map(line -> line.get("message").asText()).containsExactly("timed out");
+  }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
@@ -40,7 +41,7 @@ class SettingNotesTest {
   private static List<String> settings(ResolvedConfig config) {
     return Stream.of(SettingNotes.ofEvaluation(config), SettingNotes.ofStrategy(config))
         .flatMap(List::stream)
-        .map(SettingNote::setting)
+        .map(Diagnostic::subject)
         .toList();
   }
 
@@ -87,7 +88,7 @@ class SettingNotesTest {
     assertThat(
             SettingNotes.ofDevices(config("PROGRAM workers.devices=gpu:0,gpu:1 workers.count=1")))
         .singleElement()
-        .matches(note -> note.reason().contains("[gpu:1] stay idle"));
+        .matches(note -> note.text().contains("[gpu:1] stay idle"));
   }
 
   @Test
@@ -95,7 +96,7 @@ class SettingNotesTest {
     SearchConfig cpu = config("PROGRAM workers.devices=cpu").settings();
     SearchConfig gpu = config("PROGRAM workers.devices=gpu:0").settings();
 
-    assertThat(SettingNotes.hiddenGpus(cpu, Optional.of("5"), false).orElseThrow().reason())
+    assertThat(SettingNotes.hiddenGpus(cpu, Optional.of("5"), false).orElseThrow().text())
         .contains("CUDA_VISIBLE_DEVICES is 5", "workers.devices = gpu:0");
     assertThat(SettingNotes.hiddenGpus(cpu, Optional.empty(), true)).isPresent();
     assertThat(SettingNotes.hiddenGpus(cpu, Optional.empty(), false)).isEmpty();
@@ -108,8 +109,14 @@ class SettingNotesTest {
   void a_language_model_on_the_cpu_beside_a_gpu_names_the_key_and_the_build() throws Exception {
     SearchConfig cpu = config("workers.devices=cpu").settings();
 
-    assertThat(SettingNotes.hiddenGpus(cpu, Optional.empty(), true).orElseThrow().reason())
+    assertThat(SettingNotes.hiddenGpus(cpu, Optional.empty(), true).orElseThrow().text())
         .contains("this machine has a GPU", "workers.devices = gpu:0", "NAS_GPU=1");
     assertThat(SettingNotes.hiddenGpus(cpu, Optional.empty(), false)).isEmpty();
+  }
+
+  @Test
+  void the_keys_of_a_preset_that_a_recipe_has_reset_get_no_warning() throws Exception {
+    assertThat(settings(new ConfigSources().preset("paper").textArgument("book.txt").resolve()))
+        .isEmpty();
   }
 }

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import org.actornas.checkpoint.Sha256;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.Repetition;
@@ -380,11 +381,20 @@ public final class Corpus {
     buffer.clear();
   }
 
-  /** All doubts about the text, the most serious one first. */
-  public Optional<String> warning() {
-    return Stream.of(doubt().or(() -> unknownWords().warning()), repetition().warning())
+  /** The note on how the text was read, and then the warnings, the most serious one first. */
+  public List<Diagnostic> diagnostics() {
+    return Stream.of(
+            note.map(text -> Diagnostic.note("text-read", text)),
+            doubt
+                .map(text -> Diagnostic.warning("text-doubtful", text))
+                .or(
+                    () ->
+                        unknownWords()
+                            .warning()
+                            .map(text -> Diagnostic.warning("words-unknown", text))),
+            repetition().warning().map(text -> Diagnostic.warning("text-repeats", text)))
         .flatMap(Optional::stream)
-        .reduce((first, second) -> first + " " + second);
+        .toList();
   }
 
   /** What a run records about this corpus. */

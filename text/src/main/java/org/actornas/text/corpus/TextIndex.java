@@ -3,6 +3,7 @@ package org.actornas.text.corpus;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import org.actornas.protocol.trial.NumberText;
 
 /**
  * The contexts of a training text in sorted order, so that a model can look up what has followed
@@ -168,12 +169,15 @@ public final class TextIndex {
    */
   public static String contents(int tokens) {
     int indexed = Math.min(tokens, MOST_TOKENS);
+    double megabytes = 2e-6 * Integer.BYTES * indexed;
     return String.format(
         Locale.ROOT,
-        "%sits training text (%,d tokens, %.1f MB with the index)",
+        "%sits training text (%,d tokens, %s with the index)",
         indexed < tokens ? "a sample of " : "",
         indexed,
-        2e-6 * Integer.BYTES * indexed);
+        megabytes < 1
+            ? (int) Math.ceil(1000 * megabytes) + " kB"
+            : NumberText.decimal(megabytes, 1) + " MB");
   }
 
   /** The indexed tokens. Do not change the array. */

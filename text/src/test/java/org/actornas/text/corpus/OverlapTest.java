@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import org.actornas.protocol.log.Diagnostic;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,10 +46,9 @@ class OverlapTest {
 
     assertThat(corpus.repetition().share()).isCloseTo(share, within(0.005));
     assertThat(
-            corpus
-                .warning()
-                .filter(text -> text.contains("repeats the training split"))
-                .isPresent())
+            corpus.diagnostics().stream()
+                .filter(Diagnostic::isWarning)
+                .anyMatch(one -> one.text().contains("repeats the training split")))
         .isEqualTo(warns);
   }
 }

@@ -133,4 +133,9 @@ class TextIndexTest {
             new int[10]);
     assertThat(after).hasSize(found).containsExactly(1, 2, 2, 2, 2, 2, 2, 2, 2, 2);
   }
+
+  @Test
+  void a_short_text_is_measured_in_kilobytes() {
+    assertThat(TextIndex.contents(4_321)).contains("35 kB");
+  }
 }

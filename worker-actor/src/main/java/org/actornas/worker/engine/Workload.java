@@ -1,9 +1,11 @@
 package org.actornas.worker.engine;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.transfer.FolderCopier;
 import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.weights.Supernet;
@@ -54,18 +56,18 @@ public interface Workload {
     return TextFiles.NONE;
   }
 
-  /** The doubts about the data. */
-  default Optional<String> warning() {
-    return Optional.empty();
+  /** The notes and warnings about the data. */
+  default List<Diagnostic> diagnostics() {
+    return List.of();
   }
 
-  /** What the user should know about how the data was read. */
-  default Optional<String> note() {
-    return Optional.empty();
+  /** Logs what was loaded, with all notes and warnings. Only the node of the controller does so. */
+  default void log() {
+    logLoaded();
   }
 
-  /** Logs what was loaded, and all doubts. */
-  default void log() {}
+  /** Logs only what was loaded. */
+  default void logLoaded() {}
 
   /** The number of tokens that the engines have processed when their counters have this sum. */
   default long tokens(long progress) {

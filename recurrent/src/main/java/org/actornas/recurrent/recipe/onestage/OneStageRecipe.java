@@ -287,11 +287,7 @@ public record OneStageRecipe(
 
   @Override
   public String description() {
-    return "one LSTM%s and a residual cell of %s, %s"
-        .formatted(
-            cells.layout().wording().qualifier(),
-            cells.depth(fewestNodes()),
-            trainingDescription());
+    return "an LSTM with searched parts, " + trainingDescription();
   }
 
   @Override

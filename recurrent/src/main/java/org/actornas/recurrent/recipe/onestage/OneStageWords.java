@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.trial.NumberText;
 import org.actornas.recurrent.fit.ExpectedWorkers;
+import org.actornas.recurrent.fit.FirstLines;
 import org.actornas.recurrent.fit.Fit;
 import org.actornas.recurrent.fit.FitRemarks;
 import org.actornas.recurrent.fit.FitRequest;
@@ -14,7 +16,6 @@ import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.Wording;
 import org.actornas.recurrent.speed.CostModel;
 import org.actornas.recurrent.training.model.CellShape;
-import org.actornas.text.corpus.TextIndex;
 
 /** What the user reads about the sizes and the result of the {@link OneStageRecipe}. */
 final class OneStageWords {
@@ -54,26 +55,33 @@ final class OneStageWords {
               sizes.minibatch().batch(),
               sizes.minibatch().steps()));
     }
+    List<Diagnostic> notes = new ArrayList<>();
     if (workers.areUnknown()) {
-      lines.add(
-          "note: the cluster has no workers yet. --expect-workers N sizes the model for those that will come");
+      notes.add(
+          Diagnostic.note(
+              "workers-unknown",
+              "the cluster has no workers yet. --expect-workers N sizes the model for those that will come"));
     }
     if (isForGpu || workers.haveGpus()) {
-      lines.add(memory(recipe, sizes, model, workers));
+      notes.add(
+          new Diagnostic(
+              sizes.fitsCards(model) ? Diagnostic.Severity.NOTE : Diagnostic.Severity.WARNING,
+              "gpu-memory",
+              memory(recipe, sizes, model, workers)));
+    }
+    if (request.isTimed() && sizes.endsEarly(model)) {
+      notes.add(
+          Diagnostic.note(
+              "text-short",
+              "the text is short, so from-scratch.epochs may end the training before --time does"));
     }
     if (recipe.mayLookUp()) {
-      lines.add(
-          "with a lookup, the model will contain %s. --set search-space.lookup=false turns it off"
-              .formatted(
-                  TextIndex.contents(fit.rules().tokens())
-                      .replace("(", request.text().isRaw() ? "(about " : "(")));
+      notes.add(
+          Diagnostic.note(
+              "lookup-offered",
+              "a lookup stores the text in the model. To turn it off: --set search-space.lookup=false"));
     }
-    return new FitRemarks(
-        "about",
-        Optional.of(
-                "The text is short, so from-scratch.epochs may end the training before --time does")
-            .filter(any -> request.isTimed() && sizes.endsEarly(model)),
-        lines);
+    return new FitRemarks("about", new FirstLines(lines, notes));
   }
 
   private static String memory(
@@ -86,9 +94,8 @@ final class OneStageWords {
                     gib((double) workers.gpuBytes().getAsLong()),
                     sizes.isNarrowed() ? ", which limits the model" : "")
             : workers.areRemote() ? ". --expect-gpu-memory GIB sizes it for your cards" : "";
-    return "%sthe model needs about %s of GPU memory, and so a card of %s%s. To need less, lower from-scratch.batch-size or from-scratch.%s"
+    return "the model needs about %s of GPU memory, and so a card of %s%s. To need less, lower from-scratch.batch-size or from-scratch.%s"
         .formatted(
-            sizes.fitsCards(model) ? "" : "warning: ",
             gib(needed.bytes()),
             gib(needed.cardBytes()),
             cards,

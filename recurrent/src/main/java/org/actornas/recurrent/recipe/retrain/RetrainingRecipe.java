@@ -1,14 +1,17 @@
 package org.actornas.recurrent.recipe.retrain;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.weights.BlockSize;
 import org.actornas.protocol.weights.Supernet;
 import org.actornas.recurrent.cell.Regularization;
 import org.actornas.recurrent.fit.ExpectedWorkers;
+import org.actornas.recurrent.fit.FirstLines;
 import org.actornas.recurrent.fit.Fit;
 import org.actornas.recurrent.fit.FitRemarks;
 import org.actornas.recurrent.fit.FitRequest;
@@ -230,24 +233,27 @@ public record RetrainingRecipe(
   public FitRemarks remarks(FitRequest request, Fit fit) {
     BoundedFit sizes = new BoundedFit(this, request);
     boolean isForGpu = sizes.device() == CostModel.GPU;
-    String assumption =
-        "note: the recipe %s assumes that %s trains the model, in minibatches of %d x %d. --parameters sets its size, and --recipe one-stage fits it to the workers"
-            .formatted(
-                name.label(),
-                isForGpu
-                    ? "one GPU with the speed of "
-                        + Math.round(sizes.device().usableCores())
-                        + " CPU cores"
-                    : "one CPU core",
-                training.sizes().batch(),
-                training.sizes().steps());
-    return new FitRemarks(
-        "at most",
-        Optional.of("A text this short needs less --time")
-            .filter(any -> request.isTimed() && fit.passes() > USEFUL_PASSES),
-        sizes.assumesSpeed() && (isForGpu || request.workers().areRemote())
-            ? List.of(assumption)
-            : List.of());
+    Diagnostic assumption =
+        Diagnostic.note(
+            "speed-assumed",
+            "the recipe %s assumes that %s trains the model, in minibatches of %d x %d. --parameters sets its size, and --recipe one-stage fits it to the workers"
+                .formatted(
+                    name.label(),
+                    isForGpu
+                        ? "one GPU with the speed of "
+                            + Math.round(sizes.device().usableCores())
+                            + " CPU cores"
+                        : "one CPU core",
+                    training.sizes().batch(),
+                    training.sizes().steps()));
+    List<Diagnostic> notes = new ArrayList<>();
+    if (request.isTimed() && fit.passes() > USEFUL_PASSES) {
+      notes.add(Diagnostic.note("text-short", "a text this short needs less --time"));
+    }
+    if (sizes.assumesSpeed() && (isForGpu || request.workers().areRemote())) {
+      notes.add(assumption);
+    }
+    return new FitRemarks("at most", FirstLines.NONE.plus(notes));
   }
 
   @Override

@@ -93,9 +93,4 @@ public record AdamWMethod(float weightDecay, int warmUp, float teamMomentum)
   public LongToDoubleFunction cooling(LongToDoubleFunction falling) {
     return falling;
   }
-
-  @Override
-  public String fitted() {
-    return ", weight decay " + weightDecay;
-  }
 }

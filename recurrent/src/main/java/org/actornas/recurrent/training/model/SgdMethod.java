@@ -57,9 +57,4 @@ public record SgdMethod(float initialRange) implements TrainingMethod {
   public float teamMomentum() {
     return 0;
   }
-
-  @Override
-  public String fitted() {
-    return "";
-  }
 }

@@ -54,7 +54,4 @@ public sealed interface TrainingMethod permits SgdMethod, AdamWMethod {
 
   /** The momentum on the mean changes of workers that train together. */
   float teamMomentum();
-
-  /** The settings that are fitted to a text, each after a comma. */
-  String fitted();
 }

@@ -183,7 +183,7 @@ public final class CellTraining {
       }
       trainer.resume(restored.get().value());
       LogEvent.TRAINING_RESUMED.log(
-          LOG, trainer.progress().epoch(), trainer.progress().best().perplexity());
+          LOG, trainer.progress().epoch(), restored.get().value().bestScore().perplexity());
     }
   }
 
