@@ -63,7 +63,7 @@ final class ListCommand implements Callable<Integer> {
               ClusterRuns.list(cluster),
               "in %s, or on the cluster at %s".formatted(folder, cluster.address()));
         } catch (ClusterException e) {
-          err.println(Diagnostic.warning("cluster-silent", e.getMessage()).line());
+          err.println(Diagnostic.warning("cluster-silent", String.valueOf(e.getMessage())).line());
         }
       } else {
         err.println(

@@ -53,9 +53,7 @@ final class ValidateCommand implements Callable<Integer> {
               written,
               first ->
                   last.addAll(
-                      first
-                          .plus(TextArgument.suggestion(written, "validate"))
-                          .lines(onlyWarnings)));
+                      first.plus(TextArgument.suggestion(written, "run")).lines(onlyWarnings)));
       Workload data =
           LifeCycle.check(CorpusChecks.here(resolved).settings(), ValidateCommand::load);
       last.addAll(Diagnostic.lines(data.diagnostics(), onlyWarnings));

@@ -95,7 +95,7 @@ class TextArgumentTest {
       String options, boolean isShown) {
     assertThat(nas("validate " + options).err().lines())
         .contains("The configuration is correct.")
-        .filteredOn(line -> line.startsWith("note: ") && line.contains("nas validate " + folder))
+        .filteredOn(line -> line.startsWith("note: ") && line.contains("nas run " + folder))
         .hasSize(isShown ? 1 : 0);
   }
 
