@@ -57,8 +57,8 @@ class SearchModelTest(SearchCase):
         [output] = onnxruntime.InferenceSession("model.onnx").run(None, {"x": row.numpy()})
         torch.testing.assert_close(torch.tensor(output), plain(row), rtol=1e-4, atol=1e-4)
 
-    def test_the_readme_has_the_example_of_the_guide_in_at_most_twenty_lines(self):
-        example = re.search(r"# digits.py\n(.*?)```", (ROOT / "docs/supernet.md").read_text("utf-8"), re.DOTALL)[1]
+    def test_the_readme_has_the_example_of_the_tutorial_in_at_most_twenty_lines(self):
+        example = re.search(r"# digits.py\n(.*?)```", (ROOT / "docs/tutorial-pytorch.md").read_text("utf-8"), re.DOTALL)[1]
 
         self.assertIn(f"```python\n{example}```", (ROOT / "README.md").read_text("utf-8"))
         self.assertLessEqual(len(example.splitlines()), 20)

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the documentation in the root folder of a clone or of a distribution. */
 public final class Manual {
@@ -36,14 +37,17 @@ public final class Manual {
       for (MatchResult link : LINK.matcher(prose(page)).results().toList()) {
         Path target =
             link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1)).normalize();
-        if (!target.startsWith(folder)
-            || !Files.exists(target)
-            || (link.group(2) != null && !anchors(target).contains(link.group(2)))) {
+        if (!target.startsWith(folder) || !exists(target, link.group(2))) {
           broken.add(folder.relativize(page) + ": " + link.group());
         }
       }
     }
     return broken;
+  }
+
+  /** Whether a file exists, and has the heading of an anchor such as {@code #memory}. */
+  static boolean exists(Path file, @Nullable String anchor) throws IOException {
+    return Files.exists(file) && (anchor == null || anchors(file).contains(anchor));
   }
 
   /** Reads a page without its code blocks, whose text can look like a link or a heading. */

@@ -38,18 +38,21 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Checks the commands, configuration keys, class names and links of the documentation.
+ * Checks the commands, configuration keys and class names of the documentation.
  *
- * <p>Each line of an {@code sh} block that calls {@code ./nas} or {@code python3} runs verbatim, in
- * a distribution with small presets and a small corpus. The test creates the placeholders {@code
- * book.txt}, {@code tune.conf}, {@code FOLDER} and {@code runs/NAME}. The commands of a {@code
- * shell} block are checked but do not run, because they need root, a GPU, other machines or hours.
+ * <p>Each line of an {@code sh} block that calls {@code ./nas}, {@code python3} or {@code cat} runs
+ * verbatim, in a distribution with small presets and a small corpus. The test creates the
+ * placeholders {@code book.txt}, {@code tune.conf}, {@code FOLDER} and {@code runs/NAME}. The
+ * commands of a {@code shell} block are checked but do not run, because they need root, a GPU,
+ * other machines or hours.
  *
  * <p>A block that begins with a comment such as {@code # train.py} is saved under that name first.
  */
 class DocumentationTest {
   private static final Path ROOT = Path.of("..");
-  private static final Path README = ROOT.resolve("README.md");
+  private static final Path TEXT_TUTORIAL = ROOT.resolve("docs/tutorial-text.md");
+  private static final Path PYTORCH_TUTORIAL = ROOT.resolve("docs/tutorial-pytorch.md");
+  private static final Path CLUSTER_TUTORIAL = ROOT.resolve("docs/tutorial-cluster.md");
   private static final Path TUNE = ROOT.resolve("docs/tune.md");
   private static final Path SUPERNET = ROOT.resolve("docs/supernet.md");
   private static final int PATIENCE = 300;
@@ -79,8 +82,9 @@ class DocumentationTest {
   void install() throws IOException {
     StartScript.in(folder);
     Files.createSymbolicLink(folder.resolve("nas"), Path.of("bin", "nas"));
-    Files.createSymbolicLink(folder.resolve("examples"), ROOT.resolve("examples").toRealPath());
-    Files.createSymbolicLink(folder.resolve("python"), ROOT.resolve("python").toRealPath());
+    for (String name : List.of("examples", "python", "docs", "README.md")) {
+      Files.createSymbolicLink(folder.resolve(name), ROOT.resolve(name).toRealPath());
+    }
     Path presets = Files.createDirectories(folder.resolve("conf").resolve("preset"));
     for (String file : List.of("core.conf", "worker.conf")) {
       Files.copy(ROOT.resolve("conf").resolve(file), folder.resolve("conf").resolve(file));
@@ -126,7 +130,8 @@ class DocumentationTest {
 
   private static List<String> runnableCommands(Path document) throws IOException {
     return commands(document, "sh").stream()
-        .filter(line -> line.contains("./nas ") || line.contains("python3 "))
+        .filter(
+            line -> line.contains("./nas ") || line.contains("python3 ") || line.startsWith("cat "))
         .toList();
   }
 
@@ -208,16 +213,10 @@ class DocumentationTest {
   }
 
   @Test
-  void each_link_leads_to_a_file_and_a_heading() throws IOException {
-    assertThat(Manual.brokenLinks(ROOT)).isEmpty();
-  }
-
-  @Test
-  void each_class_of_the_architecture_page_is_in_the_module_that_its_line_names()
-      throws IOException {
+  void each_class_of_the_internals_is_in_the_module_that_its_line_names() throws IOException {
     List<String> missing = new ArrayList<>();
     int names = 0;
-    for (String line : Files.readAllLines(ROOT.resolve("docs/architecture.md"))) {
+    for (String line : Files.readAllLines(ROOT.resolve("docs/internals.md"))) {
       List<Path> modules =
           MODULE
               .matcher(line)
@@ -246,11 +245,27 @@ class DocumentationTest {
   }
 
   @Test
-  void the_examples_of_the_readme_end_with_a_result() throws Exception {
-    runAll(README);
+  void the_tutorial_on_a_text_ends_with_a_score() throws Exception {
+    Files.delete(folder.resolve("book.txt")); // the reader has none
+
+    runAll(TEXT_TUTORIAL);
+
+    assertThat(folder.resolve("runs/book/best/model.safetensors")).isNotEmptyFile();
+    assertThat(folder.resolve("output.txt")).content().contains("bits per byte");
+  }
+
+  @Test
+  void the_tutorial_on_pytorch_ends_with_predictions() throws Exception {
+    runAll(PYTORCH_TUTORIAL);
+
+    assertThat(folder.resolve("output.txt")).content().containsPattern("predicted \\[\\d, ");
+  }
+
+  @Test
+  void the_tutorial_on_a_cluster_ends_with_a_fetched_model() throws Exception {
+    runAll(CLUSTER_TUTORIAL);
 
     assertThat(folder.resolve("first/best/model.safetensors")).isNotEmptyFile();
-    assertThat(folder.resolve("runs/book/best/model.safetensors")).isNotEmptyFile();
   }
 
   @Test
@@ -266,7 +281,6 @@ class DocumentationTest {
   @Test
   void the_guide_to_supernets_ends_with_a_result() throws Exception {
     runAll(SUPERNET);
-    assertThat(folder.resolve("digits.pt")).isNotEmptyFile();
 
     assertThat(folder.resolve("runs/net/best/weights.safetensors")).isNotEmptyFile();
   }
@@ -281,7 +295,8 @@ class DocumentationTest {
   static List<Path> otherPagesWithCommands() throws IOException {
     List<Path> pages = new ArrayList<>();
     for (Path document : Manual.pages(ROOT)) {
-      if (!List.of(README, TUNE, SUPERNET).contains(document)
+      if (!List.of(TEXT_TUTORIAL, PYTORCH_TUTORIAL, CLUSTER_TUTORIAL, TUNE, SUPERNET)
+              .contains(document)
           && !runnableCommands(document).isEmpty()) {
         pages.add(document);
       }
@@ -294,7 +309,7 @@ class DocumentationTest {
     assertThat(lines).isNotEmpty();
     saveFiles(document);
     for (String line : lines) {
-      if (line.contains("digits.py")) {
+      if (line.contains("digits.py") || line.contains("net.conf")) {
         assumeTrue(!PYTORCH.isEmpty(), "NAS_PYTORCH names no Python with PyTorch");
       } else if (line.contains("tune.conf")) {
         assumeTrue(
