@@ -24,7 +24,7 @@ autodoc_typehints_description_target = "documented_params"
 napoleon_use_ivar = True
 
 html_theme = "furo"
-html_static_path = html_css_files = ["tables.css"]
+html_static_path = html_css_files = ["wide.css"]
 html_extra_path = ["index.html"]
 html_copy_source = html_show_copyright = False
 
