@@ -53,7 +53,7 @@ public class CellPresentation implements Presentation {
     Optional<String> unknownWords = run.corpus().flatMap(text -> text.unknownWords().warning());
     return Stream.concat(
             general.stream(),
-            unknownWords.map(cause -> RunDiagnostics.warning("unknown-words", cause)).stream())
+            unknownWords.map(cause -> RunDiagnostics.warning("words-unknown", cause)).stream())
         .toList();
   }
 

@@ -260,20 +260,24 @@ final class LanguageModelPresentation extends CellPresentation {
         .flatMap(
             done ->
                 run.corpus()
-                    .flatMap(
+                    .map(
                         text ->
                             new TrainingLength(
-                                    done,
-                                    (double) done
-                                        / Streams.minibatchCount(
-                                            text.trainTokens(), sizes.batch(), sizes.steps()))
-                                .doubt()))
-        .map(
-            doubt ->
-                RunDiagnostics.warning(
-                    "hardly-trained",
-                    doubt
-                        + " So a comparison with another model means little. Raise --time or finals.minibatches, and for a short text from-scratch.epochs."));
+                                done,
+                                (double) done
+                                    / Streams.minibatchCount(
+                                        text.trainTokens(), sizes.batch(), sizes.steps()))))
+        .flatMap(
+            length ->
+                length
+                    .doubt()
+                    .map(
+                        doubt ->
+                            doubt
+                                + (length.lacksText()
+                                    ? " Give it more text, or raise from-scratch.epochs."
+                                    : " Give it more --time.")))
+        .map(text -> Diagnostic.warning("hardly-trained", text));
   }
 
   @Override

@@ -264,7 +264,7 @@ final class FetchCommand implements Callable<Integer> {
     String file = model.resolve(RunFile.BEST_ARCHITECTURE.fileName()).toString();
     try {
       if (GivenArchitecture.read(file).architecture().parts().size(PartKind.LOOKUP) > 0) {
-        printed.println(TrainingSummary.CONTAINS_TEXT);
+        printed.println(TrainingSummary.CONTAINS_TEXT.line());
       }
     } catch (CommandException e) {
       // Only a language model has a lookup, and this is another model.

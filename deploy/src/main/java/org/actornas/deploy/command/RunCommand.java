@@ -168,7 +168,11 @@ final class RunCommand implements Callable<Integer> {
       throw LifeCycle.fixedSetting("--preset cannot be used", run);
     }
     try (LocalRun amended =
-        LifeCycle.amend(run, config::resuming, note -> Diagnostic.lines(List.of(note), output.isQuiet()).forEach(err::println), LifeCycle::load)) {
+        LifeCycle.amend(
+            run,
+            config::resuming,
+            note -> Diagnostic.lines(List.of(note), output.isQuiet()).forEach(err::println),
+            LifeCycle::load)) {
       if (!output.isQuiet() && !inStudy) {
         RecipeLines.ofSearch(amended.config().settings()).forEach(err::println);
       }

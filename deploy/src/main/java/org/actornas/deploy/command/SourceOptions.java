@@ -28,7 +28,7 @@ class SourceOptions {
       names = "--recipe",
       paramLabel = "NAME",
       description =
-          "Recipe of the language model: one-stage, parts, bounded or fixed. With it, a key changes only itself.")
+          "Recipe of the language model: one-stage, parts, bounded or fixed. With it, no key chooses another recipe.")
   private @Nullable String recipe;
 
   @Option(

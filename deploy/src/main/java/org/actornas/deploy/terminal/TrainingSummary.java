@@ -46,8 +46,10 @@ public record TrainingSummary(
     }
   }
 
-  public static final String CONTAINS_TEXT =
-      "The model contains its training text, so share it only with those who may read the text.";
+  public static final Diagnostic CONTAINS_TEXT =
+      Diagnostic.note(
+          "model-contains-text",
+          "The model contains its training text, so share it only with those who may read the text.");
 
   public static final String REPEATS_FILES =
       "The first model has trained on a part of this text, which may now be in the validation and test splits. So the scores are too good.";
@@ -147,12 +149,11 @@ public record TrainingSummary(
 
   public List<Diagnostic> diagnostics() {
     return Stream.of(
-            Optional.of(Diagnostic.note("model-contains-text", CONTAINS_TEXT))
-                .filter(any -> cell.parts().size(PartKind.LOOKUP) > 0),
+            Optional.of(CONTAINS_TEXT).filter(any -> cell.parts().size(PartKind.LOOKUP) > 0),
             quality()
                 .map(text -> Diagnostic.warning("result-poor", text))
                 .or(() -> shortness().map(text -> Diagnostic.warning("hardly-trained", text))),
-            Optional.of(Diagnostic.warning("files-repeat", REPEATS_FILES))
+            Optional.of(Diagnostic.warning("text-seen", REPEATS_FILES))
                 .filter(any -> origin.repeatsFiles()),
             result
                 .repetition()
@@ -160,7 +161,7 @@ public record TrainingSummary(
                 .map(text -> Diagnostic.warning("text-repeats", text)),
             Optional.ofNullable(result.unknownWords())
                 .flatMap(UnknownWords::warning)
-                .map(text -> Diagnostic.warning("unknown-words", text)))
+                .map(text -> Diagnostic.warning("words-unknown", text)))
         .flatMap(Optional::stream)
         .toList();
   }

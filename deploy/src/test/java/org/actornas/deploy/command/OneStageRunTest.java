@@ -121,7 +121,8 @@ class OneStageRunTest {
         .startsWith("recipe one-stage")
         .contains("note: a lookup stores the text in the model")
         .containsPattern("The model contains its training text \\(6\\d,\\d+ tokens, \\d+ kB")
-        .doesNotContain("from scratch", "LSTM could not"); assertThat(printed.err()).doesNotContain("warning:");
+        .doesNotContain("from scratch", "LSTM could not");
+    assertThat(printed.err()).doesNotContain("warning:");
     assertThat(nas("show", run))
         .contains("contains its training text")
         .doesNotContain("from scratch");

@@ -24,11 +24,15 @@ public record TrainingLength(long minibatches, double passes) {
       return Optional.empty();
     }
     return Optional.of(
-        passes < MANY_PASSES
+        !lacksText()
             ? "The model is hardly trained: it has had %d minibatches, or %s over the text."
                 .formatted(minibatches, inWords(passes))
             : "The text is short: %s over it are only %d minibatches."
                 .formatted(inWords(passes), minibatches));
+  }
+
+  public boolean lacksText() {
+    return passes >= MANY_PASSES;
   }
 
   /** Words a number of passes without needless digits, as in "0.5 passes". */
