@@ -27,12 +27,12 @@ public record BestSoFar(String summary, List<String> verdict, List<Integer> budg
     List<Integer> budgets =
         IntStream.of(most / 4, most / 2, most).filter(n -> n > 0).distinct().boxed().toList();
     List<String> verdict = new ArrayList<>();
-    count(runs, Report::hasFailed, "The program failed in %d of %d evaluations.")
+    count(runs, Report::hasFailed, "The program failed in %d of %d trials.")
         .ifPresent(verdict::add);
     count(
             runs,
             Report::isPartial,
-            "%d of %d evaluations were stopped early. They rank below the complete ones.")
+            "%d of %d trials were stopped early. They rank below the complete ones.")
         .ifPresent(verdict::add);
     return new BestSoFar(best(runs), verdict, budgets);
   }
@@ -65,7 +65,7 @@ public record BestSoFar(String summary, List<String> verdict, List<Integer> budg
         .map(BestSoFar::found)
         .orElse(
             reports(runs).allMatch(Report::hasFailed)
-                ? "The program failed in all evaluations."
+                ? "The program failed in all trials."
                 : reports(runs).anyMatch(Report::isComplete)
                     ? "No architecture meets the constraints."
                     : "No evaluation ran to its end.");
@@ -80,7 +80,7 @@ public record BestSoFar(String summary, List<String> verdict, List<Integer> budg
     Trial best = run.ranking().best().orElseThrow().trial();
     return run.terms()
         .say(
-            "The best {noun}%s has {a objective} of %s. The strategy %s with seed %d found it after %d of %d evaluations.",
+            "The best {noun}%s has {a objective} of %s. The strategy %s with seed %d found it after %d of %d trials.",
             run.terms().objectives().constraints().isEmpty() ? "" : " within the constraints",
             run.terms().objective().text(run.value(best)),
             run.plainLabel(),

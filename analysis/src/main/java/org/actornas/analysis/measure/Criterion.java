@@ -52,7 +52,7 @@ public record Criterion(Kind kind, int evaluations) {
   /** Says when the number is measured. */
   public String occasion(SearchTerms terms) {
     return switch (kind) {
-      case BEST_TRIAL -> "after %d evaluations".formatted(evaluations);
+      case BEST_TRIAL -> "after %d trials".formatted(evaluations);
       case RETRAINED -> terms.say("after {training}");
       case SHARED_WEIGHTS -> "under shared weights";
     };

@@ -34,7 +34,7 @@ final class BestSection {
                 parts.add(
                     new Paragraph(
                         study.say(
-                            "The {noun} is the first part of the candidate %s. The shared weights scored the whole candidate.",
+                            "The {noun} is the first part of the final candidate %s. The shared weights scored the whole candidate.",
                             run.note(best.architecture()))));
               }
               parts.add(
@@ -50,13 +50,16 @@ final class BestSection {
                     new Absent(
                         study.say(
                             "No run has a sampled {noun} with a finite {objective}, so there is no best {noun}. Let a search finish: `nas run` samples and scores {nouns} at its end."))));
-    return new Section("best", study.say("The best {noun}"), parts);
+    return new Section(
+        "best",
+        run.winner().isPresent() ? "The chosen model" : study.say("The best {noun}"),
+        parts);
   }
 
   private static Table choices(Study study, Architecture best) {
     return new Table(
         "best-choices",
-        study.say("The active decisions of the best {noun}."),
+        "Its active decisions.",
         List.of("Decision", "Choice"),
         study.terms().space().choicesOf(best).entrySet().stream()
             .map(choice -> List.of(choice.getKey(), choice.getValue().toString()))
@@ -64,7 +67,7 @@ final class BestSection {
   }
 
   private static String ofRival(RunEvidence run) {
-    return "%s It entered the finals of run %s as a rival of the best sample, so it has no score under the shared weights."
+    return "%s Run %s trained it as a rival of the best final candidate, so it has no score under the shared weights."
         .formatted(run.text(Passage.TRAINED, ""), run.id());
   }
 

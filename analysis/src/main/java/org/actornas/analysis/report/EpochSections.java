@@ -113,7 +113,7 @@ final class EpochSections {
             ? Stream.of()
             : figure(
                 "health-reward",
-                "Reward and baseline (dashed)",
+                "Reward and reward baseline (dashed)",
                 "Mean reward per epoch and the moving average that it is compared with.",
                 Axis.linear("reward"),
                 Stream.concat(lines(study.strategies(), EpochPoint::meanReward), baselines));
@@ -155,7 +155,7 @@ final class EpochSections {
         uniformEntropies(study),
         study.first().additions().learnsFromRanks()
             ? ""
-            : " Reward: the policy's reward, including its entropy term. The dashed baseline is the moving average at the end of the epoch.");
+            : " Reward: the policy's reward, including its entropy term. The dashed reward baseline is the moving average at the end of the epoch.");
   }
 
   /** Describes the entropy of a uniform policy for each search space in the study. */

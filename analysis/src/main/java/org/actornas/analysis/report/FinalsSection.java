@@ -26,14 +26,14 @@ final class FinalsSection {
             new Section.Table("finals", finals.caption(), finals.head(), finals.rows()),
             Section.Gallery.of(
                 "",
-                "Each point is a model in the finals of run %s%s."
+                "Each point is a trained model of run %s%s."
                     .formatted(
                         run,
                         finals.charts().stream().allMatch(FinalsSection::areAllTrained)
                             ? ""
                             : ", after the same short training"),
                 figures,
-                "No model of the finals has an early result.")));
+                "No model has an early result.")));
   }
 
   private static boolean areAllTrained(FinalsTable.Chart chart) {

@@ -96,7 +96,7 @@ final class Page {
                 name,
                 Markup.escape(runs.get(0).search().provenance().evaluation()),
                 study.findings().bestSoFar().isPresent()
-                    ? count(runs, run -> run.trials().size(), "evaluation")
+                    ? count(runs, run -> run.trials().size(), "trial")
                     : count(runs, run -> run.epochs().size(), "epoch")));
     study.strategies().forEach(strategy -> html.append(strategy(strategy)));
     html.append("</ul>\n<nav aria-label=\"Sections\"><ol>\n");

@@ -73,7 +73,7 @@ final class TrialSections {
         Gallery.of(
             "",
             study.say(
-                "The {best} {objective} so far. The figure leaves out the first tenth of the evaluations, in which {objectives} differ most. With several seeds, lines are means. Bands reach from the lowest to the highest seed, if there are at most %d strategies.",
+                "The {best} {objective} so far. The figure leaves out the first tenth of the trials, in which {objectives} differ most. With several seeds, lines are means. Bands reach from the lowest to the highest seed, if there are at most %d strategies.",
                 MOST_BANDS),
             figures,
             hasConstraints()
@@ -126,7 +126,7 @@ final class TrialSections {
                 name,
                 title,
                 title + ", after each evaluation, with a line for each strategy.",
-                Axis.linear("evaluations"),
+                Axis.linear("trials"),
                 Axis.linear(unit),
                 lines));
   }

@@ -160,7 +160,7 @@ final class VerdictSection {
     return new Table(
         "summary",
         study.say(
-            "The {best} {objective} after equal numbers of evaluations, mean over seeds and standard deviation. {Better} is better. p: Wilcoxon signed-rank test after as many evaluations as both strategies have, paired by seed, corrected for the number of strategies by Holm's method. Effect size: matched-pairs rank-biserial correlation, 1 if all seeds are better than random search."),
+            "The {best} {objective} after equal numbers of trials, mean over seeds and standard deviation. {Better} is better. p: Wilcoxon signed-rank test after as many trials as both strategies have, paired by seed, corrected for the number of strategies by Holm's method. Effect size: matched-pairs rank-biserial correlation, 1 if all seeds are better than random search."),
         head,
         study.strategies().stream().map(group -> row(study, group, best)).toList());
   }

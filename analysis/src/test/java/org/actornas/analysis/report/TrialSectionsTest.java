@@ -139,9 +139,9 @@ class TrialSectionsTest {
     assertThat(page)
         .contains(
             "Report on run enas-1",
-            "The best architecture has a reward of 0.9000. The strategy enas with seed 1 found it after 9 of 9 evaluations.",
+            "The best architecture has a reward of 0.9000. The strategy enas with seed 1 found it after 9 of 9 trials.",
             "no random run has the same seed",
-            "The program failed in 1 of 9 evaluations.")
+            "The program failed in 1 of 9 trials.")
         .doesNotContain("perplexit", "Figure 2");
     assertThat(folder.resolve("figures/best-so-far.csv")).content().contains("enas,9,0.9");
     assertThat(Files.readAllLines(folder.resolve("figures/best-architectures.csv")))
@@ -161,7 +161,7 @@ class TrialSectionsTest {
 
     assertThat(report(runs))
         .contains(
-            "After 9 evaluations, the best reward of enas was higher than that of random search in 2 of 3 seeds, equal in 0, and lower in 1 (medians",
+            "After 9 trials, the best reward of enas was higher than that of random search in 2 of 3 seeds, equal in 0, and lower in 1 (medians",
             "; Wilcoxon test p = 0.500).",
             "too few seeds");
     assertThat(folder.resolve("figures/summary.csv"))
@@ -209,7 +209,7 @@ class TrialSectionsTest {
                     plain.additions())));
 
     assertThat(page)
-        .contains("20 evaluations", "2 of 20 fully", "high values of val&lt;acc&gt;?")
+        .contains("20 trials", "2 of 20 fully", "high values of val&lt;acc&gt;?")
         .contains("against ms (16 outside)", "x=20, slow=false")
         .doesNotContain("<acc>", "x=40, slow=false");
     assertThat(folder.resolve("figures/pareto.csv"))
@@ -277,7 +277,7 @@ class TrialSectionsTest {
                     run("predictor", 1, 8, tenth),
                     run("evolution", 1, 8))))
         .contains(
-            "After 10 evaluations, the best reward of predictor",
-            "After 9 evaluations, the best reward of evolution");
+            "After 10 trials, the best reward of predictor",
+            "After 9 trials, the best reward of evolution");
   }
 }

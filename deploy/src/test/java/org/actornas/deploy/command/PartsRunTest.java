@@ -152,7 +152,9 @@ class PartsRunTest {
     assertThat(summary).doesNotContain("baseline model");
     assertThat(best("architecture.json").get("lstm").asBoolean()).isTrue();
     nas("report", run, "--permutations=9");
-    assertThat(run.resolve("report.html")).content().contains("as a rival of the best sample");
+    assertThat(run.resolve("report.html"))
+        .content()
+        .contains("as a rival of the best final candidate");
     assertThat(run.resolve("best/weights.npz"))
         .hasSameBinaryContentAs(run.resolve("best/yardstick/weights.npz"));
     assertThat(nas("train", run, "--epochs=2")).contains("trained from scratch lstm ");

@@ -212,7 +212,7 @@ class ProgramRunTest {
 
     assertThat(ended.code()).as(ended.err()).isZero();
     assertThat(ended.out().replaceAll("\\s+", " "))
-        .contains("After 24 evaluations, the best reward of enas was", "of 2 seeds");
+        .contains("After 24 trials, the best reward of enas was", "of 2 seeds");
     assertThat(folder.resolve("s/figures/summary.csv"))
         .content()
         .contains("Strategy,Seeds,Best of 6,Best of 12,Best of 24", "random,2,", "enas,2,");

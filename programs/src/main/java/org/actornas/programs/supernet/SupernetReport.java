@@ -9,7 +9,7 @@ import org.actornas.analysis.evidence.ReportAdditions;
 import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.protocol.trial.Objective;
 
-/** Adds the winner of the finals to the report on a user's supernet. */
+/** Adds the chosen model to the report on a user's supernet. */
 record SupernetReport(
     String command,
     Objective objective,
@@ -23,7 +23,7 @@ record SupernetReport(
     Map<Passage, String> texts = new EnumMap<>(Passage.class);
     texts.put(Passage.DATA, "supernet " + command);
     texts.put(Passage.DATA_NOUN, "supernet");
-    texts.put(Passage.TRAINED_FOR, "in the finals");
+    texts.put(Passage.TRAINED_FOR, "after the search");
     winner.ifPresentOrElse(
         one -> {
           texts.put(Passage.RESULT, one.sentence(words));
@@ -32,10 +32,7 @@ record SupernetReport(
               "Its validation %s is %s after this training."
                   .formatted(objective.name(), objective.text(one.number(objective.name()))));
         },
-        () ->
-            texts.put(
-                Passage.NOT_TRAINED,
-                "The run `%s` has no winner of finals, so there is no trained model."));
+        () -> texts.put(Passage.NOT_TRAINED, "The run `%s` has no trained model."));
     return texts;
   }
 

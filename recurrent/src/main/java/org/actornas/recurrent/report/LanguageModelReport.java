@@ -70,7 +70,7 @@ public final class LanguageModelReport extends CellReport {
         () ->
             texts.put(
                 Passage.NOT_TRAINED,
-                "This cell was not fully trained from scratch, so its test perplexity is not known. Run `nas train FOLDER` with the folder of run `%s`."));
+                "This architecture was not fully trained, so its test perplexity is not known. Run `nas train FOLDER` with the folder of run `%s`."));
     if (Double.isFinite(corpus.unigramPerplexity())) {
       texts.put(
           Passage.REFERENCES,
@@ -84,9 +84,9 @@ public final class LanguageModelReport extends CellReport {
         Passage.LEARNING,
         "Perplexity per "
             + corpus.unit()
-            + "; lower is better. Shared weights: during training, with dropout, each minibatch with a newly drawn cell. Cells: the mean over the cells that were drawn in the epoch, each scored on one validation minibatch. "
+            + "; lower is better. Shared weights: during training, with dropout, each minibatch with a newly drawn architecture. The other curves: the mean over the trials of the epoch, each scored on one validation minibatch. "
             + SearchTerms.capitalized(corpus.unit())
-            + " frequencies: a model that ignores the context. A search whose cells stay above this line has learned nothing about sentences.");
+            + " frequencies: a model that ignores the context. A search whose trials stay above this line has learned nothing about sentences.");
     texts.put(
         Passage.CHOICES,
         " Activations have 4 choices. The parent of node j, the node that it reads, has j choices."
@@ -106,9 +106,8 @@ public final class LanguageModelReport extends CellReport {
   }
 
   private String afterTraining(TrainedBest best) {
-    return "After training %s for %s, the cell reaches a test perplexity of %s (validation %s).%s%s"
+    return "After training for %s, the chosen model reaches a test perplexity of %s (validation %s).%s%s"
         .formatted(
-            wording.training().origin(),
             best.epochs() == 1 ? "1 epoch" : best.epochs() + " epochs",
             PERPLEXITY.text(best.testPerplexity()),
             PERPLEXITY.text(best.validPerplexity()),
@@ -138,9 +137,9 @@ public final class LanguageModelReport extends CellReport {
         .or(
             () ->
                 Optional.of(
-                        "estimated for cells that could not win; with search.race-size = 1, all are measured")
+                        "estimated for those that could not win; with search.race-size = 1, all are measured")
                     .filter(any -> estimated))
-        .ifPresent(note -> facts.put("perplexity of the sampled cells", note));
+        .ifPresent(note -> facts.put("perplexity of the final candidates", note));
     return facts;
   }
 

@@ -189,7 +189,7 @@ class CellReportTest {
   @Test
   void a_cell_that_was_not_trained_says_how_to_train_it() throws IOException {
     assertThat(report(run("enas", 3, 100)))
-        .contains("not fully trained from scratch", "nas train", "<code>enas-1</code>");
+        .contains("not fully trained", "nas train", "<code>enas-1</code>");
   }
 
   @Test
