@@ -901,6 +901,9 @@ components:
           $ref: "#/components/schemas/Number"
           description: best_value if the objective is the perplexity
         seconds: {$ref: "#/components/schemas/Number", description: time of the finished epochs}
+        total_seconds:
+          $ref: "#/components/schemas/Number"
+          description: time of all phases so far, or of the finished epochs if the run has recorded no more
         remaining_seconds: {$ref: "#/components/schemas/Number", description: estimate}
         changed: {type: string, format: date-time}
         curve:
@@ -1037,6 +1040,15 @@ components:
                           items:
                             type: object
                             properties: {x: {type: number}, y: {type: number}, label: {type: string}}
+        comparison:
+          type: array
+          description: the numbers of the chosen model and of the baseline model; empty until the training has ended
+          items:
+            type: object
+            properties:
+              name: {type: string}
+              chosen: {$ref: "#/components/schemas/Number"}
+              baseline: {$ref: "#/components/schemas/Number"}
         trained:
           type: [object, "null"]
           description: the best architecture after training from scratch. A cell has the perplexities, a user's supernet the other keys
@@ -1122,6 +1134,7 @@ components:
         numbers:
           {type: array, items: {type: string}, description: names of the results' numbers besides the objective}
         has_candidates: {type: boolean, description: whether the search ends with final candidates}
+        has_finalists: {type: boolean, description: whether several models compete after the search}
         has_download: {type: boolean, description: whether /api/best has a result}
         has_drawings: {type: boolean, description: whether /api/drawing draws the architectures}
         forms:

@@ -222,18 +222,16 @@ class SupernetResultsTest {
       browser.show(server.address() + "/#/run/won/overview");
       browser.awaitTexts("a[href*='state=front']", "3 architectures");
       assertThat(browser.find("main").getText())
-          .contains(
-              "best reward, trained from scratch",
-              "test_reward, trained from scratch",
-              "Download the model")
+          .contains("validation reward", "test reward\n12.5", "Download the model")
           .doesNotContainPattern(OF_CELLS);
       browser.link("output").click();
       browser.awaitTexts(".output pre", "<b>ready</b>");
 
       browser.show(server.address() + "/#/run/untrained/overview?line=1");
       browser.awaitTexts("dialog .figures div:nth-child(2) dd", "shared");
+      browser.awaitPart("main", "Training loss");
       assertThat(browser.find("main").getText())
-          .contains("best perplexity, with shared weights", "Download the result", "Training loss")
+          .contains("best perplexity", "with shared weights", "Download the result")
           .doesNotContain("baseline");
 
       browser.show(server.address() + "/#/compare?run=won&run=untrained");

@@ -143,41 +143,32 @@ final class LanguageModelPresentation extends CellPresentation {
   @Override
   public Map<String, String> words() {
     Map<String, String> words = new HashMap<>(super.words());
-    words.put("best", "best ppl");
-    words.put("best_in_finals", " on " + CellResult.brief(split));
     words.put(
         "interim_note",
         "Interim tests may read only a part of the text, so they can differ from the last test on "
             + CellResult.brief(split)
             + ".");
-    words.put("in_controller", " on one minibatch");
-    words.put("in_finals", " in the finals");
-    String scored = " on " + wording.samples().scoredOn(split);
+    words.put("baseline_note", "The baseline model is a plain LSTM.");
+    words.put("in_controller", "on one minibatch");
+    words.put("in_finals", "on " + split);
+    String scored = "on " + wording.samples().scoredOn(split);
     words.put("in_derivation", scored);
-    words.put("best_in_derivation", scored);
-    words.put("trained", wording.training().pageLabel());
     words.put(
         "list_note",
-        "mean ppl: mean perplexity of the last epoch's cells, each on one minibatch. best ppl: the"
-            + " winner of the finals on the validation split, or else the leading model or the best candidate.");
+        "mean ppl: the mean perplexity of the last epoch's trials. best ppl: the validation perplexity of the chosen model, or else of the best one so far.");
     words.put(
         "curves_note",
-        "Perplexity of the cells of each epoch, each on one minibatch. Lower is better.");
-    words.put("mean_note", "Each cell was evaluated on one minibatch. Lower is better.");
+        "Perplexity of the trials of each epoch, each on one minibatch. Lower is better.");
+    words.put("mean_note", "Each trial reads one minibatch. Lower is better.");
     words.put(
         "best_note",
-        "The best cell may have had an easy minibatch, so compare the trend, not single points.");
+        "The best trial may have had an easy minibatch, so compare the trend, not single points.");
     words.put("reward_note", "About 80 divided by the perplexity.");
     words.put(
         "order_note",
-        "Cells of the stage controller were evaluated on one minibatch each, candidates of the stage"
-            + " derivation"
-            + scored
-            + ", and those of the stages retraining and finals after "
-            + wording.training().ofFinalists()
-            + ". Perplexities are comparable only within a stage and an epoch,"
-            + " so the finalists and the final candidates rank first, and then the cells of each epoch, the latest"
-            + " first."
+        "The search scores each %s on one minibatch, and the final candidates %s."
+                .formatted(noun(), scored)
+            + " Perplexities are comparable only within a stage and an epoch, so later stages and epochs rank first."
             + wording.training().finalistsNote());
     return words;
   }

@@ -10,6 +10,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.ResultTable;
@@ -143,6 +144,20 @@ public final class Run {
   /** How far the search is; empty unless it runs. */
   public Optional<RunProgress> progress(RunState state) {
     return state == RunState.RUNNING ? RunProgress.read(folder) : Optional.empty();
+  }
+
+  /** The time of all phases so far; empty if the run has not recorded it. */
+  public OptionalDouble seconds() {
+    try {
+      return RunFacts.exist(folder)
+          ? OptionalDouble.of(
+              RunFacts.read(folder).seconds().values().stream()
+                  .mapToDouble(Double::doubleValue)
+                  .sum())
+          : RunProgress.read(folder).stream().mapToDouble(RunProgress::seconds).findAny();
+    } catch (IOException e) {
+      return OptionalDouble.empty(); // a resume has just deleted the file
+    }
   }
 
   /** When the search last wrote its progress. */

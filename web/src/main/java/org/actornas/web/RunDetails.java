@@ -19,7 +19,9 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Remarks;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
+import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Presentation;
+import org.actornas.runs.ProblemDefinition;
 import org.actornas.runs.Run;
 import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunOutline;
@@ -30,6 +32,7 @@ import org.actornas.runs.TrialState;
 import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.json.ObjectiveRow;
 import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.Metric;
@@ -47,13 +50,15 @@ import org.jspecify.annotations.Nullable;
  * @param best the best architecture; null before the first evaluation
  * @param trained its result after training from scratch; null if it has not been trained
  * @param finals the models of the finals; null unless they have more to show than a winner
- * @param tables the problem's own tables, which come first
+ * @param comparison the numbers of the chosen model; empty until its training has ended
+ * @param tables the problem's own tables
  * @param notes sentences about the results so far
  * @param facts name-value pairs that describe the run
  * @param epochFacts the names of the facts that describe an epoch
  * @param texts the words for each of the {@code decisions}
  * @param hasRepeats whether the mean of an architecture has several evaluations behind it
  * @param hasCandidates whether the search ends with final candidates
+ * @param hasFinalists whether several models compete after the search
  * @param hasDownload whether the folder best/ can be downloaded
  * @param forms the forms in which architectures can be exported
  * @param hasController whether the strategy has a policy network
@@ -69,6 +74,7 @@ record RunDetails(
     @Nullable Best best,
     @Nullable Object trained,
     @Nullable FinalsTable finals,
+    List<Compared> comparison,
     List<ResultTable> tables,
     List<DiagnosticView> notes,
     List<List<String>> facts,
@@ -78,6 +84,7 @@ record RunDetails(
     List<String> numbers,
     boolean hasRepeats,
     boolean hasCandidates,
+    boolean hasFinalists,
     boolean hasDrawings,
     boolean hasDownload,
     List<Presentation.Form> forms,
@@ -89,6 +96,17 @@ record RunDetails(
   record Bound(String name, double min, double max, String text) {
     static Bound of(Constraint one) {
       return new Bound(one.name(), one.min(), one.max(), one.text());
+    }
+  }
+
+  /** A number of the chosen model, and that of the baseline model if there is one. */
+  record Compared(String name, @Nullable Double chosen, @Nullable Double baseline) {
+    static List<Compared> all(FinalsResult finals) {
+      return finals.winner().entrySet().stream()
+          .map(
+              one ->
+                  new Compared(one.getKey(), one.getValue(), finals.yardstick().get(one.getKey())))
+          .toList();
     }
   }
 
@@ -257,6 +275,7 @@ record RunDetails(
         record.ranking().best().map(best -> Best.of(best, record)).orElse(null),
         trained(run, presentation),
         record.finalsTable().orElse(null),
+        record.finals().map(Compared::all).orElse(List.of()),
         run.leadingTables(),
         RunDiagnostics.about(record).stream().map(DiagnosticView::of).toList(),
         Terms.pairs(facts(record)),
@@ -272,12 +291,23 @@ record RunDetails(
             .flatMap(trial -> record.ranking().meanOf(trial).stream())
             .anyMatch(mean -> mean.evaluations() > 1),
         record.problem().schedule().candidates().count() > 0,
+        finalists(record) > 1,
         presentation.forms().stream().anyMatch(form -> form.name().equals(RunPages.DRAWING)),
         RunDownloads.isReady(run.folder(), record.state()),
         presentation.forms(),
         record.plan().strategy().hasPolicy(),
         record.history().size(),
         record.objectives().constraints().stream().map(Bound::of).toList());
+  }
+
+  private static int finalists(RunSnapshot record) {
+    ProblemDefinition problem = record.problem();
+    Optional<FinalsPlan> plan = record.corpus().flatMap(problem::finals).or(problem::finals);
+    return record
+        .finals()
+        .map(FinalsResult::finalists)
+        .or(() -> plan.map(FinalsPlan::finalists))
+        .orElse(0);
   }
 
   private static @Nullable Object trained(Run run, Presentation presentation)
@@ -308,8 +338,8 @@ record RunDetails(
       int all = record.history().size();
       long failed = all - record.history().stream().filter(record.objectives()::succeeded).count();
       facts.put("program", program.get());
-      facts.put("evaluations", String.format(Locale.ROOT, "%,d", all));
-      facts.put("failed evaluations", String.format(Locale.ROOT, "%,d", failed));
+      facts.put("trials", String.format(Locale.ROOT, "%,d", all));
+      facts.put("failed trials", String.format(Locale.ROOT, "%,d", failed));
       if (record.ranksAllTrials()) {
         facts.put("stopped early", String.format(Locale.ROOT, "%,d", record.stopped()));
       }
@@ -320,7 +350,7 @@ record RunDetails(
     Budget budget = search.budget();
     budget.parts().forEach(part -> facts.put("budget." + part.label(), budget.text(part)));
     facts.putAll(epochFacts(record));
-    putUnlessZero(facts, "candidates at the end", search.candidates().count());
+    putUnlessZero(facts, "final candidates", search.candidates().count());
     return facts;
   }
 

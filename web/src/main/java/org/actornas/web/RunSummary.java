@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param problem why the run can't be read; empty if it can
  * @param epochs the number of finished epochs
  * @param seconds the total duration of the finished epochs
+ * @param totalSeconds the duration of all phases, or of the finished epochs if the run has recorded
+ *     no more
  * @param remainingSeconds the estimated time to the end; NaN if unknown
  * @param curve the mean value of each epoch
  * @param objective null if the run can't be read
@@ -46,6 +48,7 @@ public record RunSummary(
     int epochs,
     int epochsPlanned,
     double seconds,
+    double totalSeconds,
     double remainingSeconds,
     String changed,
     List<Double> curve,
@@ -81,6 +84,7 @@ public record RunSummary(
           0,
           unknown,
           unknown,
+          unknown,
           run.changed().toString(),
           List.of(),
           null,
@@ -97,6 +101,7 @@ public record RunSummary(
 
   static RunSummary of(Run folder, RunOutline run) {
     boolean byProgram = run.objectives().span() == Objectives.Span.SEARCH;
+    double ofEpochs = run.elapsed().toMillis() / 1000.0;
     boolean isFurther = RunModel.hasBase(folder.folder());
     return new RunSummary(
         folder.name(),
@@ -107,7 +112,8 @@ public record RunSummary(
         byProgram ? "" : run.plan().corpus(),
         run.epochs().size(),
         run.plan().epochs(),
-        run.elapsed().toMillis() / 1000.0,
+        ofEpochs,
+        folder.seconds().orElse(ofEpochs),
         run.remaining().map(Duration::toMillis).map(ms -> ms / 1000.0).orElse(Double.NaN),
         folder.changed().toString(),
         run.curve(),
@@ -136,6 +142,7 @@ public record RunSummary(
         model.text(),
         model.epochs(),
         model.epochsPlanned(),
+        Double.NaN,
         Double.NaN,
         Double.NaN,
         run.changed().toString(),

@@ -14,7 +14,7 @@ import { Output } from './trial.js';
 import { Log } from './log.js';
 import { Training } from './training.js';
 import { Compare } from './compare.js';
-import { Cluster, Trouble } from './cluster.js';
+import { Cluster, DiskTrouble, Trouble } from './cluster.js';
 
 const RUN_VIEWS = {
   overview: Overview, architectures: Architectures, controller: Controller, decisions: Decisions, log: Log, output: Output
@@ -59,6 +59,7 @@ function App() {
     ${!connected && html`
       <p class="gone" role="alert">The server does not answer, so the page shows its last data.
         Start ${place?.cluster ? 'the node' : html`<code>nas web</code>`} again, and the page continues by itself.</p>`}
+    ${place?.cluster && html`<${DiskTrouble} />`}
     <main id="main" ref=${main} tabindex="-1">
       ${place
         ? html`<${View} key=${view + '/' + run} ...${{ view, run, place, query, tab: path[2] }} />`
@@ -85,11 +86,13 @@ function Run({ run, tab, query, place }) {
   const tabs = Object.keys(RUN_VIEWS).filter(name => !(name in optional) || name === tab || optional[name]);
   const [line, decisions] = [query.get('line'), query.get('architecture')];
   return html`
-    <h1 tabindex="-1">${run} ${detail && html`<${State} state=${detail.state} failed=${detail.trials_failed} />`}</h1>
-    <nav class="tabs" aria-label="Views of the run">
-      ${tabs.map(name => html`
-        <a href=${address(['run', run, name])} aria-current=${name === tab ? 'page' : undefined}>${name}</a>`)}
-    </nav>
+    <header class="run">
+      <h1 tabindex="-1">${run} ${detail && html`<${State} state=${detail.state} failed=${detail.trials_failed} />`}</h1>
+      <nav class="tabs" aria-label="Views of the run">
+        ${tabs.map(name => html`
+          <a href=${address(['run', run, name])} aria-current=${name === tab ? 'page' : undefined}>${name}</a>`)}
+      </nav>
+    </header>
     ${place.cluster && ['queued', 'running'].includes(detail?.state) && html`<${Trouble} run=${run} />`}
     ${(!detail || error?.status) && html`<${Waiting} error=${error} />`}
     ${detail && html`<${RUN_VIEWS[tab]} ...${{ run, query, detail }} />`}

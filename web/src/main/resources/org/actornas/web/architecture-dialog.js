@@ -23,7 +23,8 @@ export function ArchitectureDialog({ detail, line, decisions }) {
   const shown = { detail, architecture: answer };
   const all = answer && !error?.status && answer.measurements;
   const trial = all && (all.find(one => one.line === Number(line)) ?? all.at(-1));
-  const title = trial ? `Trial ${trial.step}` : 'Architecture';
+  const title = !trial ? 'Architecture' : trial.stage !== 'finals' ? `Trial ${trial.step}`
+    : !detail.has_finalists || (detail.trained && trial.line === detail.best?.line) ? 'Chosen model' : `Finalist ${trial.step}`;
   return html`
     <dialog ref=${dialog} aria-label=${title} onClose=${() => choose({ architecture: '', line: '' })}
       onClick=${event => event.target === dialog.current && close()}>

@@ -3,7 +3,7 @@
 import { html, useState } from './preact.js';
 import { url } from './server.js';
 import { decimal, short, trialTime } from './format.js';
-import { columnOf, numberOf, valueText, words } from './objective.js';
+import { columnOf, numberOf, stageName, valueText, words } from './objective.js';
 import { Headings } from './parts.js';
 
 /* The order of the run's ranking, best first. A mere sort by value would begin with lucky and early results. */
@@ -43,7 +43,7 @@ export function resultColumns(detail) {
     ...detail.numbers.filter(name => name !== objective.name && !goals.includes(name)).map(number),
     detail.by_program && { name: 'seconds', label: 'duration', first: 'desc', value: one => trialTime(one.seconds) },
     { name: 'epoch', label: detail.numbers.includes('epoch') ? 'search epoch' : 'epoch', first: 'desc', value: one => one.epoch },
-    detail.has_candidates && { label: 'stage', text: true, value: one => one.stage },
+    detail.has_candidates && { label: 'stage', text: true, value: one => stageName(detail, one.stage) },
     !detail.by_program && objective.name !== 'reward' && words(detail).reward_note && {
       name: 'reward', label: 'reward', first: 'desc',
       value: one => one.stage === 'controller' ? decimal(one.reward, 3) : ''

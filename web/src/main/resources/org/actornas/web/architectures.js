@@ -3,7 +3,7 @@ import { html, useEffect, useRef, useState } from './preact.js';
 import { url, useAnswer } from './server.js';
 import { changed, choose } from './route.js';
 import { count } from './format.js';
-import { columnOf, words } from './objective.js';
+import { columnOf, stageName, words } from './objective.js';
 import { goalNames, RANK, resultColumns } from './architecture.js';
 import { STATES } from './plot.js';
 import { inOrder, isNumeric } from './scales.js';
@@ -11,6 +11,7 @@ import { Choice, Empty, Filter, Heading, Waiting } from './parts.js';
 
 const ROW_PX = 32;
 const BLOCK = 100; // rows are requested in blocks: those in view, one before and one after
+const STAGES = ['controller', 'derivation', 'retraining', 'finals'];
 const NUMBER = { type: 'number', step: 'any' };
 
 export function Architectures({ run, query, detail }) {
@@ -31,8 +32,7 @@ export function Architectures({ run, query, detail }) {
   return html`
     <div class="controls">
       ${detail.has_candidates && html`<${Choice} name="stage" label="Stage" value=${filters.stage}
-        options=${[['', 'all'], ['controller', 'controller'], ['derivation', 'derivation'],
-          ['retraining', 'retraining'], ['finals', 'finals']]} />`}
+        options=${[['', 'all'], ...STAGES.map(stage => [stage, stageName(detail, stage)])]} />`}
       <${Choice} name="state" label="State" value=${filters.state} options=${states} />
       ${byEpoch && html`<${Range} name="epoch" label=${detail.numbers.includes('epoch') ? 'Search epoch' : 'Epoch'} filters=${filters} />`}
       ${goals.map((name, i) => html`<${Range} name=${name} label=${i === 0 ? title : name} filters=${filters} />`)}
@@ -118,7 +118,7 @@ function Table({ detail, selection, sort, order }) {
   if (answer.total === 0) {
     return html`<${Empty}>${answer.recorded === 0
       ? 'No architecture has been evaluated yet.'
-      : `None of the ${count(answer.recorded)} evaluations matches. Widen the filters.`}<//>`;
+      : `None of the ${count(answer.recorded)} trials matches. Widen the filters.`}<//>`;
   }
   const offset = Number(path.match(/&offset=(\d+)/)[1]);
   const rows = answer.cells.map((one, i) => [offset + i, one]).filter(([i]) => i >= first - 10 && i <= last + 10);
@@ -126,7 +126,7 @@ function Table({ detail, selection, sort, order }) {
   const below = answer.total - above - rows.length;
   const shown = columns(detail);
   return html`
-    <p class="soft" role="status">${count(answer.total)} of ${count(answer.recorded)} evaluations</p>
+    <p class="soft" role="status">${count(answer.total)} of ${count(answer.recorded)} trials</p>
     <div class="scroll window" ref=${scroller} onScroll=${look} tabindex="0" role="region"
       aria-label="Table of architectures">
       <table class="architectures" aria-rowcount=${answer.total + 1}>

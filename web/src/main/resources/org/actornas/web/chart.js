@@ -2,6 +2,9 @@
 import { html, useEffect, useRef, useState } from './preact.js';
 import { saveCsv, short } from './format.js';
 
+/* The height of an overview's charts, at which the first one fits a window of 800 pixels. */
+export const PANEL_HEIGHT = 320;
+
 const dark = matchMedia('(prefers-color-scheme: dark)');
 const DASHES = 'path://M0,6h5v2h-5zM7,6h5v2h-5zM14,6h5v2h-5z'; // the legend's icon for lines without symbols
 

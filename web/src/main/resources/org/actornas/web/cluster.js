@@ -3,7 +3,7 @@ import { html, useEffect, useRef, useState } from './preact.js';
 import { post, useAnswer } from './server.js';
 import { address } from './route.js';
 import { count, decimal, duration, percent } from './format.js';
-import { valueText } from './objective.js';
+import { stageName, valueText } from './objective.js';
 import { Headings, State, Waiting } from './parts.js';
 
 const INTERVAL_MS = 2000;
@@ -120,6 +120,18 @@ function objectiveValues({ objective: ranked, ...search }) {
   });
 }
 
+/* Says that the disk of the runs is stalled or full. The views may then show old data, or none. */
+export function DiskTrouble() {
+  const { answer } = useAnswer('status', { interval: INTERVAL_MS });
+  return answer?.disk && html`<p class="gone" role="alert">Warning: ${answer.disk}.</p>`;
+}
+
+/* The name of the phase after the search. Only the run knows whether several models compete in it. */
+function FinalPhase({ run }) {
+  const { answer } = useAnswer(`api/run?run=${encodeURIComponent(run)}`, { run });
+  return stageName(answer ?? {}, 'finals');
+}
+
 /* Says why an open search waits, and which of its nodes do not work. */
 export function Trouble({ run }) {
   const { answer } = useAnswer(`status?run=${encodeURIComponent(run)}`, { interval: INTERVAL_MS });
@@ -138,7 +150,8 @@ function Search({ overview, children }) {
   const values = search ? [
     ...'budget_trials' in search ? [['trials', count(search.budget_trials)], ['budget used', percent(search.budget_share)]] : [
       ['epoch', `${search.epoch}/${search.epochs}`],
-      ['phase', `${search.phase} ${search.total > 0 ? `${count(search.done)}/${count(search.total)}` : ''}`]],
+      ['phase', html`${search.phase === 'finals' ? html`<${FinalPhase} run=${overview.run} />` : stageName({}, search.phase)} ${
+        search.total > 0 ? `${count(search.done)}/${count(search.total)}` : ''}`]],
     ...objectiveValues(search),
     ['time', duration(search.elapsed_seconds)], ['time left', duration(search.remaining_seconds)],
     ['checkpoint', html`<${Checkpoint} search=${search} />`]

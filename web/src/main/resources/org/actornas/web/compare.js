@@ -128,7 +128,7 @@ function Table({ runs }) {
   const shown = [
     ...columns(runs),
     ...[...new Set(runs.flatMap(run => [...testResults(run).keys()]))]
-      .map(name => ({ label: `${name}${runs.some(run => words(run).trained !== 'trained from scratch') ? '' : ' from scratch'}`, value: run => testResults(run).get(name) ?? NONE }))
+      .map(name => ({ label: name, value: run => testResults(run).get(name) ?? NONE }))
   ];
   return html`
     <div class="scroll" tabindex="0" role="region" aria-label="Table of the selected runs"><table class="runs compared">

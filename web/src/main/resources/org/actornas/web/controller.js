@@ -4,7 +4,7 @@ import { useAnswer } from './server.js';
 import { percent, short } from './format.js';
 import { axis, Chart, colour, Lines, tip, tooltip } from './chart.js';
 import { Empty, Waiting } from './parts.js';
-import { Curves, isSupernet } from './overview.js';
+import { Curves } from './overview.js';
 
 const GROUP_LOOKS = [{ colour: 'blue' }, { colour: 'orange', symbol: 'rect' }, { colour: 'green', symbol: 'triangle' }];
 
@@ -34,7 +34,7 @@ export function Controller({ run, detail }) {
   ];
   const correlation = [{ name: 'total correlation', colour: own, points: points(epoch => epoch.dependence) }];
   return html`
-    ${isSupernet(detail) && html`<${Curves} run=${detail} ofController />`}
+    <${Curves} run=${detail} ofController />
     <section class="charts" aria-label="The controller's choices">
       <${Lines} title="Share of the most frequent choice" epochs=${epochs} from=${0} to=${1} series=${shares}
         note="Thin lines are single decisions. At 1, all architectures of the epoch share a choice." />

@@ -1,33 +1,33 @@
-/* What the finals chose, and all their models. */
+/* The tables of a run's trained models. */
 import { html } from './preact.js';
 import { Headings } from './parts.js';
 import { Plot } from './plot.js';
 import { linear, valueScale } from './scales.js';
 
-/* The properties are those of "finals" in the answer of api/run. */
-export function Finals({ chosen, caption, head, rows, charts }) {
+/* run: the answer of api/run; tables: those of its problem, which replace that of the finals */
+export function Models({ run: { finals, comparison }, tables }) {
+  const known = comparison.some(one => one.baseline !== null) ? 2 : 1;
+  return tables.length > 0
+    ? tables.map((table, i) => html`<${ModelTable} key=${table.name} ...${table} known=${i === 0 ? known : 0} numbers=${table.head.slice(1)} />`)
+    : finals && html`<${ModelTable} title="Trained models" ...${finals} known=${known} numbers=${finals.head.slice(1, -1)} />`;
+}
+
+/* known: the number of models that the key numbers show. A table without more is folded. */
+function ModelTable({ chosen, charts = [], known, ...table }) {
   return html`
-    <section class="finals"><h2>What the search chose</h2>
-      <p>${chosen}</p>
-      <${Table} label="Models of the finals" numbers=${head.slice(1, -1)} ...${{ caption, head, rows }} />
+    <details class="panel finals" open=${table.rows.length > known || charts.length > 0}><summary>${table.title}</summary>
+      ${chosen && html`<p>${chosen}</p>`}
+      <${Table} ...${table} />
       <div class="charts">${charts.map(({ title, x, y, groups }) => html`
         <${Plot} key=${title} title=${title} height=${240} x=${linear(x)} series=${groups.map(series)} ofTrials=${false}
           y=${valueScale(y, groups.flatMap(({ dots }) => dots.map(dot => dot.y)))} />`)}
       </div>
-    </section>`;
+    </details>`;
 }
 
-/* The properties are those of an entry of "tables" in the answer of api/run. */
-export function OwnTable({ name, title, caption, head, rows }) {
+export function Table({ title, numbers, caption, head, rows }) {
   return html`
-    <section class="finals own"><h2>${title}</h2>
-      <${Table} label=${title} numbers=${name === 'choices' ? [] : head.slice(1)} ...${{ caption, head, rows }} />
-    </section>`;
-}
-
-function Table({ label, numbers, caption, head, rows }) {
-  return html`
-    <div class="scroll" tabindex="0" role="region" aria-label=${label}><table>
+    <div class="scroll" tabindex="0" role="region" aria-label=${title}><table>
       <${Headings} labels=${head} numbers=${numbers} />
       <tbody>${rows.map(row => html`
         <tr><th scope="row" class="text">${row[0]}</th>

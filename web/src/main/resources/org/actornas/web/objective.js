@@ -60,7 +60,7 @@ export function words(run) {
   const ofSpan = {
     search: {
       mean_title: `Mean ${name}`,
-      order_note: `Repeats of an architecture count by their mean. An evaluation that was stopped early ranks
+      order_note: `Repeats of an architecture count by their mean. A trial that was stopped early ranks
         below all complete ones.`,
       effects_note: `Mean ${name} with this choice minus the mean ${name} with any choice`,
       stopped_note: 'An architecture that was stopped early counts as the worst complete one.'
@@ -75,21 +75,24 @@ export function words(run) {
       order_note: `Values are comparable only within a stage and an epoch, so the final candidates rank first,
         and then the ${noun}s of each epoch, the latest first.`,
       effects_note: `${capital(noun)}s with this choice, compared with the mean of their epoch`,
-      in_controller: ' in a step of the search',
-      in_derivation: ' as a final candidate',
-      drift_note: `Mean of its evaluations in each epoch. It ${improves} as the shared weights improve.`
+      in_controller: 'in a step of the search',
+      in_derivation: 'as a final candidate',
+      drift_note: `Mean of its trials in each epoch. It ${improves} as the shared weights improve.`
     }
   }[span];
   return {
     title,
-    best: `best ${label}`,
-    trained: 'trained from scratch',
     list_note: `mean ${label}: of the last epoch's architectures. best ${label}: of the run's best architecture.`,
     curves_note: `${title} of the ${noun}s of each epoch. ${better(run.objective)}`,
     mean_note: `Of the architectures of each epoch. ${better(run.objective)}`,
     reward_note: `What the controller receives for the ${name}.`,
     ...ofSpan, ...own
   };
+}
+
+/* The stage of a trial or the phase of a run, for people. */
+export function stageName(run, stage) {
+  return { controller: 'search', derivation: 'final candidates', finals: run.has_finalists ? 'finals' : 'training' }[stage] ?? stage;
 }
 
 /* The name of the number that a run reports for its shared training, such as "loss". */

@@ -1,62 +1,87 @@
-/* A run at a glance: how far it is, its learning curves, its best architecture, and what it shows so far. */
+/* A run at a glance. The first screen has its progress, a few numbers, its warnings, one curve and its model. */
 import { html } from './preact.js';
-import { count, counted, duration, short } from './format.js';
-import { Lines } from './chart.js';
-import { numberOf, testResults, trainingNumber, valueColumn, valueText, words } from './objective.js';
-import { Picture, Text } from './architecture.js';
-import { url } from './server.js';
-import { changed } from './route.js';
+import { count, counted, duration } from './format.js';
+import { Lines, PANEL_HEIGHT } from './chart.js';
+import { stageName, trainingNumber, valueColumn, words } from './objective.js';
+import { url, useAnswer } from './server.js';
 import { LearningCurves, Trials } from './trials.js';
-import { Finals, OwnTable } from './finals.js';
-import { isTraining, Timeline } from './timeline.js';
+import { Models } from './finals.js';
+import { Nodes, TrainingCurves } from './timeline.js';
+import { KeyNumbers } from './key-numbers.js';
+import { Best, BestAsText } from './best.js';
 import { Empty } from './parts.js';
 
+/* The codes of the notes that stand beside their subject. */
+const PLACED = ['training-unfinished', 'chosen', 'model-contains-text'];
+
 /* detail: the answer of api/run */
-export function Overview({ detail, query }) {
+export function Overview({ detail: run, query }) {
+  const { answer: timeline, error } = useAnswer(url('api/timeline', { run: run.run }), { run: run.run });
+  const notes = run.notes.filter(note => note.kind !== 'bad');
+  const [unfinished, caption, caution] = PLACED.map(code => notes.find(note => note.code === code)?.text);
+  const places = run.tables.find(table => ['choices', 'widths'].includes(table.name));
   return html`
-    ${detail.tables.map(table => html`<${OwnTable} key=${table.name} ...${table} />`)}
-    <${Progress} run=${detail} />
-    ${isTraining(detail) && html`<${Timeline} detail=${detail} />`}
-    ${detail.notes.length > 0 && html`
-      <ul class="notes" aria-label="Verdict so far">
-        ${detail.notes.map(note => html`<li class=${note.kind}>${note.text}</li>`)}
-      </ul>`}
-    <div class="split">
-      <div>
-        ${detail.finals && detail.tables.length === 0 && html`<${Finals} ...${detail.finals} />`}
-        ${!detail.by_program && !isTraining(detail) && html`<${Timeline} detail=${detail} />`}
-        ${(detail.by_program || detail.objectives.length > 1) && html`
-          <div class="trials">
-            <${Trials} ...${{ detail, query }} />
-            ${detail.by_program && detail.best && html`
-              <${LearningCurves} detail=${detail} line=${detail.best.line} name="best trial" scale=${query.get('scale')} />`}
-          </div>`}
-        ${(!detail.by_program || detail.has_controller) && html`
-          <${Curves} run=${detail} ofWeights ofController=${!isSupernet(detail)} />`}
-        ${detail.by_program && html`<${Timeline} detail=${detail} />`}
+    <${Progress} ...${{ run, unfinished }} />
+    <${KeyNumbers} ...${{ run, timeline }} />
+    <${Warnings} warnings=${run.notes.filter(note => note.kind === 'bad')} />
+    <div class="panels">
+      <${Best} ...${{ run, caption, caution, places }} />
+      <div class="results">
+        <${Models} run=${run} tables=${run.tables.filter(table => table !== places)} />
+        <${Notes} notes=${notes.filter(note => !PLACED.includes(note.code))} />
       </div>
-      <div>
-        <${Best} run=${detail} />
-        <section><h2>Facts</h2>
-          <dl>${[...goalFacts(detail), ...shownFacts(detail)].map(([name, value]) => html`
-            <dt>${name}</dt><dd>${name === 'program' ? wholeWords(value) : value}</dd>`)}</dl>
-        </section>
-      </div>
+      ${(run.by_program || timeline || error) && html`<${Charts} ...${{ run, query, timeline }} />`}
+      ${run.best && html`<${BestAsText} run=${run} />`}
+      <section class="panel facts"><h2>Facts</h2>
+        <dl>${[...goalFacts(run), ...shownFacts(run)].map(([name, value]) => html`
+          <dt>${name}</dt><dd>${name === 'program' ? wholeWords(value) : value}</dd>`)}</dl>
+      </section>
     </div>`;
 }
 
-/* Whether the run searches a user's supernet. Its overview leaves the controller to its own tab. */
+/* The charts, of which the first one stands beside the model. */
+function Charts({ run, query, timeline }) {
+  return html`
+    ${timeline && html`<${TrainingCurves} ...${{ run, timeline }} />`}
+    ${(run.by_program || run.objectives.length > 1) && html`<${Trials} detail=${run} query=${query} />`}
+    ${run.by_program && run.best && html`
+      <${LearningCurves} detail=${run} line=${run.best.line} name="best trial" scale=${query.get('scale')} height=${PANEL_HEIGHT} />`}
+    ${!run.by_program && searches(run) && html`<${Curves} run=${run} ofWeights height=${PANEL_HEIGHT} />`}
+    ${timeline && html`<${Nodes} ...${timeline} />`}`;
+}
+
+function Warnings({ warnings }) {
+  return warnings.length > 0 && html`
+    <section class="problem warnings"><h2>${counted(warnings.length, 'warning')}</h2>
+      <ul tabindex="0">${warnings.map(({ text }) => html`<li>${text}</li>`)}</ul>
+    </section>`;
+}
+
+function Notes({ notes }) {
+  return notes.length > 0 && html`
+    <details class="panel"><summary>${counted(notes.length, 'note')}</summary>
+      <ul class="notes">${notes.map(note => html`<li class=${note.kind}>${note.text}</li>`)}</ul>
+    </details>`;
+}
+
+function searches(run) {
+  return run.strategy !== 'further-training';
+}
+
+/* Whether the run searches a user's supernet. */
 export function isSupernet(run) {
   return !run.by_program && run.facts.some(([name]) => name === 'program');
 }
 
 /* A program has epochs of its own, so with a budget the page does not speak of the search's. */
 function hidesEpochs(run) {
-  return run.by_program && [...run.facts].some(([name]) => name.startsWith('budget.'));
+  return !searches(run) || (run.by_program && [...run.facts].some(([name]) => name.startsWith('budget.')));
 }
 
 function shownFacts(run) {
-  return [...run.facts].filter(([name]) => !(hidesEpochs(run) && run.epoch_facts.includes(name)));
+  const facts = run.facts.filter(([name]) => name !== 'trials' || run.trained); // or else a key number says it
+  return hidesEpochs(run) ? facts.filter(([name]) => !run.epoch_facts.includes(name))
+    : [...facts, ['epochs', `${run.epochs} of ${run.epochs_planned}, in ${duration(run.seconds)}`]];
 }
 
 /* Without this, a browser breaks lines at the hyphens of a flag. */
@@ -69,35 +94,25 @@ function goalFacts({ objectives, constraints }) {
     ...constraints.map(({ text }) => ['constraint', text])];
 }
 
-function Progress({ run }) {
-  const phase = { derivation: 'Candidate', retraining: 'Training from scratch' }[run.phase]
-    ?? `Epoch ${run.epochs + 1} of ${run.epochs_planned}, ${{ shared: 'minibatch', controller: run.has_controller ? 'controller step' : 'step' }[run.phase] ?? 'step'}`;
+/* unfinished: the note on a model whose training has not ended */
+function Progress({ run, unfinished }) {
+  if (['stopped', 'unfinished'].includes(run.state)) {
+    return html`<p class="progress">${unfinished ?? 'The run is unfinished, and nas resume continues it.'}</p>`;
+  }
   const inFinals = run.phase === 'finals';
-  const steps = run.by_program ? `${counted(run.trials, 'evaluation')} done`
-    : inFinals ? `Finals, ${run.done} % done`
-    : `${phase} ${count(run.done)} of ${count(run.total)}`;
-  const left = run.remaining_seconds === null ? '' : `, about ${duration(run.remaining_seconds)} left`;
-  const ofEpochs = run.strategy === 'further-training' ? [] : hidesEpochs(run) ? [['time', duration(run.seconds)]] : [
-    ['epochs', `${run.epochs}/${run.epochs_planned}`], ['time of the epochs', duration(run.seconds)],
-    [`mean ${run.objective.label} of the last epoch`, valueText(run.objective, run.mean_value)]
-  ];
-  const ofBest = run.state === 'running' && inFinals && run.best_value !== run.best?.value ? ' of a finalist'
-    : words(run)['best_in_' + run.best?.stage] ?? '';
-  const values = [
-    ...(run.by_program ? [[run.has_repeats ? 'evaluations' : 'trials', count(run.trials)]] : []),
-    ...(run.by_program && run.epochs === 0 ? [] : ofEpochs),
-    [run.best?.measured_on === 'interim' ? `latest ${run.objective.label} on an interim test` : words(run).best + ofBest,
-      valueText(run.objective, run.best_value)],
-    ...[...testResults(run)].map(([name, value]) => [`${name}, ${words(run).trained}`, value])
-  ];
-  return html`
-    ${run.state === 'running' && html`
-      <p class="progress"><progress max="1" value=${inFinals ? run.done / 100 : run.fraction} aria-label=${inFinals ? 'Progress of the finals' : 'Progress of the search'}></progress>
-        <span>${steps}${left}</span></p>`}
-    <dl class="figures">${values.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>`;
+  const done = `${count(run.done)} of ${count(run.total)}`;
+  const step = hidesEpochs(run) && !inFinals ? ''
+    : { finals: `${run.done} % done`, derivation: `final candidate ${done}`, retraining: `retraining ${done}` }[run.phase]
+      ?? `epoch ${Math.min(run.epochs + 1, run.epochs_planned)} of ${run.epochs_planned}${run.phase === 'shared' ? `, minibatch ${done}` : ''}`;
+  const left = run.remaining_seconds !== null && `about ${duration(run.remaining_seconds)} left`;
+  const stage = stageName(run, inFinals || !searches(run) ? 'finals' : 'controller');
+  return run.state === 'running' && html`
+    <p class="progress"><strong>${stage}</strong>
+      <progress max="1" value=${inFinals ? run.done / 100 : run.fraction} aria-label=${`Progress of the ${stage}`}></progress>
+      <span>${[step, left].filter(Boolean).join(', ')}</span></p>`;
 }
 
-export function Curves({ run, ofWeights, ofController }) {
+export function Curves({ run, ofWeights, ofController, height }) {
   const { columns } = run;
   if (!columns.epoch?.length) {
     return html`<${Empty}>Curves appear when the first epoch has ended.<//>`;
@@ -121,8 +136,8 @@ export function Curves({ run, ofWeights, ofController }) {
       line('train_' + training, 'training', own)]
   ];
   const controller = !run.has_controller || !ofController ? [] : [
-    ...(name === 'reward' || run.by_program || !said.reward_note ? [] : [['Reward', said.reward_note + ' The baseline is its moving average.',
-      line('mean_reward', 'mean', own), line('baseline', 'baseline', 'soft', { symbol: 'rect' })]]),
+    ...(name === 'reward' || run.by_program || !said.reward_note ? [] : [['Reward', said.reward_note + ' The reward baseline is its moving average.',
+      line('mean_reward', 'mean', own), line('baseline', 'reward baseline', 'soft', { symbol: 'rect' })]]),
     ['Entropy', 'How undecided the controller is, in nats. It falls as the controller forms preferences.',
       line('mean_entropy', 'entropy', own), level(run.max_entropy, 'random choices')],
     ['Reconstruction loss',
@@ -134,42 +149,6 @@ export function Curves({ run, ofWeights, ofController }) {
     .filter(([, , first]) => first.points.some(([, value]) => value)); // leaves out charts without values
   return html`<section class="charts" aria-label="Learning curves">
     ${charts.map(([title, note, ...series]) => html`
-      <${Lines} key=${title} ...${{ title, note, series, epochs }} />`)}
+      <${Lines} key=${title} ...${{ title, note, series, epochs, height }} />`)}
   </section>`;
-}
-
-function Best({ run }) {
-  const { best } = run;
-  if (!best) {
-    return html`<section><h2>Best architecture</h2><p class="soft">No evaluation has given a result.</p></section>`;
-  }
-  const shown = { detail: run, architecture: best };
-  const said = words(run);
-  const isInterim = best.measured_on === 'interim';
-  const title = isInterim ? 'Leading model' : best.state === 'infeasible' ? 'Closest architecture'
-    : isTraining(run) && best.stage === 'derivation' ? 'Best sample' : 'Best architecture';
-  const others = best.result.numbers.filter(({ name }) => name !== run.objective.name);
-  return html`
-    <section><h2>${title}</h2>
-      ${best.state === 'infeasible' && html`<p class="problem">It breaks a constraint, but comes closest.</p>`}
-      <p><a href=${changed({ line: best.line })}>Trial ${best.step}</a>: ${said.title}${' '}
-        <strong>${valueText(run.objective, numberOf(best.result, run.objective.name))}</strong>
-        ${others.map(({ name, value }) => `, ${name} ${short(value)}`)}${isInterim ? ' on an interim test' : said['in_' + best.stage]}${
-        best.repeats > 1 && `, the mean of ${best.repeats} evaluations`}${best.result.stopped && (isInterim ? '. Its training is unfinished.' : ', stopped early')}</p>
-      <p class="controls">
-        ${run.has_download && html`<a class="button" download href=${url('api/best', { run: run.run })}>
-          ${run.trained ? 'Download the model' : 'Download the result'} (ZIP)</a>`}
-        <a download href=${url('api/csv', { run: run.run })}>All trials (CSV)</a></p>
-      <${Picture} ...${shown} />
-      <${Text} ...${shown} />
-      <${NamedTexts} title="Read from its output" texts=${best.quotes} />
-      <${NamedTexts} title="Its texts" texts=${best.texts} />
-    </section>`;
-}
-
-function NamedTexts({ title, texts }) {
-  return texts.length > 0 && html`
-    <div class="texts"><h3>${title}</h3>
-      <dl>${texts.map(({ name, text }) => html`<dt>${name}</dt><dd><code>${text}</code></dd>`)}</dl>
-    </div>`;
 }

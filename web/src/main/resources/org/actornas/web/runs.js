@@ -39,7 +39,7 @@ export function columns(runs) {
       : kinds.flatMap(objectiveColumns),
     { label: 'curve', text: true, value: run => html`<${Spark} values=${run.curve} />` },
     { name: 'epochs', label: 'epochs', first: 'desc', value: run => `${run.epochs}/${run.epochs_planned}` },
-    { name: 'seconds', label: 'time', first: 'desc', value: run => duration(run.seconds) },
+    { name: 'seconds', label: 'time', first: 'desc', value: run => duration(run.total_seconds), sortKey: run => run.total_seconds },
     {
       name: 'changed', label: 'age', first: 'desc',
       value: run => html`<time datetime=${run.changed} title=${run.changed}>${age(run.changed)}</time>`

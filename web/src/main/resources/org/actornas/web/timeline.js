@@ -1,9 +1,8 @@
-/* The course of a search: the finalists' curves, and the throughput of each node. */
+/* The course of a search: the curves of the models that train, and the throughput of each node. */
 import { html } from './preact.js';
-import { url, useAnswer } from './server.js';
-import { axis, Chart, colour, tip, tooltip } from './chart.js';
+import { axis, Chart, colour, PANEL_HEIGHT, tip, tooltip } from './chart.js';
 import { count, duration, short } from './format.js';
-import { words } from './objective.js';
+import { better, words } from './objective.js';
 import { Legend } from './plot.js';
 
 const COLOURS = ['blue', 'green', 'purple', 'red', 'gold'];
@@ -11,22 +10,15 @@ const SYMBOLS = ['circle', 'rect', 'diamond', 'triangle'];
 const MINIBATCHES = { name: 'minibatches', text: count };
 const GRID = { left: 6, right: 24, top: 16, bottom: 24, containLabel: true };
 
-/* detail: the answer of api/run */
-export function Timeline({ detail }) {
-  const { answer } = useAnswer(url('api/timeline', { run: detail.run }), { run: detail.run });
-  const finalists = answer?.finalists.filter(one => one.points.length > 0) ?? [];
-  const losses = answer?.losses ?? [];
-  const nodes = answer?.nodes.filter(one => one.name !== 'local') ?? [];
-  const tested = leaders(finalists, detail.objective.goal);
+/* run: the answer of api/run; timeline: that of api/timeline */
+export function TrainingCurves({ run, timeline: { losses, finalists } }) {
+  const tests = finalists.filter(one => one.points.length > 0);
+  const tested = leaders(tests, run.objective.goal);
   const leading = leaders(losses, 'min').map((name, i) => tested[i] ?? name);
-  return losses.length + finalists.length + nodes.length > 0 && html`
-    ${detail.state === 'running' && isTraining(detail) && answer.training && html`<${LatestSteps} ...${answer.training} />`}
-    <section class="charts course" aria-label="Course of the search">
-      ${losses.length > 0 && html`<${Course} title="Training loss" ...${styled(losses, leading)} x=${MINIBATCHES} y="loss"
-        note="The mean loss on the training data since the previous point. It should fall." />`}
-      ${finalists.length > 0 && html`<${Finalists} ...${styled(finalists, leading)} run=${detail} />`}
-      ${nodes.length > 0 && html`<${Nodes} curves=${nodes} unit=${answer.unit} changes=${answer.changes} />`}
-    </section>`;
+  return html`
+    ${losses.length > 0 && html`<${Course} title="Training loss" ...${styled(run, losses, leading)} x=${MINIBATCHES} y="loss"
+      note=${`The mean since the previous point. It should fall. ${(leading[1] && words(run).baseline_note) ?? ''}`} />`}
+    ${tests.length > 0 && html`<${Validation} ...${styled(run, tests, leading)} run=${run} />`}`;
 }
 
 /* Whether the final stage of a run has begun and not ended. */
@@ -34,51 +26,57 @@ export function isTraining(run) {
   return run.best?.measured_on === 'interim' || (run.phase === 'finals' && run.state !== 'finished');
 }
 
-function LatestSteps({ minibatches, total, loss, learning_rate: rate, tokens_per_second: speed }) {
-  const values = [['training loss', loss], ['learning rate', rate], ['tokens per second', speed]];
-  return html`
-    <dl class="figures steps">
-      <div><dt>minibatches</dt><dd>${count(minibatches)} of ${count(total)}</dd></div>
-      ${values.map(([name, value]) => value !== null && html`<div><dt>${name}</dt><dd>${short(value)}</dd></div>`)}
-    </dl>`;
+/* The last value of the leading baseline model among some curves; undefined if there is none. */
+export function latestOfBaseline(curves, goal) {
+  const [, baseline] = leaders(curves.filter(one => one.points.length > 0), goal);
+  return curves.find(one => one.name === baseline)?.points.at(-1)[1];
 }
 
-/* The names of the leading candidate and yardstick. The model that has trained longest leads, and among those the best one. */
+/* Older logs call the baseline model candidate -1. */
+function isBaseline(name) {
+  return name.startsWith('yardstick') || name === '-1';
+}
+
+/* The names of the leading finalist and baseline model. The model that has trained longest leads, and among those the best one. */
 function leaders(curves, goal) {
   const sign = goal === 'min' ? 1 : -1;
-  return [false, true].map(is => curves.filter(one => one.name.startsWith('yardstick') === is).sort((one, other) => {
+  return [false, true].map(is => curves.filter(one => isBaseline(one.name) === is).sort((one, other) => {
     const [a, b] = [one.points.at(-1), other.points.at(-1)];
     return b[0] - a[0] || sign * (a[1] - b[1]);
   })[0]?.name);
 }
 
 /* The lines and the legend for the curves of models. */
-function styled(curves, [candidate, yardstick]) {
+function styled(run, curves, [leader, baseline]) {
+  const isAlone = !run.has_finalists && curves.filter(one => !isBaseline(one.name)).length === 1;
+  // along a front, several finalists train to the end, and the leader need not be the chosen one
+  const isChosen = name => isAlone || (name === leader && run.trained && parseInt(name) === run.best?.step);
+  const label = name => name === baseline ? 'baseline model' : isBaseline(name) ? name.replace('yardstick', 'baseline model')
+    : run.strategy === 'further-training' ? 'model' : isChosen(name) ? 'chosen model' : `finalist ${name}`;
   const lines = curves.map(({ name, points }) => ({
-    name: label(name), points, symbol: name.startsWith('yardstick') ? 'triangle' : 'circle',
-    colour: name === candidate ? 'blue' : name === yardstick ? 'gold' : 'soft'
+    name: label(name), points, symbol: isBaseline(name) ? 'triangle' : 'circle',
+    colour: name === leader ? 'blue' : name === baseline ? 'gold' : 'soft'
   }));
-  const looks = [...lines.filter(one => one.colour !== 'soft'),
+  const looks = [...['blue', 'gold'].flatMap(shade => lines.filter(one => one.colour === shade)),
     ...lines.filter(one => one.colour === 'soft').slice(0, 1).map(one => ({ ...one, name: 'other finalists' }))];
   return { lines, looks };
 }
 
 /* If the last test reads other data than the interim ones, no line leads to it. */
-function Finalists({ lines, looks, run }) {
+function Validation({ lines, looks, run }) {
   const { interim_note: interim } = words(run);
   const ended = interim && run.best?.stage === 'finals' && !run.best.result.stopped ? lines.filter(one => one.colour !== 'soft') : [];
   const tests = ended.map(one => ({ ...one, name: `${one.name}, last test`, symbol: 'rect', points: one.points.slice(-1) }));
   const curves = lines.map(one => ended.includes(one) ? { ...one, points: one.points.slice(0, -1) } : one);
-  const note = [`The ${run.objective.name} after each lease.`, lines.length > 1 && 'A curve ends when its model is dropped.', interim];
-  return html`<${Course} title="Finalists" note=${note.filter(Boolean).join(' ')} x=${MINIBATCHES} y=${run.objective.name}
+  const note = [better(run.objective), run.has_finalists && 'A curve ends when its model is dropped.', interim];
+  return html`<${Course} title=${`Validation ${run.objective.name}`} note=${note.filter(Boolean).join(' ')} x=${MINIBATCHES} y=${run.objective.name}
     lines=${[...curves.filter(one => one.points.length > 0), ...tests]} looks=${[...looks, ...tests]} />`;
 }
 
-function label(finalist) {
-  return finalist.startsWith('yardstick') ? finalist : `candidate ${finalist}`;
-}
-
-function Nodes({ curves, unit, changes }) {
+/* The properties are those of the answer of api/timeline. */
+export function Nodes({ nodes, unit, changes }) {
+  const curves = nodes.filter(one => one.name !== 'local');
+  if (curves.length === 0) return null;
   const lines = curves.map((one, i) => ({ ...one, colour: COLOURS[i % COLOURS.length], symbol: SYMBOLS[i % SYMBOLS.length] }));
   const marks = changes.map(({ seconds, node, kind }) => ({
     xAxis: seconds, name: `${node} ${kind === 'lost' ? 'was lost' : kind}`, label: { formatter: kind },
@@ -111,6 +109,6 @@ function Course({ lines, looks, x, y, marks = [], fromZero, ...figure }) {
   });
   const rows = () => [['series', x.name, y], ...lines.flatMap(line => line.points.map(point => [line.name, ...point]))];
   const ends = lines.map(({ name, points }) => `${name}: ${short(points.at(-1)[1])} at ${x.text(points.at(-1)[0])}.`);
-  return html`<${Chart} ...${figure} draw=${draw} rows=${rows} legend=${html`<${Legend} looks=${looks} />`}
+  return html`<${Chart} ...${figure} height=${PANEL_HEIGHT} draw=${draw} rows=${rows} legend=${html`<${Legend} looks=${looks} />`}
     description=${[`${figure.title}.`, ...ends, ...marks.map(mark => `${mark.name} at ${x.text(mark.xAxis)}.`)].join(' ')} />`;
 }

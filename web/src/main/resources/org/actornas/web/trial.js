@@ -2,7 +2,7 @@
 import { html, useEffect, useRef } from './preact.js';
 import { url, useAnswer } from './server.js';
 import { counted, short, trialTime } from './format.js';
-import { numberOf, words } from './objective.js';
+import { numberOf } from './objective.js';
 import { STATES } from './plot.js';
 import { Waiting } from './parts.js';
 
@@ -22,7 +22,7 @@ export function TrialFacts({ detail, trial }) {
   const facts = [
     ['state', trial.invalid ? 'invalid combination' : STATES[trial.state].name],
     ...trial.confirms ? [['purpose', 'confirmation']] : [],
-    ...detail.has_candidates ? [['weights', isShared(trial) ? 'shared' : words(detail).trained.replace('trained ', '')]] : [],
+    ...detail.has_candidates ? [['weights', isShared(trial) ? 'shared' : 'its own']] : [],
     ...trial.started ? [['duration', trialTime(trial.seconds)]] : [],
     ...[...names].map(name => [name, numberOf(result, name)]).filter(([, value]) => value !== null)
       .map(([name, value]) => [name, html`<span title=${value}>${short(value)}</span>`])

@@ -3,6 +3,7 @@ import { html, useMemo } from './preact.js';
 import { url, useAnswer } from './server.js';
 import { address, changed } from './route.js';
 import { count, counted } from './format.js';
+import { PANEL_HEIGHT } from './chart.js';
 import { better } from './objective.js';
 import { linear, valueScale } from './scales.js';
 import { byState, Plot, STATES } from './plot.js';
@@ -88,13 +89,13 @@ export function Trials({ detail, query }) {
     if (answer.trials.length === 0) return html`<${Empty}>Charts appear when the first trial has ended.<//>`;
     const timed = answer.trials.some(trial => trial.ended !== null);
     return html`
-      ${detail.objective.span === 'search' && html`
+      ${detail.objective.span === 'search' && html`<div class="panel">
+        <${History} ...${{ detail, query }} answer=${path === request ? answer : { ...answer, best: [] }}
+          overTime=${timed && query.get('over') === 'time'} />
         <${PlotControls} ...${{ detail, query }}>
           ${timed && html`<${Choice} name="over" label="Over" value=${query.get('over')} options=${[['', 'trials'], ['time', 'time']]} />`}
-        <//>
-        <${History} ...${{ detail, query }} answer=${path === request ? answer : { ...answer, best: [] }}
-          overTime=${timed && query.get('over') === 'time'} />`}
-      ${objectives.length > 1 && html`<${Front} ...${{ detail, query, answer }} />`}`;
+        <//></div>`}
+      ${objectives.length > 1 && html`<div class="panel"><${Front} ...${{ detail, query, answer }} /></div>`}`;
   }, [answer, error, plotKey(detail, query)]);
 }
 
@@ -117,7 +118,7 @@ function History({ detail, query, answer, overTime }) {
     points: bestSoFar(answer, reached).filter(([, , { line }]) => shown.has(line))
   }];
   return html`
-    <${Plot} title="Trials" wide x=${x} y=${scale} series=${series}
+    <${Plot} title="Trials" height=${PANEL_HEIGHT} x=${x} y=${scale} series=${series}
       note=${`${better(objective)} Select a point to open its trial. ${subject(detail, answer)}`} />`;
 }
 
@@ -154,16 +155,16 @@ function Front({ detail, query, answer }) {
     ${' '}one beats in all objectives. The ${objectives[y].goal === 'min' ? 'lower' : 'upper'} ${sign > 0 ? 'left' : 'right'} is best.
     ${' '}${frame}`;
   return html`
-    <${Plot} title="Pareto front" wide x=${scale(x, 0)} y=${scale(y, 1)} ...${{ series, note, inside }} />
+    <${Plot} title="Pareto front" height=${PANEL_HEIGHT} x=${scale(x, 0)} y=${scale(y, 1)} ...${{ series, note, inside }} />
     ${objectives.length > 2 && html`
-      <div class="controls wide axes">
+      <div class="controls">
         <${ObjectiveChoice} name="x" label="Horizontal" detail=${detail} index=${x} />
         <${ObjectiveChoice} name="y" label="Vertical" detail=${detail} index=${y} />
       </div>`}`;
 }
 
 /* The learning curve of the trial at a line, among those of other trials. */
-export function LearningCurves({ detail: { run, objective }, line, name, scale }) {
+export function LearningCurves({ detail: { run, objective }, line, name, scale, height = 260 }) {
   const { answer } = useAnswer(url('api/curves', { run, line }), { run });
   return useMemo(() => {
     if (!answer?.curves.some(curve => curve.line === answer.line)) return null;
@@ -175,7 +176,7 @@ export function LearningCurves({ detail: { run, objective }, line, name, scale }
     const points = series.flatMap(one => one.points);
     const x = linear('step', { min: 'dataMin', max: 'dataMax', minInterval: points.every(([step]) => Number.isInteger(step)) ? 1 : 0 });
     return html`
-      <${Plot} title="Learning curves" wide height=${260} ...${{ x, series }}
+      <${Plot} title="Learning curves" wide ...${{ x, series, height }}
         y=${valueScale(objective.name, points.map(point => point[1]), scale)}
         note=${series.length < answer.total && `${series.length} of ${count(answer.total)} trials, from the whole search.`} />`;
   }, [answer, scale, objective.name]);

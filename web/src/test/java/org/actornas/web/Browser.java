@@ -98,6 +98,13 @@ public final class Browser implements AutoCloseable {
         .untilAsserted(() -> assertThat(texts(selector)).containsExactly(expected));
   }
 
+  void awaitPart(String selector, String part) {
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptions()
+        .untilAsserted(() -> assertThat(find(selector).getText()).contains(part));
+  }
+
   List<String> texts(String selector) {
     return findAll(selector).stream().map(WebElement::getText).toList();
   }
@@ -111,6 +118,16 @@ public final class Browser implements AutoCloseable {
     driver.executeCdpCommand(
         "Emulation.setDeviceMetricsOverride",
         Map.of("width", pixels, "height", 800, "deviceScaleFactor", 1, "mobile", false));
+  }
+
+  /** Whether the first such element lies wholly in the window. */
+  boolean isInSight(String selector) {
+    return Boolean.TRUE.equals(
+        driver.executeScript(
+            """
+ const box = arguments[0].getBoundingClientRect();
+ return box.height > 0 && box.top >= 0 && box.bottom <= innerHeight && box.right <= innerWidth;""",
+            find(selector)));
   }
 
   /** The new messages in the console of the browser. */

@@ -156,14 +156,14 @@ class PageInBrowserTest {
 
   @Test
   void an_open_page_follows_a_search() throws IOException {
-    String epochs = ".figures div:first-child dd";
+    String epochs = ".facts dd:last-child";
     show("#/run/live/overview");
-    browser.awaitTexts(epochs, "2/2");
+    browser.awaitPart(epochs, "2 of 2");
     Path file = folder.resolve("live").resolve("epochs.csv");
     List<String> lines = Files.readAllLines(file);
     String next = lines.get(lines.size() - 1).replaceFirst("^2,", "3,");
     Files.writeString(file, next + "\n", StandardOpenOption.APPEND);
-    browser.awaitTexts(epochs, "3/3");
+    browser.awaitPart(epochs, "3 of 3");
   }
 
   @Test

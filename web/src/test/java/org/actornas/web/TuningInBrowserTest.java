@@ -55,7 +55,7 @@ class TuningInBrowserTest {
     show("run/goals/overview");
     browser.awaitTexts("figure h2", "Trials", "Pareto front", "Learning curves");
     browser.awaitTexts(
-        "figure:first-of-type .legend li",
+        ".results + .panel .legend li",
         "complete",
         "breaks a constraint",
         "stopped early",
@@ -129,7 +129,7 @@ class TuningInBrowserTest {
 
     browser.find(first + "a").sendKeys(Keys.ENTER);
 
-    browser.awaitTexts("p[role=status]", trials + " of 40 evaluations");
+    browser.awaitTexts("p[role=status]", trials + " of 40 trials");
   }
 
   @Test
@@ -196,7 +196,7 @@ class TuningInBrowserTest {
     Files.writeString(
         history, Files.readString(history).replace("0.7", "0.8").replace(":40", ":20"));
     show("run/tie/overview");
-    browser.awaitTexts("section p a[href*='line=']", "Trial 5");
+    browser.awaitTexts(".best a[href*='line=']", "Trial 5");
     show("run/tie/decisions");
     browser.awaitRows("[aria-label^='accuracy by lr'] canvas", 1);
 

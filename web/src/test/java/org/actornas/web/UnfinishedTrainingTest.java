@@ -55,11 +55,13 @@ class UnfinishedTrainingTest {
 
   @Test
   @EnabledIf(value = "org.actornas.web.Browser#isInstalled", disabledReason = Browser.MISSING)
-  void the_curve_stands_above_the_notes() throws Exception {
+  void the_overview_begins_with_the_training() throws Exception {
     try (WebServer server = WebServer.start(folder, "127.0.0.1", 0, List.of(), "test");
         Browser browser = Browser.open()) {
       browser.show(server.address() + "/#/run/a/overview");
-      browser.awaitTexts(".course:has(+ .notes) h2", "Training loss");
+      browser.awaitTexts(".panels > figure h2", "Training loss");
+      browser.awaitTexts(".key-numbers dt + dd", "31.00", "1,000", "1,000 of 2,000", "1s");
+      assertThat(browser.find(".progress").getText()).contains("nas resume");
       assertThat(browser.console()).isEmpty();
     }
   }

@@ -125,7 +125,7 @@ class ForeignProblemTest {
       browser.show(address + "#/run/killed/overview");
       awaitView(
           browser,
-          "R2 " + bestFit() + " as a final candidate",
+          "best r2\n" + bestFit() + "\nas a final candidate",
           "Higher is better",
           "Training loss");
       browser.show(address + "#/run/killed/controller");

@@ -265,22 +265,22 @@ public final class SupernetPresentation implements Presentation {
     Map<String, String> page = new HashMap<>();
     for (Phase stage :
         List.of(Phase.CONTROLLER, Phase.DERIVATION, Phase.RETRAINING, Phase.FINALS)) {
-      page.put("in_" + stage.label(), " on " + data(stage));
-      page.put("best_in_" + stage.label(), ", " + weights(stage));
+      page.put("in_" + stage.label(), "on " + data(stage));
     }
     page.put("reward_note", ""); // the controller learns from ranks, so the page shows no reward
-    page.put("in_finals", ", " + weights(Phase.FINALS)); // the winner has test numbers too
-    page.put("trained", words.trained());
-    page.put("curves_title", "Samples " + words.shared());
+    if (command.equals(ChoiceTables.NAME)) {
+      page.put("baseline_note", "The baseline model has the first choices.");
+    }
+    page.put("curves_title", "Trials " + words.shared());
     page.put(
         "list_note",
-        "mean: of the last epoch's architectures, %1$s. best: of the winner of the finals, %2$s, or else of the best candidate, %1$s."
+        "mean: of the last epoch's architectures, %1$s. best: of the chosen model, %2$s, or else of the best final candidate, %1$s."
             .formatted(words.shared(), words.trained()));
     page.put(
         "order_note",
-        "The stages controller (one minibatch) and derivation (all validation data) use the shared weights. The stages retraining and finals are %s."
+        "The search (one minibatch) and the final candidates (all validation data) use the shared weights. Later stages are %s."
                 .formatted(words.training())
-            + " Values are comparable only within a stage and an epoch, so the finalists and the final candidates rank first, and then each epoch, the latest first.");
+            + " Values are comparable only within a stage and an epoch, so later stages and epochs rank first.");
     return page;
   }
 }

@@ -1,0 +1,163 @@
+package org.actornas.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.actornas.search.SmallRuns;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the page on stored runs, in a window of 1280 by 800 pixels. */
+@EnabledIf(value = "org.actornas.web.Browser#isInstalled", disabledReason = Browser.MISSING)
+class OverviewInBrowserTest {
+  private static final Path STORED = Path.of("..", "deploy", "src", "test", "stored");
+  private static final String ONE_STAGE = "format-15-one-stage/stored/";
+  @TempDir private static Path folder;
+  private static WebServer server;
+  private static Browser browser;
+
+  @BeforeAll
+  static void open() throws Exception {
+    for (String run : List.of("text-finished", "text-killed-finals", "text-killed-shared")) {
+      SmallRuns.copy(STORED.resolve(ONE_STAGE + run), folder.resolve(run));
+    }
+    for (String run : List.of("cell-finished", "net-finished", "tune-finished")) {
+      SmallRuns.copy(STORED.resolve("format-15/stored/" + run), folder.resolve(run));
+    }
+    server = WebServer.start(folder, "127.0.0.1", 0, List.of(), "test");
+    browser = Browser.open();
+    browser.setWidth(1280);
+  }
+
+  @AfterAll
+  static void close() {
+    browser.close();
+    server.close();
+  }
+
+  private static void show(String run, String tab) {
+    browser.show(server.address() + "/#/run/" + run + "/" + tab);
+    await()
+        .atMost(Browser.PATIENCE)
+        .until(
+            () ->
+                !browser
+                        .findAll(
+                            tab.equals("architectures")
+                                ? "tr.link"
+                                : ".panels > :not(.results) .chart, main:not(:has(.panels)) .chart")
+                        .isEmpty()
+                    && browser
+                        .evaluate("return [...document.images].every(one => one.complete)")
+                        .equals("true"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "text-finished",
+        "text-killed-finals",
+        "text-killed-shared",
+        "cell-finished",
+        "net-finished",
+        "tune-finished"
+      })
+  void the_first_screen_has_the_numbers_the_curve_and_the_picture(String run) {
+    show(run, "overview");
+
+    assertThat(List.of(".state", ".key-numbers", ".results + * .chart", ".picture > *"))
+        .allMatch(browser::isInSight);
+  }
+
+  @Test
+  void the_chosen_model_stands_beside_the_baseline_model() {
+    show("cell-finished", "overview");
+
+    browser.awaitTexts(
+        ".key-numbers div:first-child > *", "test perplexity", "4.53", "baseline model 4.51");
+    browser.awaitTexts(
+        ".results + * .legend li:nth-child(-n+3)",
+        "chosen model",
+        "baseline model",
+        "other finalists");
+  }
+
+  /** The terminal has the same notes and table of models, and their words are tested there. */
+  @ParameterizedTest
+  @ValueSource(strings = {"text-finished", "text-killed-finals"})
+  void one_model_that_trains_is_no_contest(String run) {
+    for (String tab : List.of("overview", "architectures", "controller", "decisions")) {
+      show(run, tab);
+
+      assertThat(
+              browser.evaluate(
+                  """
+ const page = document.querySelector('main').cloneNode(true);
+ page.querySelectorAll('h1, .results, .warnings').forEach(one => one.remove());
+ return page.textContent;"""))
+          .as(tab)
+          .doesNotContainPattern(
+              "(?i)finals|finalist|best cell|winner|yardstick|trained on|candidate \\d");
+    }
+  }
+
+  @Test
+  void the_list_has_the_time_of_all_phases() {
+    browser.show(server.address() + "/#/runs?filter=cell-finished");
+
+    browser.awaitPart(".runs tbody", "1m 44s");
+  }
+
+  @Test
+  void a_stalled_disk_is_shown_even_if_no_run_can_be_read() throws IOException {
+    Map<String, String> answers =
+        Map.of(
+            "api/place",
+            "{\"cluster\":true}",
+            "status",
+            "{\"disk\":\"the disk has not answered\"}");
+    HttpServer node =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    node.createContext(
+        "/",
+        exchange -> {
+          String name = exchange.getRequestURI().getPath().replaceFirst("^/(assets/)?", "");
+          Optional<Assets.Asset> answer =
+              answers.containsKey(name)
+                  ? Optional.of(
+                      new Assets.Asset(
+                          "application/json", answers.get(name).getBytes(StandardCharsets.UTF_8)))
+                  : Assets.named(name);
+          if (answer.isPresent()) { // any other request waits for the disk
+            try (exchange) {
+              exchange.getResponseHeaders().set("Content-Type", answer.get().type());
+              exchange.sendResponseHeaders(200, 0);
+              exchange.getResponseBody().write(answer.get().content());
+            }
+          }
+        });
+    node.start();
+    try {
+      browser.show(
+          "http://localhost:" + node.getAddress().getPort() + "/index.html#/run/a/overview");
+
+      browser.awaitTexts("[role=alert]", "Warning: the disk has not answered.");
+    } finally {
+      node.stop(0);
+    }
+  }
+}
