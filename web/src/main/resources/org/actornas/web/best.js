@@ -40,7 +40,7 @@ export function BestAsText({ run }) {
   const { best } = run;
   const numbers = best.result.numbers.filter(({ name }) => !goalNames(run).includes(name) && best.stage !== 'finals');
   return html`
-    <section class="panel"><h2>${title(run)} as text</h2>
+    <section class="panel"><h2>The architecture as text</h2>
       <${Text} detail=${run} architecture=${best} />
       <${NamedTexts} title="Its other numbers" texts=${numbers.map(({ name, value }) => ({ name, text: short(value) }))} />
       <${NamedTexts} title="Read from its output" texts=${best.quotes} />

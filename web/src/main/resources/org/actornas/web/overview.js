@@ -11,14 +11,12 @@ import { KeyNumbers } from './key-numbers.js';
 import { Best, BestAsText } from './best.js';
 import { Empty } from './parts.js';
 
-/* The codes of the notes that stand beside their subject. */
-const PLACED = ['training-unfinished', 'chosen', 'model-contains-text'];
-
 /* detail: the answer of api/run */
 export function Overview({ detail: run, query }) {
   const { answer: timeline, error } = useAnswer(url('api/timeline', { run: run.run }), { run: run.run });
   const notes = run.notes.filter(note => note.kind !== 'bad');
-  const [unfinished, caption, caution] = PLACED.map(code => notes.find(note => note.code === code)?.text);
+  const placed = [isStopped(run) && 'training-unfinished', 'chosen', 'model-contains-text']; // beside their subjects
+  const [unfinished, caption, caution] = placed.map(code => notes.find(note => note.code === code)?.text);
   const places = run.tables.find(table => ['choices', 'widths'].includes(table.name));
   return html`
     <${Progress} ...${{ run, unfinished }} />
@@ -28,7 +26,7 @@ export function Overview({ detail: run, query }) {
       <${Best} ...${{ run, caption, caution, places }} />
       <div class="results">
         <${Models} run=${run} tables=${run.tables.filter(table => table !== places)} />
-        <${Notes} notes=${notes.filter(note => !PLACED.includes(note.code))} />
+        <${Notes} notes=${notes.filter(note => !placed.includes(note.code))} />
       </div>
       ${(run.by_program || timeline || error) && html`<${Charts} ...${{ run, query, timeline }} />`}
       ${run.best && html`<${BestAsText} run=${run} />`}
@@ -64,6 +62,10 @@ function Notes({ notes }) {
     </details>`;
 }
 
+function isStopped(run) {
+  return ['stopped', 'unfinished'].includes(run.state);
+}
+
 function searches(run) {
   return run.strategy !== 'further-training';
 }
@@ -96,19 +98,20 @@ function goalFacts({ objectives, constraints }) {
 
 /* unfinished: the note on a model whose training has not ended */
 function Progress({ run, unfinished }) {
-  if (['stopped', 'unfinished'].includes(run.state)) {
+  if (isStopped(run)) {
     return html`<p class="progress">${unfinished ?? 'The run is unfinished, and nas resume continues it.'}</p>`;
   }
   const inFinals = run.phase === 'finals';
   const done = `${count(run.done)} of ${count(run.total)}`;
   const step = hidesEpochs(run) && !inFinals ? ''
-    : { finals: `${run.done} % done`, derivation: `final candidate ${done}`, retraining: `retraining ${done}` }[run.phase]
+    : { finals: `${run.done} % done`, derivation: `${done} final candidates`, retraining: `retraining ${done}` }[run.phase]
       ?? `epoch ${Math.min(run.epochs + 1, run.epochs_planned)} of ${run.epochs_planned}${run.phase === 'shared' ? `, minibatch ${done}` : ''}`;
   const left = run.remaining_seconds !== null && `about ${duration(run.remaining_seconds)} left`;
   const stage = stageName(run, inFinals || !searches(run) ? 'finals' : 'controller');
   return run.state === 'running' && html`
     <p class="progress"><strong>${stage}</strong>
-      <progress max="1" value=${inFinals ? run.done / 100 : run.fraction} aria-label=${`Progress of the ${stage}`}></progress>
+      <progress max="1" value=${inFinals ? run.done / 100 : run.fraction ?? (hidesEpochs(run) ? 0 : run.epochs / Math.max(1, run.epochs_planned))}
+        aria-label=${`Progress of the ${stage}`}></progress>
       <span>${[step, left].filter(Boolean).join(', ')}</span></p>`;
 }
 
@@ -127,11 +130,13 @@ export function Curves({ run, ofWeights, ofController, height }) {
   const own = run.strategy;
   const { objective: { name }, yardstick } = run;
   const said = words(run);
+  // a line far above the curves would flatten them
+  const isNear = yardstick && columns[valueColumn(run, 'mean')].some(mean => 2 * mean > yardstick.value);
   const training = trainingNumber(run);
   const weights = run.by_program || !ofWeights ? [] : [
     [said.curves_title, said.curves_note, line(valueColumn(run, 'mean'), 'mean', own),
       line(valueColumn(run, 'best'), said.best_curve, 'green', { symbol: said.best_symbol }),
-      ...(yardstick ? [level(yardstick.value, yardstick.name + ' only')] : [])],
+      ...(isNear ? [level(yardstick.value, yardstick.name + ' only')] : [])],
     ['Shared training', `Training ${training} of the weights that all ${run.noun}s share. It should fall.`,
       line('train_' + training, 'training', own)]
   ];
