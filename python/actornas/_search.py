@@ -206,7 +206,7 @@ def run(
         which = f"--resume={folder}" if resumes else f"--run-id={os.path.relpath(folder, runs)}"
         reason = scratch / "reason"
         reason.touch()
-        variables = {"NAS_REASON_FILE": str(reason), **(server.variables if server else {})}
+        variables = {"NAS_REASON_FILE": str(reason), "NAS_CALLER_WARNS": "1", **(server.variables if server else {})}
         variables["NAS_PYTHON"] = os.environ.get("NAS_PYTHON") or sys.executable
         proposer = None if strategy is None else StrategyServer(strategy, scratch / "s")
         if proposer:

@@ -86,7 +86,7 @@ def _wait(
         if keys:
             file.write_text(configuration.hocon(keys), encoding="utf-8")
             arguments.append(f"--config={file}")
-        variables = {"NAS_REASON_FILE": str(reason)}
+        variables = {"NAS_REASON_FILE": str(reason), "NAS_CALLER_WARNS": "1"}
         with contextlib.closing(NasProcess(arguments, variables, Path(scratch), quiet, NasWarnings())) as nas:
             if shows_status:
                 nas.show_awaited()

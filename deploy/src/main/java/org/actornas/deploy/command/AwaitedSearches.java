@@ -132,7 +132,8 @@ final class AwaitedSearches {
         screen.print(search.message());
         return; // the search was stopped before it began
       }
-      Summary summary = Summary.of(RunFacts.read(copy), Runs.at(copy).read(), copy);
+      Summary summary =
+          OutputOptions.forCaller(Summary.of(RunFacts.read(copy), Runs.at(copy).read(), copy));
 
       screen.summary(
           summary.with(

@@ -4,6 +4,7 @@ import java.util.function.Consumer;
 import org.actornas.deploy.terminal.BriefScreen;
 import org.actornas.deploy.terminal.LoggedDiagnostics;
 import org.actornas.deploy.terminal.TerminalProbe;
+import org.actornas.runs.Summary;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.slf4j.event.Level;
@@ -72,5 +73,12 @@ final class OutputOptions {
 
   private static boolean isForProgram() {
     return Failures.reasonFile().isPresent();
+  }
+
+  /** Leaves the warnings out of a finished result if the calling program shows them itself. */
+  static Summary forCaller(Summary summary) {
+    return summary.run().complete() && "1".equals(System.getenv("NAS_CALLER_WARNS"))
+        ? summary.with(summary.diagnostics().stream().filter(one -> !one.isWarning()).toList())
+        : summary;
   }
 }

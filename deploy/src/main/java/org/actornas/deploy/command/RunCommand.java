@@ -238,8 +238,9 @@ final class RunCommand implements Callable<Integer> {
       }
       interruption.onInterrupt(cause -> search.stop(cause.name()));
       Summary summary = search.await();
+      Summary shown = json ? summary : OutputOptions.forCaller(summary);
       // A result in a file of its own keeps all its warnings.
-      screen.summary(TerminalProbe.mergesStreams() ? said.withoutShown(summary) : summary);
+      screen.summary(TerminalProbe.mergesStreams() ? said.withoutShown(shown) : shown);
       if (!inStudy) {
         screen.nextSteps(summary);
       }
