@@ -190,7 +190,7 @@ final class VerdictSection {
                 " {Nouns}: sampled at the end of the search and scored on the validation split under the run's own shared weights. One outlier can dominate their mean, but not their median. Retrained: some of these {nouns}, after {training} on a short equal budget. The chosen one was the best under the shared weights.")
             + (hasTest
                 ? study.say(
-                    " Test: the best {noun}, after {training} %s, scored on the test split. Compare it only with numbers of the same budget.",
+                    " Test: the chosen model, after {training} %s, scored on the test split. Compare it only with numbers of the same budget.",
                     study.first().text(Passage.TRAINED_FOR, "for the number of epochs in brackets"))
                 : "")
             + (study.hasSeveralSeeds() ? " Mean ± standard deviation over seeds." : ""),

@@ -56,7 +56,7 @@ class FinalsSectionTest {
         .content(StandardCharsets.UTF_8)
         .contains(
             "<figure>1 0 2</figure>",
-            "first part of the candidate 1 0 2 1 0 2 0 3 1",
+            "first part of the final candidate 1 0 2 1 0 2 0 3 1",
             "It has 2 nodes.",
             ">34<");
     assertThat(folder.resolve("figures/finals-1.csv")).content().contains("7822", "8.25");
