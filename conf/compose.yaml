@@ -2,7 +2,7 @@
 #
 #   docker compose -f conf/compose.yaml up --build --wait --scale worker=4
 #
-# No container has run from this file. docs/cluster-reference.md says what is tested, and how to submit a search.
+# No container has run from this file. docs/compose.md says how to submit a search.
 name: actor-nas
 
 x-node: &node

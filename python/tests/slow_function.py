@@ -169,5 +169,5 @@ class SlowFunctionTest(SearchCase):
             self.assertEqual(shown.count('return 6 / choices["n"]'), 1, shown)
             self.assertIn("#] 3 of 3 trials, best loss: 3", shown)
             self.assertIn("best choices: {'n': 2}", shown)
-            self.assertNotIn("search-started", shown)
+            self.assertNotIn("Search finished", shown)
             self.assertEqual("runs in forks" in shown, "Lock" in cell.source, shown)

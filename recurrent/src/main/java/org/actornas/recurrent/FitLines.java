@@ -101,7 +101,7 @@ public final class FitLines {
         ? List.of(
             Diagnostic.note(
                 "not-fitted",
-                "this search has fixed sizes or no finals, so model and vocabulary do not follow from --time. See docs/recipes.md"))
+                "this search has fixed sizes or no finals, so model and vocabulary do not follow from --time. See docs/recipe-reference.md"))
         : List.of();
   }
 }

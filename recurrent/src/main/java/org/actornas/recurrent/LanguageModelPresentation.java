@@ -230,7 +230,7 @@ final class LanguageModelPresentation extends CellPresentation {
         .ifPresent(notes::add);
     run.corpus()
         .flatMap(CorpusFacts::repetition)
-        .filter(repeated -> repeated.warning().isEmpty())
+        .filter(repeated -> repeated.warning().isEmpty() && comparison.isPresent())
         .ifPresent(repeated -> notes.add(Diagnostic.note("text-repeats", repeated.sentence())));
     hardlyTrained(run).filter(any -> recipe.searches()).ifPresent(notes::add);
     notes.addAll(super.notes(run, general));

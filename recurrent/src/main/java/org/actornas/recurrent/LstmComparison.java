@@ -125,7 +125,7 @@ record LstmComparison(FinalsModels models) {
     }
     String caption =
         hasRival
-            ? verdict() + "."
+            ? verdict() + (lstmWins() ? ". That LSTM is in best/yardstick." : ".")
             : isPlain()
                 ? plainVerdict()
                 : models.expectsYardstick() ? "The LSTM could not be trained." : "";

@@ -111,7 +111,7 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
             .classicExponentialUpperBounds(0.01, 2, 14)
             .register(registry);
     this.registry = registry;
-    results.put("perplexity", result("perplexity", "Perplexity of the best cell"));
+    results.put("perplexity", result("perplexity", "Perplexity of the chosen model"));
     results.put("reward", result("reward", "Highest reward"));
   }
 

@@ -89,8 +89,7 @@ final class ListCommand implements Callable<Integer> {
   private int print(List<RunSummary> runs, String place) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(
-        List.of(
-            "RUN", "STATE", "STRATEGY", "SEED", "EPOCHS", "MEAN", "BEST", "AGE", "TIME", "TRIALS"));
+        List.of("RUN", "STATE", "STRATEGY", "SEED", "EPOCHS", "MEAN", "BEST", "AGE", "TRIALS"));
     runs.forEach(run -> rows.add(row(run)));
     addColumn(
         rows,
@@ -125,8 +124,7 @@ final class ListCommand implements Callable<Integer> {
     Duration since = Duration.between(Instant.parse(run.changed()), Instant.now());
     String age = Numbers.duration(since.isNegative() ? Duration.ZERO : since); // clocks differ
     if (run.objective() == null) {
-      return List.of(
-          run.run(), run.state(), UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, age, UNKNOWN, "");
+      return List.of(run.run(), run.state(), UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, age, "");
     }
     Objectives ranked = run.objective().objectives();
     Objectives shown =
@@ -141,9 +139,6 @@ final class ListCommand implements Callable<Integer> {
         result(ranked, shown, run.bestValue())
             + (run.bestIsOfSupernet() ? " (shared weights)" : ""),
         age,
-        Double.isNaN(run.totalSeconds())
-            ? UNKNOWN
-            : Numbers.duration(Duration.ofSeconds(Math.round(run.totalSeconds()))),
         run.byProgram() ? Long.toString(run.trialsDone()) : "");
   }
 

@@ -1,5 +1,6 @@
 package org.actornas.deploy.command;
 
+import java.util.Set;
 import java.util.function.Consumer;
 import org.actornas.deploy.terminal.BriefScreen;
 import org.actornas.deploy.terminal.LoggedDiagnostics;
@@ -12,6 +13,9 @@ import picocli.CommandLine.Option;
 
 /** Says how much a command prints while it searches or trains on this machine. */
 final class OutputOptions {
+  /** The warnings that a caller cannot read from the run's files. */
+  private static final Set<String> UNSTORED = Set.of("weights-lost", "run-unreadable");
+
   @Option(names = "--quiet", description = "Write only warnings and the result.")
   private boolean quiet;
 
@@ -77,8 +81,12 @@ final class OutputOptions {
 
   /** Leaves the warnings out of a finished result if the calling program shows them itself. */
   static Summary forCaller(Summary summary) {
-    return summary.run().complete() && "1".equals(System.getenv("NAS_CALLER_WARNS"))
-        ? summary.with(summary.diagnostics().stream().filter(one -> !one.isWarning()).toList())
-        : summary;
+    if (!summary.run().complete() || !"1".equals(System.getenv("NAS_CALLER_WARNS"))) {
+      return summary;
+    }
+    return summary.with(
+        summary.diagnostics().stream()
+            .filter(one -> !one.isWarning() || UNSTORED.contains(one.code()))
+            .toList());
   }
 }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.analysis.evidence.TradeOffs;
+import org.actornas.deploy.terminal.BoundHint;
 import org.actornas.deploy.terminal.Numbers;
 import org.actornas.deploy.terminal.RemarkLines;
 import org.actornas.deploy.terminal.ResultTables;
@@ -121,16 +122,11 @@ final class ShowCommand implements Callable<Integer> {
           record.presentation().forms().isEmpty() ? Optional.empty() : TrainingRun.summary(run);
       showEnd(record, run, probe, console);
       List<Diagnostic> notes = new ArrayList<>(RunDiagnostics.about(record));
+      BoundHint.about(record).ifPresent(notes::add);
       if (trained.isPresent()) {
         console.println();
         trained.get().numbers(probe).stream().map(remote::named).forEach(console::println);
-        // Its numbers say the first two, and a later training may have outdated the third.
-        boolean isLater = !trained.get().result().ended().equals(EndReason.FINALS_BUDGET.label());
-        notes.removeIf(
-            one ->
-                one.code().equals("frequencies")
-                    || (one.code().equals("text-repeats") && !one.isWarning())
-                    || (isLater && one.code().equals("hardly-trained")));
+        notes.removeIf(one -> isReplaced(one, record, trained.get()));
         List<String> said = notes.stream().map(Diagnostic::code).toList();
         trained.get().diagnostics().stream()
             .filter(one -> !said.contains(one.code()))
@@ -148,6 +144,18 @@ final class ShowCommand implements Callable<Integer> {
     }
     console.flush();
     return ExitCode.OK.code();
+  }
+
+  /**
+   * Whether the numbers of the trained model say the same as a note on the search, or outdate it.
+   */
+  private static boolean isReplaced(Diagnostic note, RunSnapshot search, TrainingSummary trained) {
+    return switch (note.code()) {
+      case "frequencies", "text-repeats" -> !note.isWarning();
+      case "result" -> search.finals().filter(finals -> finals.models().size() == 1).isPresent();
+      case "hardly-trained" -> !trained.result().ended().equals(EndReason.FINALS_BUDGET.label());
+      default -> false;
+    };
   }
 
   private static void showSearch(

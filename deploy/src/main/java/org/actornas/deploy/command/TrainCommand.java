@@ -297,8 +297,8 @@ final class TrainCommand implements Callable<Integer> {
                 new LogOrigin("train", "local", id),
                 Style.PLAIN,
                 Set.of("training-epoch"),
-                this::log)) {
-      logging.observe(output.diagnostics(settings.log(), showsLog, this::log));
+                this::print)) {
+      logging.observe(output.diagnostics(settings.log(), showsLog, this::print));
       training.run(interruption);
       return interruption.exitCode();
     }
@@ -352,6 +352,12 @@ final class TrainCommand implements Callable<Integer> {
   }
 
   private void log(String line) {
+    if (!output.isQuiet()) {
+      print(line);
+    }
+  }
+
+  private void print(String line) {
     TrainingScreen above = screen;
     if (!output.isQuiet() && above != null && probe.live()) {
       above.log(line);

@@ -6,9 +6,11 @@ import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.log.Diagnostic;
+import org.actornas.runs.RunSnapshot;
 
 /** Suggests wider ranges where the best architecture lies at a bound. */
-final class BoundHint {
+public final class BoundHint {
   /** Among so few values, a bound is often the best by chance. */
   private static final int FEW = 10;
 
@@ -16,6 +18,13 @@ final class BoundHint {
   private static final double NEAR = 0.01;
 
   private BoundHint() {}
+
+  public static Optional<Diagnostic> about(RunSnapshot run) {
+    return run.ranking()
+        .best()
+        .flatMap(best -> of(run.problem().space(), best.architecture()))
+        .map(hint -> Diagnostic.note("near-bound", hint));
+  }
 
   static Optional<String> of(SearchSpace space, Architecture best) {
     boolean[] active = space.active(best.decisions());

@@ -127,9 +127,9 @@ final class BriefProgress {
       return TrainingPoint.in(standing)
               .map(point -> String.format(Locale.ROOT, "step %,d", point.minibatches()))
               .orElse(
-                  standing.done() == 0
-                      ? "step 0"
-                      : ProgressView.part(standing.done(), standing.total()))
+                  now.phase() == ShownPhase.FINALS
+                      ? "the first steps"
+                      : "final candidates " + ProgressView.part(standing.done(), standing.total()))
           + loss(now).map(loss -> ", loss " + NumberText.fourDigits(loss)).orElse("");
     }
     Objectives objectives = standing.objectives();

@@ -41,7 +41,6 @@ public final class LoggedDiagnostics extends AppenderBase<ILoggingEvent> {
   private static final Map<LogEvent, String> SENTENCES =
       Map.ofEntries(
           Map.entry(LogEvent.TEXT_READ, "{note}"),
-          Map.entry(LogEvent.NUMBER_READ, "{name} is read from lines such as: {line}"),
           Map.entry(LogEvent.SEARCH_RESUMED, "the run continues from its last checkpoint"),
           Map.entry(LogEvent.TRAINING_RESUMED, "the training continues in epoch {epoch}"),
           Map.entry(
@@ -51,7 +50,9 @@ public final class LoggedDiagnostics extends AppenderBase<ILoggingEvent> {
           Map.entry(LogEvent.SETTING_DOUBTFUL, "{setting}: {reason}"),
           Map.entry(LogEvent.TEXT_DOUBTFUL, "{reason}"),
           Map.entry(LogEvent.WORDS_UNKNOWN, "{reason}"),
-          Map.entry(LogEvent.EVALUATION_REPEATED, "trial {evaluation} runs again: {reason}"),
+          Map.entry(
+              LogEvent.EVALUATION_REPEATED,
+              "trial {evaluation} has failed, and runs again. nas logs says why"),
           Map.entry(
               LogEvent.EVALUATION_FAILED, "trial {evaluation} with {choices} failed: {reason}"),
           Map.entry(
@@ -100,9 +101,11 @@ public final class LoggedDiagnostics extends AppenderBase<ILoggingEvent> {
     // A worker and the controller both log a failure, and a warning of numbers may come in each
     // epoch.
     String reason =
-        one.isWarning() && event != LogEvent.SETTING_DOUBTFUL
-            ? values.getOrDefault("reason", one.code())
-            : one.text();
+        switch (event) {
+          case SETTING_DOUBTFUL -> one.text();
+          case EVALUATION_REPEATED -> one.code();
+          default -> one.isWarning() ? values.getOrDefault("reason", one.code()) : one.text();
+        };
     if (!isWanted.test(one) || !reasons.add(reason)) {
       return;
     }

@@ -21,7 +21,7 @@ import org.actornas.search.text.Printable;
 
 /** Shows ranked architectures with their objectives, constrained numbers and choices. */
 public final class ResultTables {
-  private static final int MOST_OF_FRONT = 20;
+  static final int MOST_OF_FRONT = 20;
   private static final int MOST_DECISION_COLUMNS = 12;
 
   private final RunSnapshot run;
@@ -86,6 +86,11 @@ public final class ResultTables {
 
   /** Returns a title and the table of the Pareto front; empty if there is no front. */
   public List<String> front() {
+    return front(MOST_OF_FRONT);
+  }
+
+  /** Spreads at most so many rows along the front. */
+  List<String> front(int most) {
     List<Ranking.Entry> front = run.front();
     if (front.isEmpty()) {
       return List.of();
@@ -99,9 +104,7 @@ public final class ResultTables {
                     ? ""
                     : " of the final candidates"
                         + (run.presentation().program().isPresent() ? weights : ""),
-                front.size() > MOST_OF_FRONT
-                    ? " (%d of %d shown)".formatted(MOST_OF_FRONT, front.size())
-                    : "",
+                front.size() > most ? " (%d of %d shown)".formatted(most, front.size()) : "",
                 Printable.of(TradeOffs.goals(run.objectives())));
     // an architecture with written forms, such as a cell, has too many decisions for columns
     Optional<Function<Architecture, String>> notation = run.presentation().notation();
@@ -109,7 +112,7 @@ public final class ResultTables {
       notation = Optional.of(Architecture::text);
     }
     return Stream.concat(
-            Stream.of(title), table("", TradeOffs.spread(front, MOST_OF_FRONT), notation).stream())
+            Stream.of(title), table("", TradeOffs.spread(front, most), notation).stream())
         .toList();
   }
 

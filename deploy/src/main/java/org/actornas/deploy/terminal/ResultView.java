@@ -16,7 +16,8 @@ import org.actornas.search.text.Style;
 final class ResultView {
   private static final int HEIGHT = 30;
   private static final int WIDTH = 100;
-  private static final int MOST_LISTED_CHOICES = 8;
+  private static final int MOST_LISTED_CHOICES = 6;
+  private static final int FEWEST_OF_FRONT = 3;
 
   /** An empty line, the title and four lines of text. */
   private static final int SAMPLE_LINES = 6;
@@ -51,7 +52,7 @@ final class ResultView {
     List<String> chosen = new ArrayList<>(chosen());
     List<String> numbers = new ArrayList<>(comparison.map(this::table).orElseGet(view::values));
     List<String> constraints = new ArrayList<>(view.constraints());
-    List<String> front = new ArrayList<>(comparison.isEmpty() ? view.front() : List.of());
+    List<String> front = new ArrayList<>();
     List<String> remarks = new ArrayList<>(view.remarks());
     List<String> diagnostics = new ArrayList<>(diagnostics());
     List<String> sample = new ArrayList<>(view.sample().stream().limit(SAMPLE_LINES).toList());
@@ -63,15 +64,22 @@ final class ResultView {
       sample.remove(sample.size() - 1);
     }
     // the least important section first
-    excess = shorten(front, 7, excess);
-    excess = shorten(chosen, 7, excess);
-    excess = shorten(remarks, 4, excess);
-    for (List<String> section : List.of(remarks, constraints, sample, front)) {
+    boolean hasFront = comparison.isEmpty() && !summary.result().front().isEmpty();
+    int ofFront = hasFront ? view.front(FEWEST_OF_FRONT).size() : 0;
+    excess += ofFront;
+    for (List<String> section : List.of(remarks, constraints, sample)) {
       if (excess > 0) {
         excess -= section.size();
         section.clear();
       }
     }
+    if (hasFront && excess <= 0) {
+      front.addAll(view.front(FEWEST_OF_FRONT - excess));
+    } else if (hasFront) {
+      front.addAll(List.of("", "  nas show has the Pareto front."));
+      excess += front.size() - ofFront;
+    }
+    excess = shorten(chosen, 7, excess);
     excess = shorten(numbers, 6, excess);
     var unused = shorten(diagnostics, 3, excess);
     return sections.stream().flatMap(List::stream).toList();

@@ -51,7 +51,7 @@ public record SummaryView(Summary summary, Style style) {
             view.values(),
             view.finals(),
             view.constraints(),
-            view.front(),
+            view.front(ResultTables.MOST_OF_FRONT),
             view.remarks(),
             view.paragraphs(
                 "Invalid combinations", RunDiagnostics.invalid(summary.result()).stream().toList()),
@@ -113,10 +113,7 @@ public record SummaryView(Summary summary, Style style) {
   }
 
   Optional<Diagnostic> boundHint() {
-    return summary
-        .best()
-        .flatMap(best -> BoundHint.of(summary.result().problem().space(), best.architecture()))
-        .map(hint -> Diagnostic.note("near-bound", hint));
+    return BoundHint.about(summary.result());
   }
 
   private List<String> inOneLine(Function<Architecture, String> notation) {
@@ -189,8 +186,8 @@ public record SummaryView(Summary summary, Style style) {
             .orElse(List.of()));
   }
 
-  List<String> front() {
-    List<String> front = new ResultTables(summary.result(), summary.run().folder()).front();
+  List<String> front(int most) {
+    List<String> front = new ResultTables(summary.result(), summary.run().folder()).front(most);
     return front.isEmpty() ? front : titled(front.get(0), indented(front.subList(1, front.size())));
   }
 

@@ -231,7 +231,7 @@ class OneStageRunTest {
                 home,
                 "--verbose",
                 "--run-id=timed"))
-        .containsOnlyOnce("Training from the shared weights")
+        .containsOnlyOnce("Training on from the shared weights")
         .doesNotContain("training text");
     nas("run", "--config", timed.resolve("plan.conf"), "--run-id=again");
 

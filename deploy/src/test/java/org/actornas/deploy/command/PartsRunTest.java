@@ -90,7 +90,7 @@ class PartsRunTest {
                 "--temperature=0",
                 "--remember=9"))
         .contains("0123456789abc ");
-    assertThat(nas("show", run)).contains("Chosen for this text", "batches valid ppl");
+    assertThat(nas("show", run)).contains("Chosen for this text", "batches final ppl");
     nas("report", run, "--permutations=9");
     assertThat(run.resolve("figures/table1.csv"))
         .content()

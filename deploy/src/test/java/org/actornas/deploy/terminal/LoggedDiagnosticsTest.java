@@ -39,10 +39,14 @@ class LoggedDiagnosticsTest {
   @Test
   void many_failed_trials_do_not_flood_the_screen() {
     for (int trial = 0; trial < 50; trial++) {
+      LogEvent.EVALUATION_REPEATED.log(log, trial, "error " + trial);
       LogEvent.EVALUATION_FAILED.log(log, trial, "error " + trial, "{}");
     }
 
-    assertThat(lines).hasSize(4).endsWith("note: nas logs has more warnings of this kind");
+    assertThat(lines)
+        .hasSize(5)
+        .contains("warning: trial 0 with {} failed: error 0")
+        .endsWith("note: nas logs has more warnings of this kind");
   }
 
   @Test

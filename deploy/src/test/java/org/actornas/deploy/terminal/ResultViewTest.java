@@ -80,7 +80,13 @@ class ResultViewTest {
     assertThat(lines).hasSizeLessThanOrEqualTo(30 - NEXT).allMatch(line -> line.length() <= 100);
     assertThat(String.join("\n", lines))
         .containsSubsequence("decision_0", "0.5000", "warning: Cause " + Math.min(3, warnings - 1))
-        .contains("more lines, which nas show has");
+        .containsAnyOf("more lines, which nas show has", "of 40 shown");
+  }
+
+  @Test
+  void a_long_front_yields_to_the_choices_and_keeps_both_ends() {
+    assertThat(String.join("\n", ResultView.lines(tuning(6, 40, List.of()), Style.PLAIN, NEXT)))
+        .contains("decision_5            small", "\n  0.5000 ", "\n  39.50 ");
   }
 
   @Test

@@ -52,7 +52,7 @@ public abstract class FinalsModels {
           Objective.PERPLEXITY::text);
   static final Column FINAL =
       new Column(
-          Objective.PERPLEXITY.name(), "valid ppl", "final perplexity", Objective.PERPLEXITY::text);
+          Objective.PERPLEXITY.name(), "final ppl", "final perplexity", Objective.PERPLEXITY::text);
 
   private static final List<Column> SETTINGS =
       List.of(

@@ -16,7 +16,7 @@ public class PartsFinals extends FinalsModels {
         cells,
         new Words(
             "finalist",
-            "those that were trained to the end. Their perplexity on the validation split decides",
+            "those that were trained to the end. Their final ppl on the validation split decides",
             List.of(FINAL.head(), TIME.head())));
   }
 

@@ -13,13 +13,7 @@ public record Wording(Training training, Samples samples, String extension) {
   /** The words for a model that trains from scratch. */
   public static final Wording FROM_SCRATCH =
       new Wording(
-          new Training(
-              "from scratch",
-              "from scratch",
-              "trained from scratch",
-              "trained from scratch",
-              "training from scratch",
-              ""),
+          new Training("from scratch", "from scratch", "trained from scratch", ""),
           new Samples(WHOLE_SPLIT, Optional.empty(), Optional.empty()),
           "");
 
@@ -28,18 +22,10 @@ public record Wording(Training training, Samples samples, String extension) {
    *
    * @param origin follows the word "training"
    * @param label stands beside the result in the summary
-   * @param pageLabel stands beside the result on the page
    * @param heading begins the output of nas train
-   * @param ofFinalists says after what the page's finalists were scored
-   * @param finalistsNote a further sentence on those, after a space
+   * @param finalistsNote a sentence on how finalists were scored, after a space
    */
-  public record Training(
-      String origin,
-      String label,
-      String pageLabel,
-      String heading,
-      String ofFinalists,
-      String finalistsNote) {}
+  public record Training(String origin, String label, String heading, String finalistsNote) {}
 
   /**
    * The words for the final samples.
@@ -60,13 +46,7 @@ public record Wording(Training training, Samples samples, String extension) {
   /** Returns these words with a {@linkplain Training#finalistsNote note on the finalists}. */
   public Wording noting(String note) {
     return new Wording(
-        new Training(
-            training.origin,
-            training.label,
-            training.pageLabel,
-            training.heading,
-            training.ofFinalists,
-            " " + note),
+        new Training(training.origin, training.label, training.heading, " " + note),
         samples,
         extension);
   }

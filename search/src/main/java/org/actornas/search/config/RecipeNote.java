@@ -94,13 +94,14 @@ final class RecipeNote {
     List<String> decisive =
         causes.stream().filter(key -> nameOf(withBasis(key)) != expected).toList();
     return Optional.of(
-        "%s %s. With --recipe, a key changes only itself. Without it, these have changed: %s.%s"
+        "%s %s. With --recipe %s, a key changes only itself. Without it, these have changed: %s.%s"
             .formatted(
                 named(decisive.isEmpty() || expected == chosen ? causes : decisive),
                 expected == chosen
                     ? "changed other keys"
                     : "chose the recipe %s in place of %s"
                         .formatted(chosen.label(), expected.label()),
+                expected.label(),
                 String.join(", ", changes),
                 expected != chosen && chosen == RecipeName.FIXED
                     ? " Vocabulary and dropout are not fitted to the text."

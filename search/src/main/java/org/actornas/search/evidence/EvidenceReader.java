@@ -96,7 +96,7 @@ public final class EvidenceReader {
               new SearchTerms(
                   problem.space(),
                   problem.objectives(),
-                  problem.presentation().noun(),
+                  problem.presentation().key(), // the report names files and columns after it
                   problem.presentation().training()),
               trials,
               run.epochs(warnings).stream()

@@ -220,7 +220,7 @@ public final class FinishedRun {
           : Optional.empty();
     } catch (UnreadableRunException e) {
       doubts.add(
-          Diagnostic.warning("run-unreadable", "The leading model is unknown: " + e.getMessage()));
+          Diagnostic.warning("run-unreadable", "The model so far is unknown: " + e.getMessage()));
       return Optional.empty();
     }
   }

@@ -101,11 +101,11 @@ class AutoRecipeTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "corpus.tokens=subwords model.hidden-size=128 from-scratch.dropout.input=0.2 run.seed=3 | fixed | model.hidden-size chose the recipe fixed in place of parts. With --recipe, a key changes only itself. Without it, these have changed: from-scratch.parameters from 240000 to 0, from-scratch.hidden-size from 0 to 128, from-scratch.optimizer from adamw to sgd, search-space.nodes from 4 to 12, ",
-        "corpus.tokens=subwords run.strategy=darts | bounded | run.strategy chose the recipe bounded in place of parts. With --recipe, a key changes only itself. Without it, these have changed: search-space.parts from true to false, ",
+        "corpus.tokens=subwords model.hidden-size=128 from-scratch.dropout.input=0.2 run.seed=3 | fixed | model.hidden-size chose the recipe fixed in place of parts. With --recipe parts, a key changes only itself. Without it, these have changed: from-scratch.parameters from 240000 to 0, from-scratch.hidden-size from 0 to 128, from-scratch.optimizer from adamw to sgd, search-space.nodes from 4 to 12, ",
+        "corpus.tokens=subwords run.strategy=darts | bounded | run.strategy chose the recipe bounded in place of parts. With --recipe parts, a key changes only itself. Without it, these have changed: search-space.parts from true to false, ",
         "finals.budget=0 from-scratch.l2=0.1 | fixed | finals.budget and from-scratch.l2 chose the recipe fixed in place of bounded.",
         "search-space.nodes=3 model.hidden-size=8 | fixed | model.hidden-size chose the recipe fixed",
-        "search-space.nodes=3 | bounded | search-space.nodes changed other keys. With --recipe, a key changes only itself. Without it, these have changed: finals.choose from"
+        "search-space.nodes=3 | bounded | search-space.nodes changed other keys. With --recipe bounded, a key changes only itself. Without it, these have changed: finals.choose from"
       })
   void a_note_names_the_key_that_has_changed_others(String assignments, String recipe, String note)
       throws InvalidConfigException {

@@ -50,13 +50,7 @@ public record FurtherRecipe(Recipe first, RecurrentCell model, Path base) implem
 
   private static final Wording WORDS =
       new Wording(
-          new Wording.Training(
-              "from the base model",
-              "trained",
-              "after training",
-              "trained model",
-              "their own training",
-              ""),
+          new Wording.Training("on from the base model", "trained", "trained model", ""),
           Wording.FROM_SCRATCH.samples(),
           "");
 

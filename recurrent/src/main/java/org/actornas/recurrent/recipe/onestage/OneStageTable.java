@@ -34,7 +34,7 @@ final class OneStageTable extends PartsFinals {
 
   @Override
   protected String caption() {
-    return "Batches counts the minibatches after the search, as one worker would need them.";
+    return "Batches counts the minibatches after the search, as one worker would need them. Final ppl is the validation perplexity.";
   }
 
   @Override

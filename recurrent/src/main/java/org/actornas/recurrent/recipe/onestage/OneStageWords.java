@@ -21,13 +21,7 @@ import org.actornas.recurrent.training.model.CellShape;
 final class OneStageWords {
   static final Wording TRAINED_ON =
       new Wording(
-          new Wording.Training(
-              "from the shared weights",
-              "trained",
-              "after training",
-              "trained model",
-              "their own training",
-              ""),
+          new Wording.Training("on from the shared weights", "trained", "trained model", ""),
           new Wording.Samples(
               "a part of the validation split",
               Optional.of("The final candidates were compared on a part of the split."),
