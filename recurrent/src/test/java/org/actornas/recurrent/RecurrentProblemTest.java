@@ -158,7 +158,7 @@ class RecurrentProblemTest {
         .anyMatch(text -> text.contains("after " + effort));
     assertThat(shown.table(summary).toString()).contains(label);
     assertThat(shown.measuredOn(result.candidates().findFirst().orElseThrow())).contains(scoredOn);
-    assertThat(shown.words()).containsEntry("in_derivation", " on " + scoredOn);
+    assertThat(shown.words()).containsEntry("in_derivation", "on " + scoredOn);
     Presentation cut = new LanguageModelPresentation(problem.recipe(), true, 8000);
     assertThat(
             cut.table(summary) + cut.sentence(summary, summary.best().orElseThrow()) + cut.words())

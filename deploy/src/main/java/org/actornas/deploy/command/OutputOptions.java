@@ -6,7 +6,6 @@ import org.actornas.deploy.terminal.BriefScreen;
 import org.actornas.deploy.terminal.LoggedDiagnostics;
 import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.runs.Summary;
-import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.slf4j.event.Level;
 import picocli.CommandLine.Option;
@@ -29,12 +28,6 @@ final class OutputOptions {
   }
 
   /** Whether the user asks for the log, by the option or by its level. */
-  boolean isVerbose(ResolvedConfig config) {
-    SearchConfig.Log log = config.settings().log();
-    return isVerbose(log)
-        || (log.console() == Level.INFO && config.isGiven("nas.log.console-level"));
-  }
-
   boolean isVerbose(SearchConfig.Log log) {
     return verbose || log.console().toInt() < Level.INFO.toInt();
   }

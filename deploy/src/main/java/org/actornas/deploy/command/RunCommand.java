@@ -186,7 +186,7 @@ final class RunCommand implements Callable<Integer> {
     ResolvedConfig resolved = prepared.config();
     TerminalProbe probe = TerminalProbe.ofThisProcess();
     Style style = probe.style();
-    boolean showsLog = json || output.isVerbose(resolved);
+    boolean showsLog = json || output.isVerbose(resolved.settings().log());
     SearchConfig.Log log = output.log(resolved.settings().log(), showsLog);
     boolean inWords = !json && log.console() == Level.INFO;
     Set<String> omitted = new HashSet<>(SHOWN_ELSEWHERE);

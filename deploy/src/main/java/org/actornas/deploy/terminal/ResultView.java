@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.ResultTable;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.Summary;
 import org.actornas.search.text.Style;
@@ -65,7 +66,7 @@ final class ResultView {
     }
     // the least important section first
     boolean hasFront = comparison.isEmpty() && !summary.result().front().isEmpty();
-    int ofFront = hasFront ? view.front(FEWEST_OF_FRONT).size() : 0;
+    int ofFront = hasFront ? view.front(FEWEST_OF_FRONT).size() + 1 : 0;
     excess += ofFront;
     for (List<String> section : List.of(remarks, constraints, sample)) {
       if (excess > 0) {
@@ -73,10 +74,9 @@ final class ResultView {
         section.clear();
       }
     }
-    if (hasFront && excess <= 0) {
-      front.addAll(view.front(FEWEST_OF_FRONT - excess));
-    } else if (hasFront) {
-      front.addAll(List.of("", "  nas show has the Pareto front."));
+    if (hasFront) {
+      front.addAll(excess <= 0 ? view.front(FEWEST_OF_FRONT - excess) : List.of(""));
+      front.add("  The run's %s has the whole Pareto front.".formatted(RunFile.FRONT));
       excess += front.size() - ofFront;
     }
     excess = shorten(chosen, 7, excess);

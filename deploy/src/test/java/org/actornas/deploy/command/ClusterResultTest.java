@@ -164,7 +164,7 @@ class ClusterResultTest {
     node = node("core,worker");
 
     assertThat(waiting.get()).isZero();
-    assertThat(console.out()).contains("pareto.csv has the 3 architectures of the Pareto front");
+    assertThat(console.out()).contains("pareto.csv has the whole Pareto front");
     assertThat(nas("fetch", "two", "--out=" + folder.resolve("got")).out()).contains("pareto.csv");
     assertThat(folder.resolve("got/pareto.csv"))
         .hasSameBinaryContentAs(folder.resolve("runs/two/pareto.csv"));

@@ -56,17 +56,17 @@ class ClusterRunsTest {
             """);
     SUMMARIES.put(
         "tuned", SmallSearch.plain("run", "--quiet", "--config=" + config, "--out=" + runs).out());
-    SUMMARIES.put(
-        "cells",
-        SmallSearch.nas(
-                runs,
-                "run",
-                "--quiet",
-                "--strategy=enas",
-                "--run-id=cells",
-                "--set=finals.budget=5",
-                "--set=finals.candidates=2")
-            .out());
+    List<String> cells =
+        SmallSearch.arguments(
+            runs,
+            "run",
+            "--quiet",
+            "--strategy=enas",
+            "--run-id=cells",
+            "--set=finals.budget=5",
+            "--set=finals.candidates=2");
+    cells.remove("--verbose");
+    SUMMARIES.put("cells", SmallSearch.plain(cells.toArray(String[]::new)).out());
     WrittenRuns.byProgram(runs.resolve("open"), "[{ name = a, choices = [x, y] }]", List.of("0 1"));
     SearchBook.open(runs).save(HostedSearch.accepted("open", 0, "2026-01-01T00:00:00Z", ""));
     Files.createDirectory(runs.resolve("open/checkpoints"));
@@ -105,7 +105,7 @@ class ClusterRunsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"tuned", "cells"})
-  void a_copy_gives_the_summary_of_nas_run_without_its_files(String run) throws Exception {
+  void a_copy_gives_the_summary_of_nas_run_without_its_commands(String run) throws Exception {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     try (ClusterRuns remote =
         new ClusterRuns(
@@ -117,15 +117,15 @@ class ClusterRunsTest {
           .summary(Summary.of(RunFacts.read(copy), Runs.at(copy).read(), copy));
     }
 
-    String local = SUMMARIES.getOrDefault(run, "").replaceAll("\n  (Files|Next)\n(.+\n)+", "");
+    String local = SUMMARIES.getOrDefault(run, "").replaceAll("\n  Next\n(.+\n)+", "");
     assertThat(withoutRoundedTimes(printed.toString(StandardCharsets.UTF_8)))
         .contains("Search finished")
         .isEqualTo(withoutRoundedTimes(local));
   }
 
-  /** run.json has whole milliseconds, so a phase that was shorter is missing. */
+  /** The time is rounded, and the sample gets the room that the commands leave. */
   private static String withoutRoundedTimes(String summary) {
-    return summary.replaceAll(".* %\n|\\S+ a second|(?<=finished in).*?   ", "").strip();
+    return summary.replaceAll("(?<=finished in).*?   |(?s)(?<=The model writes.{9}).*", "").strip();
   }
 
   @Test

@@ -145,7 +145,7 @@ class NasTest {
     assertThat(request.settings().search().controller().steps()).isEqualTo(5);
     assertThat(request.settings().run().seed()).isEqualTo(-9);
     assertThat(request.settings().threads().intraOp()).isPositive();
-    assertThat(console.out()).contains("   1/2 ", "   2/2 ", "Search finished in 5s");
+    assertThat(console.out()).contains("Search finished in 5s").doesNotContain("mean ppl");
   }
 
   @Test

@@ -212,7 +212,8 @@ class ProgramRunTest {
 
     assertThat(ended.code()).as(ended.err()).isZero();
     assertThat(ended.out().replaceAll("\\s+", " "))
-        .contains("After 24 trials, the best reward of enas was", "of 2 seeds");
+        .contains("after 24 trials", "enas 2 random 2")
+        .doesNotContain("TensorBoard");
     assertThat(folder.resolve("s/figures/summary.csv"))
         .content()
         .contains("Strategy,Seeds,Best of 6,Best of 12,Best of 24", "random,2,", "enas,2,");
@@ -225,7 +226,8 @@ class ProgramRunTest {
     Path run = folder.resolve("a");
     run(SPACE, "command", List.of("sh", "-c", PROGRAM));
 
-    Ended ended = SmallSearch.plain("run", "--resume", run.toString(), "--epochs", "4");
+    Ended ended =
+        SmallSearch.plain("run", "--resume", run.toString(), "--epochs", "4", "--verbose");
 
     assertThat(ended.code()).as(ended.err()).isZero();
     assertThat(Files.readAllLines(run.resolve("history.jsonl"))).hasSize(32);

@@ -94,7 +94,7 @@ class RawTextCommandsTest {
 
     assertThat(searched.err()).contains("370 subwords", "of 3 files", "1 binary (cover.png)");
     assertThat(searched.out().replaceAll("\\s+", " "))
-        .contains("needs " + bits + " bits per byte", "and gzip " + gzip, "--tokens 300");
+        .contains("bits per byte", bits, "gzip " + gzip, "--tokens 300");
     assertThat(nas("show", run).out()).contains(bits, "subwords");
     assertThat(result().get("test_bits_per_byte").asDouble()).isBetween(0.02, 0.5);
   }

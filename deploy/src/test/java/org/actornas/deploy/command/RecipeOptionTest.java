@@ -64,7 +64,7 @@ class RecipeOptionTest {
     assertThat(other.code()).isEqualTo(ExitCode.CONFIGURATION.code());
     assertThat(other.err()).contains("the recipe fixed has no bound");
 
-    assertThat(SmallSearch.plain("resume", run, "--epochs=2").err())
+    assertThat(SmallSearch.plain("resume", run, "--epochs=2", "--verbose").err())
         .startsWith("recipe bounded: ")
         .contains("recipe=bounded");
     assertThat(SmallSearch.plain("show", run).out()).containsPattern("recipe +bounded: cells of");

@@ -117,7 +117,7 @@ class StudyCommandTest {
     assertThat(again.code()).as(again.err()).isZero();
     assertThat(folder.resolve("t").resolve("logs").resolve("train.jsonl"))
         .content()
-        .contains("the training continues in epoch");
+        .contains("training-resumed");
     assertThat(first.out()).endsWith(again.out().lines().reduce((a, b) -> b).orElseThrow() + "\n");
     assertThat(other.code()).isEqualTo(ExitCode.CONFIGURATION.code());
   }

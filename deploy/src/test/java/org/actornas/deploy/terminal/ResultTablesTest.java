@@ -14,11 +14,12 @@ class ResultTablesTest {
             "Chosen.",
             "Caption.",
             List.of("model", "cell"),
-            List.of(List.of("4 nodes", "1 0 1 1 0 2 0")),
+            List.of(List.of("4 nodes", "1 0 1 1 0 2 0"), List.of("LSTM", "")),
             List.of());
 
     assertThat(ResultTables.finals(finals, 22))
-        .containsExactly("Chosen.", "", "model    cell", "4 nodes  1 0 1 1 0 2 0", "Caption.");
+        .containsExactly(
+            "Chosen.", "", "model    cell", "4 nodes  1 0 1 1 0 2 0", "LSTM", "Caption.");
     assertThat(ResultTables.finals(finals, 21)).contains("model", "4 nodes");
   }
 }
