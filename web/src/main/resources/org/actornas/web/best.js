@@ -2,7 +2,7 @@
 import { html } from './preact.js';
 import { short } from './format.js';
 import { goalNames, Picture, Text } from './architecture.js';
-import { url } from './server.js';
+import { url, useAnswer } from './server.js';
 import { changed } from './route.js';
 import { Table } from './finals.js';
 
@@ -14,8 +14,22 @@ function title({ best, state, strategy, has_finalists: hasFinalists }) {
   return state === 'finished' ? 'Best architecture' : 'Best architecture so far';
 }
 
+/* training: the latest point of a model's training, if there is one */
+export function Best({ training, ...panel }) {
+  const { best, has_finalists: hasFinalists } = panel.run;
+  return training && !hasFinalists && best?.stage === 'derivation'
+    ? html`<${Untested} step=${parseInt(training.finalist)} ...${panel} />` : html`<${Panel} ...${panel} />`;
+}
+
+/* Until its first test, the chosen model is only a final candidate. It need not be the best one, because speed counts too. */
+function Untested({ step, run, ...panel }) {
+  const { answer } = useAnswer(url('api/cells', { run: run.run, stage: 'derivation', order: 'desc' }), { run: run.run });
+  const chosen = answer?.cells.find(one => one.step === step);
+  return html`<${Panel} run=${chosen ? { ...run, best: { ...chosen, stage: 'finals' } } : run} ...${panel} />`;
+}
+
 /* caption: the model in words; caution: what to know before sharing it; places: a table that replaces the picture */
-export function Best({ run, caption, caution, places }) {
+function Panel({ run, caption, caution, places }) {
   const { best } = run;
   if (!best) {
     return html`<section class="panel best"><h2>Best architecture</h2><p class="soft">No trial has given a result.</p></section>`;

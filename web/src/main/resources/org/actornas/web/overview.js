@@ -23,7 +23,7 @@ export function Overview({ detail: run, query }) {
     <${KeyNumbers} ...${{ run, timeline }} />
     <${Warnings} warnings=${run.notes.filter(note => note.kind === 'bad')} />
     <div class="panels">
-      <${Best} ...${{ run, caption, caution, places }} />
+      <${Best} ...${{ run, caption, caution, places }} training=${timeline?.training} />
       <div class="results">
         <${Models} run=${run} tables=${run.tables.filter(table => table !== places)} />
         <${Notes} notes=${notes.filter(note => !placed.includes(note.code))} />
@@ -103,14 +103,14 @@ function Progress({ run, unfinished }) {
   }
   const inFinals = run.phase === 'finals';
   const done = `${count(run.done)} of ${count(run.total)}`;
-  const step = hidesEpochs(run) && !inFinals ? ''
-    : { finals: `${run.done} % done`, derivation: `${done} final candidates`, retraining: `retraining ${done}` }[run.phase]
+  const step = hidesEpochs(run) ? ''
+    : { finals: '', derivation: `${done} final candidates`, retraining: `retraining ${done}` }[run.phase]
       ?? `epoch ${Math.min(run.epochs + 1, run.epochs_planned)} of ${run.epochs_planned}${run.phase === 'shared' ? `, minibatch ${done}` : ''}`;
   const left = run.remaining_seconds !== null && `about ${duration(run.remaining_seconds)} left`;
   const stage = stageName(run, inFinals || !searches(run) ? 'finals' : 'controller');
   return run.state === 'running' && html`
     <p class="progress"><strong>${stage}</strong>
-      <progress max="1" value=${inFinals ? run.done / 100 : run.fraction ?? (hidesEpochs(run) ? 0 : run.epochs / Math.max(1, run.epochs_planned))}
+      <progress max="1" value=${run.fraction ?? (inFinals ? run.done / 100 : hidesEpochs(run) ? 0 : run.epochs / Math.max(1, run.epochs_planned))}
         aria-label=${`Progress of the ${stage}`}></progress>
       <span>${[step, left].filter(Boolean).join(', ')}</span></p>`;
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.actornas.runs.json.JsonText;
@@ -63,6 +64,29 @@ class UnfinishedTrainingTest {
       browser.awaitTexts(".key-numbers dt + dd", "31.00", "1,000", "1,000 of 2,000", "1s");
       assertThat(browser.find(".progress").getText()).contains("nas resume");
       assertThat(browser.console()).isEmpty();
+    }
+  }
+
+  @Test
+  @EnabledIf(value = "org.actornas.web.Browser#isInstalled", disabledReason = Browser.MISSING)
+  void the_overview_shows_the_model_in_training_although_another_candidate_was_better()
+      throws Exception {
+    Path early =
+        WrittenRuns.ofCells(folder.resolve("b"), List.of("derivation 1 40", "derivation 1 39"));
+    Path history = early.resolve("history.jsonl");
+    Files.writeString(
+        history, Files.readString(history).replaceFirst("\"step\": ?0", "\"step\":7"));
+    Files.writeString(
+        early.resolve("config.conf"), "\nnas.finals.candidates = 1\n", StandardOpenOption.APPEND);
+    Files.writeString(
+        early.resolve("training.jsonl"),
+        JsonText.write(new TrainingPoint("7", 9, 2000, 3, 0.1, 9, Double.NaN)) + "\n");
+    try (WebServer server = WebServer.start(folder, "127.0.0.1", 0, List.of(), "test");
+        Browser browser = Browser.open()) {
+      browser.show(server.address() + "/#/run/b/overview");
+
+      browser.awaitTexts(".best h2", "Chosen model");
+      assertThat(browser.find(".best a").getDomAttribute("href")).endsWith("line=1");
     }
   }
 }

@@ -217,7 +217,8 @@ public final class StatusView {
       return reason == null || reason.isEmpty() ? "idle" : "idle: " + reason;
     }
     int attempt = lease.attempt();
-    return "%s %d".formatted(lease.work(), lease.task())
+    // One-stage has no finalists, but the released name of its task says so.
+    return "%s %d".formatted(lease.work().replace("train-finalist", "train"), lease.task())
         + (attempt > 1 ? " (attempt %d)".formatted(attempt) : "");
   }
 
