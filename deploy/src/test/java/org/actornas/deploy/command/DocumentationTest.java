@@ -258,7 +258,9 @@ class DocumentationTest {
   void the_tutorial_on_pytorch_ends_with_predictions() throws Exception {
     runAll(PYTORCH_TUTORIAL);
 
-    assertThat(folder.resolve("output.txt")).content().containsPattern("predicted \\[\\d, ");
+    assertThat(folder.resolve("output.txt"))
+        .content()
+        .containsPattern("\\d+ of 397 digits are right");
   }
 
   @Test
