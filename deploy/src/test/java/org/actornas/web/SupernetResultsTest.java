@@ -101,7 +101,8 @@ class SupernetResultsTest {
             }
             """
                 .formatted(objective, folder.resolve("net.py")));
-    return nas("run", "--config=" + config, "--out=" + folder, "--run-id=" + id, option);
+    return nas(
+        "run", "--verbose", "--config=" + config, "--out=" + folder, "--run-id=" + id, option);
   }
 
   /** Returns the output of a command that must succeed, with single blanks for all white space. */

@@ -53,7 +53,7 @@ class RunFoldersTest {
         .anyMatch(
             line ->
                 line.matches(
-                    "run-random +finished +random +1 +2/2 +perplexity [0-9.]+ +perplexity [0-9.]+ +\\d+s.* +\\d+s *"))
+                    "run-random +finished +random +1 +2/2 +perplexity [0-9.]+ +perplexity [0-9.]+ +\\d+s.*"))
         .anyMatch(line -> line.startsWith("copies/copy  unfinished"));
 
     Files.writeString(other.resolve("config.conf"), "nas.search.epochs = many");

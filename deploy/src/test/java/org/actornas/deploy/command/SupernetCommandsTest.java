@@ -123,12 +123,13 @@ class SupernetCommandsTest {
     succeeds(ended);
     assertThat(ended.out().replaceAll("\\s+", " "))
         .contains(
-            "2 models along the front",
             "with the same training, the chosen model is worse in loss (0.05380 against 0.03716), and better in size (40 against 128).",
-            "yardstick 0.03716 128 33 best/yardstick/",
-            "chosen model, mine 0.05380 40 33 best/",
-            "front 2 1.029 0 33 best/front-2/")
+            "baseline model 0.03716 0.03716 128 33 33 best/yardstick/",
+            "chosen model 0.05380 0.05380 40 33 33 best/",
+            "front 2 1.029 1.029 0 33 33 best/front-2/")
         .doesNotContain("warning:", "LSTM");
+    assertThat(SmallSearch.plain("show", run("a")).out())
+        .contains("2 models along the front", "chosen model, mine");
     assertThat(folder.resolve("a/best/yardstick/architecture.json")).content().contains("64");
     assertThat(folder.resolve("a/best/front-2/result.json")).content().contains("\"size\" : 0.0");
     assertThat(folder.resolve("a/best/front-2/weights.safetensors")).isNotEmptyFile();
@@ -145,8 +146,9 @@ class SupernetCommandsTest {
             "a",
             "--set=search.pretrained=true",
             "--set=search.shared-minibatches=0",
+            "--verbose",
             "--set=yardstick={layers=0}");
-    Ended extended = SmallSearch.plain("resume", run("a"), "--epochs=3");
+    Ended extended = SmallSearch.plain("resume", run("a"), "--epochs=3", "--verbose");
     Ended shown = SmallSearch.plain("show", run("a"));
 
     for (Ended each : List.of(ended, extended, shown)) {
@@ -346,7 +348,7 @@ class SupernetCommandsTest {
     Ended ended = nas("run", "a", "--strategy=random", "--set=constraints=[{name=size,min=999}]");
 
     succeeds(ended);
-    assertThat(ended.err()).contains("no final candidate meets the constraints");
+    assertThat(ended.out()).contains("no candidate meets the constraints");
   }
 
   @Test
