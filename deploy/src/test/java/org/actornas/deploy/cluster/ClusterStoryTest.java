@@ -84,7 +84,7 @@ class ClusterStoryTest {
                     .doesNotContain(" warn ", "akka.cluster"));
     Files.move(away, book);
     nas("fetch run --as-run");
-    assertThat(nas("train run --epochs 2")).contains("training-resumed", "test");
+    assertThat(nas("train run --epochs 2")).contains("the training continues", "test");
   }
 
   @Test
