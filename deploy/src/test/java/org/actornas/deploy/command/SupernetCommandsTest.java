@@ -166,7 +166,7 @@ class SupernetCommandsTest {
     assertThat(reported.out()).contains("after fine-tuning").doesNotContain("scratch");
     assertThat(folder.resolve("a/report.html"))
         .content()
-        .contains("the best architecture, after fine-tuning after the search");
+        .contains("the chosen model, after fine-tuning at the end of the run");
   }
 
   @Test

@@ -23,7 +23,7 @@ record SupernetReport(
     Map<Passage, String> texts = new EnumMap<>(Passage.class);
     texts.put(Passage.DATA, "supernet " + command);
     texts.put(Passage.DATA_NOUN, "supernet");
-    texts.put(Passage.TRAINED_FOR, "after the search");
+    texts.put(Passage.TRAINED_FOR, "at the end of the run");
     winner.ifPresentOrElse(
         one -> {
           texts.put(Passage.RESULT, one.sentence(words));
