@@ -138,8 +138,7 @@ final class ReportCommand implements Callable<Integer> {
     console.println();
     for (ResultTable table : report.tables()) {
       probe.wrapped(List.of(Printable.of(table.title()))).forEach(console::println);
-      TextTable.lines(Stream.concat(Stream.of(table.head()), table.rows().stream()).toList())
-          .forEach(console::println);
+      TextTable.lines(table).forEach(console::println);
       console.println();
     }
     List<String> sentences =

@@ -257,8 +257,7 @@ final class RunCommand implements Callable<Integer> {
   }
 
   private Screen briefScreen(TerminalProbe probe) {
-    return new BriefScreen(
-        out, err, output.display(probe), probe.live() ? probe::style : () -> Style.PLAIN);
+    return new BriefScreen(out, err, output.display(probe), probe::resultStyle);
   }
 
   private Screen fullScreen(TerminalProbe probe, Style style) {

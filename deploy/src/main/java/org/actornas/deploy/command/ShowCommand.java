@@ -214,9 +214,7 @@ final class ShowCommand implements Callable<Integer> {
     }
     try {
       SummaryView view =
-          new SummaryView(
-              Summary.of(RunFacts.read(run), record, run),
-              probe.live() ? probe.style() : Style.PLAIN);
+          new SummaryView(Summary.of(RunFacts.read(run), record, run), probe.resultStyle());
       Stream.concat(view.time().stream(), view.sample().stream())
           .map(line -> line.replaceFirst("^  ", ""))
           .forEach(console::println);

@@ -55,11 +55,7 @@ public final class ResultTables {
 
   /** Returns a problem's own table, between its title and its caption. */
   public static List<String> lines(ResultTable table) {
-    List<List<String>> rows =
-        Stream.concat(Stream.of(table.head()), table.rows().stream())
-            .map(row -> row.stream().map(Printable::of).toList())
-            .toList();
-    return Stream.of(List.of(table.title()), TextTable.lines(rows), List.of(table.caption()))
+    return Stream.of(List.of(table.title()), TextTable.lines(table), List.of(table.caption()))
         .flatMap(List::stream)
         .toList();
   }

@@ -64,10 +64,11 @@ final class ResultView {
     for (; excess > 0 && sample.size() > 3; excess--) {
       sample.remove(sample.size() - 1);
     }
-    // the least important section first
+
     boolean hasFront = comparison.isEmpty() && !summary.result().front().isEmpty();
     int ofFront = hasFront ? view.front(FEWEST_OF_FRONT).size() + 1 : 0;
     excess += ofFront;
+    // the least important section first
     for (List<String> section : List.of(remarks, constraints, sample)) {
       if (excess > 0) {
         excess -= section.size();
@@ -119,11 +120,7 @@ final class ResultView {
   }
 
   private List<String> table(ResultTable table) {
-    List<String> lines =
-        new ArrayList<>(
-            SummaryView.indented(
-                TextTable.lines(
-                    Stream.concat(Stream.of(table.head()), table.rows().stream()).toList())));
+    List<String> lines = new ArrayList<>(SummaryView.indented(TextTable.lines(table)));
     lines.set(0, view.style().dim(lines.get(0)));
     lines.set(1, view.style().bold(lines.get(1)));
     if (!table.caption().isEmpty()) {

@@ -48,6 +48,11 @@ public record TerminalProbe(Map<String, String> environment, boolean terminal, C
     return new Style(width(), colour, charset.equals(StandardCharsets.UTF_8));
   }
 
+  /** Returns the style of a result. In a file or a pipe, it does not depend on the environment. */
+  public Style resultStyle() {
+    return live() ? style() : Style.PLAIN;
+  }
+
   /** Wraps sentences at word boundaries if standard output is a terminal. */
   public List<String> wrapped(List<String> sentences) {
     if (!terminal) {

@@ -2,6 +2,8 @@ package org.actornas.deploy.terminal;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.search.text.Printable;
 
 /** Formats rows as a table in which each column is as wide as its widest entry. */
@@ -23,6 +25,11 @@ public final class TextTable {
             .map(column -> rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0))
             .toArray();
     return rows.stream().map(row -> line(row, widths)).toList();
+  }
+
+  /** Writes the headings and the rows of a table, without its title and caption. */
+  public static List<String> lines(ResultTable table) {
+    return lines(Stream.concat(Stream.of(table.head()), table.rows().stream()).toList());
   }
 
   private static String line(List<String> row, int[] widths) {

@@ -61,9 +61,7 @@ public final class WaitScreen {
 
   /** Prints the page with which {@code nas run} ends. */
   public void summary(Summary summary) {
-    print(
-        ResultView.lines(summary, probe.live() ? probe.style() : Style.PLAIN, NEXT_LINES)
-            .toArray(String[]::new));
+    print(ResultView.lines(summary, probe.resultStyle(), NEXT_LINES).toArray(String[]::new));
     print("");
   }
 
