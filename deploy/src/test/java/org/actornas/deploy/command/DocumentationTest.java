@@ -82,7 +82,7 @@ class DocumentationTest {
   void install() throws IOException {
     StartScript.in(folder);
     Files.createSymbolicLink(folder.resolve("nas"), Path.of("bin", "nas"));
-    for (String name : List.of("examples", "python", "docs", "README.md")) {
+    for (String name : List.of("examples", "python", "docs", "README.md", "CONTRIBUTING.md")) {
       Files.createSymbolicLink(folder.resolve(name), ROOT.resolve(name).toRealPath());
     }
     Path presets = Files.createDirectories(folder.resolve("conf").resolve("preset"));
