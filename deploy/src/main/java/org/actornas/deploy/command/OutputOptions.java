@@ -1,10 +1,13 @@
 package org.actornas.deploy.command;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.actornas.deploy.terminal.BriefScreen;
 import org.actornas.deploy.terminal.LoggedDiagnostics;
 import org.actornas.deploy.terminal.TerminalProbe;
+import org.actornas.protocol.log.Diagnostic;
+import org.actornas.protocol.log.LogEvent;
 import org.actornas.runs.Summary;
 import org.actornas.search.config.SearchConfig;
 import org.slf4j.event.Level;
@@ -14,6 +17,8 @@ import picocli.CommandLine.Option;
 final class OutputOptions {
   /** The warnings that a caller cannot read from the run's files. */
   private static final Set<String> UNSTORED = Set.of("weights-lost", "run-unreadable");
+
+  private static final String HAS_TRACEBACK = "The function raised an exception";
 
   @Option(names = "--quiet", description = "Write only warnings and the result.")
   private boolean quiet;
@@ -34,11 +39,13 @@ final class OutputOptions {
 
   /**
    * Returns the settings of the log, with the lowest level whose lines the console shows as they
-   * are. A program that starts nas recognizes logged warnings in that form.
+   * are. An older Python package recognizes logged warnings in that form.
    */
   SearchConfig.Log log(SearchConfig.Log given, boolean showsLog) {
     Level least =
-        showsLog ? (quiet ? Level.WARN : Level.TRACE) : isForProgram() ? Level.WARN : Level.ERROR;
+        showsLog
+            ? (quiet ? Level.WARN : Level.TRACE)
+            : isForProgram() && !callerWarns() ? Level.WARN : Level.ERROR;
     return given.console().toInt() >= least.toInt()
         ? given
         : new SearchConfig.Log(least, given.file(), given.maxFileSize(), given.maxFiles());
@@ -53,7 +60,9 @@ final class OutputOptions {
     return new LoggedDiagnostics(
         one -> {
           int level = (one.isWarning() ? Level.WARN : Level.INFO).toInt();
-          return level >= wanted && level < raw;
+          return Optional.of(one)
+              .filter(any -> level >= wanted && level < raw)
+              .flatMap(OutputOptions::unlessRaised);
         },
         sink);
   }
@@ -72,9 +81,27 @@ final class OutputOptions {
     return Failures.reasonFile().isPresent();
   }
 
+  private static boolean callerWarns() {
+    return "1".equals(System.getenv("NAS_CALLER_WARNS"));
+  }
+
+  /**
+   * Leaves a logged warning to a caller that raises it. A failed trial gets a note, unless the
+   * caller has printed its traceback.
+   */
+  private static Optional<Diagnostic> unlessRaised(Diagnostic logged) {
+    if (!logged.isWarning() || !callerWarns()) {
+      return Optional.of(logged);
+    }
+    return logged.code().equals(LogEvent.EVALUATION_FAILED.label())
+            && !logged.text().contains(HAS_TRACEBACK)
+        ? Optional.of(Diagnostic.note(logged.code(), logged.text()))
+        : Optional.empty();
+  }
+
   /** Leaves the warnings out of a finished result if the calling program shows them itself. */
   static Summary forCaller(Summary summary) {
-    if (!summary.run().complete() || !"1".equals(System.getenv("NAS_CALLER_WARNS"))) {
+    if (!summary.run().complete() || !callerWarns()) {
       return summary;
     }
     return summary.with(

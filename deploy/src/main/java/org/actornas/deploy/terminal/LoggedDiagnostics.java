@@ -10,10 +10,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.actornas.protocol.log.Diagnostic;
@@ -65,14 +66,18 @@ public final class LoggedDiagnostics extends AppenderBase<ILoggingEvent> {
               LogEvent.POLICY_COLLAPSED,
               "the policy has collapsed: it samples almost only one architecture. To prevent that, {remedy}"));
 
-  private final Predicate<Diagnostic> isWanted;
+  private final Function<Diagnostic, Optional<Diagnostic>> wanted;
   private final Consumer<String> sink;
   private final List<Diagnostic> shown = new ArrayList<>();
   private final Set<String> reasons = new HashSet<>();
   private final Map<LogEvent, Integer> counts = new EnumMap<>(LogEvent.class);
 
-  public LoggedDiagnostics(Predicate<Diagnostic> isWanted, Consumer<String> sink) {
-    this.isWanted = isWanted;
+  /**
+   * @param wanted returns a diagnostic as it is to be shown, if at all
+   */
+  public LoggedDiagnostics(
+      Function<Diagnostic, Optional<Diagnostic>> wanted, Consumer<String> sink) {
+    this.wanted = wanted;
     this.sink = sink;
   }
 
@@ -106,13 +111,14 @@ public final class LoggedDiagnostics extends AppenderBase<ILoggingEvent> {
           case EVALUATION_REPEATED -> one.code();
           default -> one.isWarning() ? values.getOrDefault("reason", one.code()) : one.text();
         };
-    if (!isWanted.test(one) || !reasons.add(reason)) {
+    Optional<Diagnostic> toShow = wanted.apply(one);
+    if (toShow.isEmpty() || !reasons.add(reason)) {
       return;
     }
     int count = counts.merge(event, 1, Integer::sum);
     if (count <= MOST_OF_A_KIND || !one.isWarning() || event == LogEvent.SETTING_DOUBTFUL) {
       shown.add(one);
-      sink.accept(Printable.of(one.line()));
+      sink.accept(Printable.of(toShow.get().line()));
     } else if (count == MOST_OF_A_KIND + 1) {
       sink.accept(Diagnostic.note("more-in-log", "nas logs has more warnings of this kind").line());
     }

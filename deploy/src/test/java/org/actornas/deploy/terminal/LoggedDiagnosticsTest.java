@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.runs.Summary;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class LoggedDiagnosticsTest {
   private final List<String> lines = new ArrayList<>();
-  private final LoggedDiagnostics console = new LoggedDiagnostics(any -> true, lines::add);
+  private final LoggedDiagnostics console = new LoggedDiagnostics(Optional::of, lines::add);
   private final Logger log = new LoggerContext().getLogger("test");
 
   @BeforeEach
