@@ -230,7 +230,7 @@ public final class RunDiagnostics {
   private static Optional<String> incomplete(Ranking.Entry best, Objective objective) {
     if (best.report().isPartial()) {
       return Optional.of(
-          "No evaluation ran to its end. The best %s is an early one.".formatted(objective.name()));
+          "No trial ran to its end. The best %s is an early one.".formatted(objective.name()));
     }
     return best.counted() < best.evaluations()
         ? Optional.of(

@@ -68,7 +68,7 @@ public record BestSoFar(String summary, List<String> verdict, List<Integer> budg
                 ? "The program failed in all trials."
                 : reports(runs).anyMatch(Report::isComplete)
                     ? "No architecture meets the constraints."
-                    : "No evaluation ran to its end.");
+                    : "No trial ran to its end.");
   }
 
   private static long trialsUntilBest(RunEvidence run) {

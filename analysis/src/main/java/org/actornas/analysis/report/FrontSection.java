@@ -89,7 +89,7 @@ final class FrontSection {
       parts.add(table(numbers));
     }
     if (parts.isEmpty()) {
-      parts.add(new Absent("No evaluation ran to its end."));
+      parts.add(new Absent("No trial ran to its end."));
     }
     return new Section("front", hasFront ? "The Pareto front" : "Constraints", parts);
   }

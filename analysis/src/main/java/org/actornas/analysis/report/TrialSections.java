@@ -125,7 +125,7 @@ final class TrialSections {
             new XyFigure(
                 name,
                 title,
-                title + ", after each evaluation, with a line for each strategy.",
+                title + ", after each trial, with a line for each strategy.",
                 Axis.linear("trials"),
                 Axis.linear(unit),
                 lines));
