@@ -23,6 +23,7 @@ import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.recurrent.export.TransformersFiles;
+import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.Wording;
 import org.actornas.recurrent.report.LanguageModelReport;
@@ -42,6 +43,7 @@ import org.actornas.runs.ValueTable;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.runs.results.Effort;
 import org.actornas.text.corpus.Streams;
+import org.actornas.text.corpus.TextIndex;
 import org.actornas.text.subword.TokenizerFile;
 import org.slf4j.Logger;
 
@@ -102,7 +104,7 @@ final class LanguageModelPresentation extends CellPresentation {
             result ->
                 new LanguageModelReport.Comparison(
                     compare(result).sentence()
-                        + compare(result).contents().map(" "::concat).orElse(""),
+                        + compare(result).contents().map(note -> " " + note.text()).orElse(""),
                     models(result))));
   }
 
@@ -215,7 +217,8 @@ final class LanguageModelPresentation extends CellPresentation {
         .ifPresent(choice -> notes.add(Diagnostic.note("chosen", choice)));
     comparison
         .flatMap(LstmComparison::contents)
-        .ifPresent(contents -> notes.add(Diagnostic.note("model-contains-text", contents)));
+        .or(() -> run.leader().filter(this::hasLookup).map(any -> TextIndex.note()))
+        .ifPresent(notes::add);
     comparison
         .map(both -> both.note(run.yardstick().map(Yardstick::value).orElse(Double.NaN)))
         .or(() -> missingWinner(run))
@@ -242,6 +245,10 @@ final class LanguageModelPresentation extends CellPresentation {
                   .formatted(noun())));
     }
     return notes;
+  }
+
+  private boolean hasLookup(Trial trial) {
+    return recipe.cells().cell(trial.architecture()).parts().size(PartKind.LOOKUP) > 0;
   }
 
   private Optional<Diagnostic> hardlyTrained(RunSnapshot run) {
@@ -334,7 +341,7 @@ final class LanguageModelPresentation extends CellPresentation {
                               .flatMap(CorpusFacts::repetition)
                               .filter(repeated -> repeated.warning().isEmpty())
                               .map(Repetition::sentence),
-                          comparison.contents())
+                          comparison.contents().map(Diagnostic::text))
                       .flatMap(Optional::stream)
                       .toList());
             });

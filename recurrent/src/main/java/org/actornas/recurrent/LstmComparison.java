@@ -75,13 +75,10 @@ record LstmComparison(FinalsModels models) {
   }
 
   /** Says that the model contains its training text; empty if it has no lookup. */
-  Optional<String> contents() {
+  Optional<Diagnostic> contents() {
     return Optional.of(cell(ModelNumbers.LOOKUP_TOKENS))
         .filter(Double::isFinite)
-        .map(
-            tokens ->
-                "The model contains %s, so share it only with those who may read the text."
-                    .formatted(TextIndex.contents(tokens.intValue())));
+        .map(tokens -> TextIndex.note(TextIndex.contents(tokens.intValue())));
   }
 
   /** Whether the yardstick is the winner. */

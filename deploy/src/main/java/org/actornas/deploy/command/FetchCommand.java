@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.cluster.client.ClusterException;
 import org.actornas.deploy.terminal.SuggestedCommand;
-import org.actornas.deploy.terminal.TrainingSummary;
 import org.actornas.programs.files.TrialFiles;
 import org.actornas.protocol.log.Diagnostic;
 import org.actornas.recurrent.form.PartKind;
@@ -23,6 +22,7 @@ import org.actornas.runs.LeftFiles;
 import org.actornas.runs.UnfinishedModel;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Printable;
+import org.actornas.text.corpus.TextIndex;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -264,7 +264,7 @@ final class FetchCommand implements Callable<Integer> {
     String file = model.resolve(RunFile.BEST_ARCHITECTURE.fileName()).toString();
     try {
       if (GivenArchitecture.read(file).architecture().parts().size(PartKind.LOOKUP) > 0) {
-        printed.println(TrainingSummary.CONTAINS_TEXT.line());
+        printed.println(TextIndex.note().line());
       }
     } catch (CommandException e) {
       // Only a language model has a lookup, and this is another model.

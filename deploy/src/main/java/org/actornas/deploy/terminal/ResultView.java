@@ -24,8 +24,7 @@ final class ResultView {
   private static final int SAMPLE_LINES = 6;
 
   /** The notes that belong to the result. The others repeat a section, or are details. */
-  private static final Set<String> NOTES =
-      Set.of("model-contains-text", "model-missing", "model-moved", "trials-invalid");
+  private static final Set<String> NOTES = Set.of("model-missing", "model-moved", "trials-invalid");
 
   private final Summary summary;
   private final SummaryView view;
@@ -56,9 +55,19 @@ final class ResultView {
     List<String> front = new ArrayList<>();
     List<String> remarks = new ArrayList<>(view.remarks());
     List<String> diagnostics = new ArrayList<>(diagnostics());
+    List<String> caution = notes(Set.of("model-contains-text")).toList();
     List<String> sample = new ArrayList<>(view.sample().stream().limit(SAMPLE_LINES).toList());
     List<List<String>> sections =
-        List.of(view.headline(), chosen, numbers, constraints, front, remarks, diagnostics, sample);
+        List.of(
+            view.headline(),
+            chosen,
+            numbers,
+            constraints,
+            front,
+            remarks,
+            diagnostics,
+            diagnostics.isEmpty() ? SummaryView.spaced(caution) : caution,
+            sample);
 
     int excess = sections.stream().mapToInt(List::size).sum() - height;
     for (; excess > 0 && sample.size() > 3; excess--) {
@@ -144,12 +153,15 @@ final class ResultView {
         summary.warnings().stream()
             .flatMap(one -> view.wrapped(one.line(), 4).stream())
             .map(view.style()::warning);
-    Stream<String> notes =
-        Stream.concat(
-                summary.diagnostics().stream()
-                    .filter(one -> !one.isWarning() && NOTES.contains(one.code())),
-                view.boundHint().stream())
-            .flatMap(one -> view.wrapped(one.line(), 4).stream());
-    return SummaryView.spaced(Stream.concat(warnings, notes).toList());
+    Stream<String> hint =
+        view.boundHint().stream().flatMap(one -> view.wrapped(one.line(), 4).stream());
+    return SummaryView.spaced(
+        Stream.of(warnings, notes(NOTES), hint).flatMap(lines -> lines).toList());
+  }
+
+  private Stream<String> notes(Set<String> codes) {
+    return summary.diagnostics().stream()
+        .filter(one -> !one.isWarning() && codes.contains(one.code()))
+        .flatMap(one -> view.wrapped(one.line(), 4).stream());
   }
 }

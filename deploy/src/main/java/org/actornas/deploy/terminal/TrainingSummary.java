@@ -23,6 +23,7 @@ import org.actornas.recurrent.training.TrainingLength;
 import org.actornas.recurrent.training.TrainingSettings.Limits;
 import org.actornas.runs.Repetition;
 import org.actornas.text.corpus.Quality;
+import org.actornas.text.corpus.TextIndex;
 
 /**
  * The result of a training run, as text.
@@ -45,11 +46,6 @@ public record TrainingSummary(
       return new Origin(wording.training().heading(), false, false);
     }
   }
-
-  public static final Diagnostic CONTAINS_TEXT =
-      Diagnostic.note(
-          "model-contains-text",
-          "The model contains its training text, so share it only with those who may read the text.");
 
   public static final String REPEATS_FILES =
       "The first model has trained on a part of this text, which may now be in the validation and test splits. So the scores are too good.";
@@ -149,7 +145,7 @@ public record TrainingSummary(
 
   public List<Diagnostic> diagnostics() {
     return Stream.of(
-            Optional.of(CONTAINS_TEXT).filter(any -> cell.parts().size(PartKind.LOOKUP) > 0),
+            Optional.of(TextIndex.note()).filter(any -> cell.parts().size(PartKind.LOOKUP) > 0),
             quality()
                 .map(text -> Diagnostic.warning("result-poor", text))
                 .or(() -> shortness().map(text -> Diagnostic.warning("hardly-trained", text))),

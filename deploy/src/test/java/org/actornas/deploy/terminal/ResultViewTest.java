@@ -3,6 +3,8 @@ package org.actornas.deploy.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -17,6 +19,7 @@ import org.actornas.runs.RunState;
 import org.actornas.runs.Snapshots;
 import org.actornas.runs.Summary;
 import org.actornas.search.text.Style;
+import org.actornas.text.corpus.TextIndex;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -108,5 +111,17 @@ class ResultViewTest {
   void a_cut_line_keeps_whole_numbers() {
     assertThat(WordWrap.cut("chosen model  0.25  123456789", 28))
         .isEqualTo("chosen model  0.25 ...");
+  }
+
+  @Test
+  void many_warnings_do_not_hide_that_a_model_contains_its_text() {
+    List<Diagnostic> all =
+        new ArrayList<>(
+            Collections.nCopies(40, Diagnostic.warning("trial-doubtful", "It overfits.")));
+    all.add(TextIndex.note());
+
+    assertThat(ResultView.lines(tuning(6, 40, all), Style.PLAIN, NEXT))
+        .hasSizeLessThanOrEqualTo(30 - NEXT)
+        .anyMatch(line -> line.contains("The model contains its training text"));
   }
 }

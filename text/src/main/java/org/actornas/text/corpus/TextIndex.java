@@ -3,6 +3,7 @@ package org.actornas.text.corpus;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.trial.NumberText;
 
 /**
@@ -328,5 +329,18 @@ public final class TextIndex {
       shared++;
     }
     return shared;
+  }
+
+  /** Returns the note that a model contains something of its text. */
+  public static Diagnostic note(String contents) {
+    return Diagnostic.note(
+        "model-contains-text",
+        "The model contains %s, so share it only with those who may read the text."
+            .formatted(contents));
+  }
+
+  /** Returns that note for a text whose size is unknown. */
+  public static Diagnostic note() {
+    return note("its training text");
   }
 }
