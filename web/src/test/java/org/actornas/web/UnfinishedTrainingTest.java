@@ -43,7 +43,20 @@ class UnfinishedTrainingTest {
     assertThat(details.best()).extracting("line", "measuredOn").containsExactly(3, "interim");
     assertThat(details.notes().toString())
         .contains("unfinished", "nas generate", "nas resume")
-        .doesNotContain("nas train");
+        .doesNotContain("nas train", "contains its training text");
+  }
+
+  @Test
+  void a_model_with_a_lookup_is_said_to_contain_its_text() throws Exception {
+    Files.writeString(
+        run.resolve("config.conf"),
+        "nas { run.recipe = one-stage, finals.yardstick = none, search-space { nodes = 2, parts = true, lookup = true } }");
+    Path history = run.resolve("history.jsonl");
+    Files.writeString(
+        history, Files.readString(history).replace("[0,0,1]", "[1,3,2,0,null,null,null]"));
+
+    assertThat(RunDetails.of(Runs.at(run)).notes().toString())
+        .contains("unfinished", "contains its training text");
   }
 
   @Test

@@ -202,7 +202,6 @@ class OneStageRunTest {
     killAfter(small("killed", "--verbose"), "2/3 ");
     killAfter(List.of("resume", killed.toString(), "--verbose"), " 50 %");
     assertThat(killed.resolve("best/weights.npz")).doesNotExist();
-    assertThat(nas("show", killed)).containsOnlyOnce("The model contains its training text");
 
     nas("resume", killed);
 
