@@ -72,6 +72,9 @@ class DocumentationTest {
   private static final Pattern MODULE = Pattern.compile("`([a-z-]+)`");
   private static final Pattern SAVED_AS = Pattern.compile("# (\\w+\\.(?:py|conf))\\R");
   private static final String PYTORCH = System.getenv().getOrDefault("NAS_PYTORCH", "");
+  private static final String SMALL_PRESET =
+      "nas {\n%s\ncorpus.path = FOLDER\nfinals.budget = 3\n}\n"
+          .formatted(String.join("\n", SmallRuns.settings()));
 
   @TempDir private Path folder;
   private final List<Process> nodes = new ArrayList<>();
@@ -89,11 +92,8 @@ class DocumentationTest {
     for (String file : List.of("core.conf", "worker.conf")) {
       Files.copy(ROOT.resolve("conf").resolve(file), folder.resolve("conf").resolve(file));
     }
-    String small =
-        "nas {\n%s\ncorpus.path = FOLDER\nfinals.budget = 3\n}\n"
-            .formatted(String.join("\n", SmallRuns.settings()));
-    Files.writeString(presets.resolve("demo.conf"), small);
-    Files.writeString(presets.resolve("ptb-small.conf"), small);
+
+    Files.writeString(presets.resolve("ptb-small.conf"), SMALL_PRESET);
     Files.copy(ROOT.resolve("examples/tune/tune.conf"), folder.resolve("tune.conf"));
     Files.move(SmallRuns.corpus(folder), folder.resolve("FOLDER"));
     Files.writeString(
@@ -318,6 +318,10 @@ class DocumentationTest {
             start("python3 --version", folder.resolve("version.txt")).waitFor() == 0,
             "needs Python");
       }
+      // The real preset is empty, so it does not override the settings of a study that continues.
+      Files.writeString(
+          folder.resolve("conf/preset/demo.conf"),
+          line.contains("nas study --run-id") ? "nas {}" : SMALL_PRESET);
       if (line.contains("runs/NAME")) {
         createUnfinishedRun();
       }
