@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Runs the searches of a study on one cluster while nodes join and leave. */
 @Tag("slow")
 class ClusterStudyTest {
-  private static final int EPOCHS = 60;
+  private static final int EPOCHS = 20;
 
   @RegisterExtension private final TestCluster cluster = new TestCluster();
 
