@@ -93,6 +93,7 @@ class DocumentationTest {
       Files.copy(ROOT.resolve("conf").resolve(file), folder.resolve("conf").resolve(file));
     }
 
+    Files.writeString(presets.resolve("demo.conf"), SMALL_PRESET);
     Files.writeString(presets.resolve("ptb-small.conf"), SMALL_PRESET);
     Files.copy(ROOT.resolve("examples/tune/tune.conf"), folder.resolve("tune.conf"));
     Files.move(SmallRuns.corpus(folder), folder.resolve("FOLDER"));
@@ -319,9 +320,11 @@ class DocumentationTest {
             "needs Python");
       }
       // The real preset is empty, so it does not override the settings of a study that continues.
-      Files.writeString(
-          folder.resolve("conf/preset/demo.conf"),
-          line.contains("nas study --run-id") ? "nas {}" : SMALL_PRESET);
+      String settings = line.contains("nas study --run-id") ? "nas {}" : SMALL_PRESET;
+      Path preset = folder.resolve("conf/preset/demo.conf");
+      if (!Files.readString(preset).equals(settings)) { // a starting node may be reading it
+        Files.writeString(preset, settings);
+      }
       if (line.contains("runs/NAME")) {
         createUnfinishedRun();
       }
