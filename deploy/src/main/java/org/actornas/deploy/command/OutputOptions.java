@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import org.actornas.deploy.terminal.BriefScreen;
 import org.actornas.deploy.terminal.LoggedDiagnostics;
 import org.actornas.deploy.terminal.TerminalProbe;
+import org.actornas.programs.process.AttemptOutput;
 import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.runs.Summary;
@@ -17,8 +18,6 @@ import picocli.CommandLine.Option;
 final class OutputOptions {
   /** The warnings that a caller cannot read from the run's files. */
   private static final Set<String> UNSTORED = Set.of("weights-lost", "run-unreadable");
-
-  private static final String HAS_TRACEBACK = "The function raised an exception";
 
   @Option(names = "--quiet", description = "Write only warnings and the result.")
   private boolean quiet;
@@ -94,7 +93,7 @@ final class OutputOptions {
       return Optional.of(logged);
     }
     return logged.code().equals(LogEvent.EVALUATION_FAILED.label())
-            && !logged.text().contains(HAS_TRACEBACK)
+            && !logged.text().contains(AttemptOutput.RAISED)
         ? Optional.of(Diagnostic.note(logged.code(), logged.text()))
         : Optional.empty();
   }

@@ -21,6 +21,9 @@ import org.actornas.protocol.work.Report;
 
 /** Saves what a program prints in one attempt, and finds the result or the cause of a failure. */
 public final class AttemptOutput {
+  /** Begins the failure of a Python function whose caller has printed the traceback. */
+  public static final String RAISED = "The function raised an exception";
+
   /** How far from the end of stderr a message can be the cause of a failure, in lines. */
   private static final int TRACEBACK = 30;
 
@@ -106,10 +109,7 @@ public final class AttemptOutput {
     Report result =
         exitCode == 0
             ? reading.result().ofNormalEnd()
-            : Report.failed(
-                printed.hasRaised()
-                    ? "The function raised an exception"
-                    : ProgramExit.explain(exitCode));
+            : Report.failed(printed.hasRaised() ? RAISED : ProgramExit.explain(exitCode));
     return result.hasFailed()
         ? result.explained(
             result.failure()
