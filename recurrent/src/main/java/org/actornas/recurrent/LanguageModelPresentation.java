@@ -23,7 +23,6 @@ import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.recurrent.export.TransformersFiles;
-import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.recipe.Wording;
 import org.actornas.recurrent.report.LanguageModelReport;
@@ -248,7 +247,7 @@ final class LanguageModelPresentation extends CellPresentation {
   }
 
   private boolean hasLookup(Trial trial) {
-    return recipe.cells().cell(trial.architecture()).parts().size(PartKind.LOOKUP) > 0;
+    return recipe.cells().cell(trial.architecture()).parts().hasLookup();
   }
 
   private Optional<Diagnostic> hardlyTrained(RunSnapshot run) {

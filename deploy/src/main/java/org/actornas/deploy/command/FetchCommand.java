@@ -17,7 +17,6 @@ import org.actornas.cluster.client.ClusterException;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.programs.files.TrialFiles;
 import org.actornas.protocol.log.Diagnostic;
-import org.actornas.recurrent.form.PartKind;
 import org.actornas.runs.LeftFiles;
 import org.actornas.runs.UnfinishedModel;
 import org.actornas.search.text.FailureText;
@@ -263,7 +262,7 @@ final class FetchCommand implements Callable<Integer> {
   private static void nameContents(Path model, PrintWriter printed) {
     String file = model.resolve(RunFile.BEST_ARCHITECTURE.fileName()).toString();
     try {
-      if (GivenArchitecture.read(file).architecture().parts().size(PartKind.LOOKUP) > 0) {
+      if (GivenArchitecture.read(file).architecture().parts().hasLookup()) {
         printed.println(TextIndex.note().line());
       }
     } catch (CommandException e) {

@@ -14,10 +14,6 @@ final class LookupSetting {
 
   private LookupSetting() {}
 
-  static boolean hasLookup(RecurrentCell model) {
-    return model.parts().size(PartKind.LOOKUP) > 0;
-  }
-
   /**
    * Names the setting of this command that turns a model's lookup off; empty if it has none, or
    * keeps it.
@@ -25,7 +21,7 @@ final class LookupSetting {
    * @param byBound whether a bound on parameters turns it off
    */
   static Optional<String> against(RecurrentCell model, ResolvedConfig config, boolean byBound) {
-    if (!hasLookup(model) || config.merged().getBoolean(KEY)) {
+    if (!model.parts().hasLookup() || config.merged().getBoolean(KEY)) {
       return Optional.empty();
     }
     if (config.isGiven(KEY)) {

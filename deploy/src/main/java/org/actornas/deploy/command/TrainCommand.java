@@ -468,7 +468,7 @@ final class TrainCommand implements Callable<Integer> {
   }
 
   private void noteLookup(ArchitectureJson cell) {
-    if (!json && LookupSetting.hasLookup(cell.architecture())) {
+    if (!json && cell.architecture().parts().hasLookup()) {
       log(
           "with its lookup, the new model will contain this text. See docs/parts.md on search-space.lookup=false");
     }

@@ -14,7 +14,6 @@ import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.status.UnknownWords;
 import org.actornas.recurrent.export.TrainingResult;
-import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.recipe.Wording;
 import org.actornas.recurrent.training.BitsPerByte;
@@ -145,7 +144,7 @@ public record TrainingSummary(
 
   public List<Diagnostic> diagnostics() {
     return Stream.of(
-            Optional.of(TextIndex.note()).filter(any -> cell.parts().size(PartKind.LOOKUP) > 0),
+            Optional.of(TextIndex.note()).filter(any -> cell.parts().hasLookup()),
             quality()
                 .map(text -> Diagnostic.warning("result-poor", text))
                 .or(() -> shortness().map(text -> Diagnostic.warning("hardly-trained", text))),

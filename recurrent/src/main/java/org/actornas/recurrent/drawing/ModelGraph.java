@@ -49,10 +49,7 @@ record ModelGraph(List<Box> boxes, List<Edge> edges) {
             : cell;
     int row = output.row() + 1;
     Box softmax = graph.add(new Box("softmax", 1, row, "softmax", "", Palette.WHITE), output);
-    Box mixed =
-        parts.size(PartKind.LOOKUP) > 0
-            ? graph.addLookup(parts.size(PartKind.LOOKUP), softmax)
-            : softmax;
+    Box mixed = parts.hasLookup() ? graph.addLookup(parts.size(PartKind.LOOKUP), softmax) : softmax;
     Box next =
         graph.add(new Box("next", 1, mixed.row() + 1, "next token", "", Palette.WHITE), mixed);
     if (parts.size(PartKind.COPYING) > 0) {

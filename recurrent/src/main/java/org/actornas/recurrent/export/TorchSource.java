@@ -81,7 +81,7 @@ final class TorchSource {
             .replace("@PROJECTION@", sizes.projected() ? " @ self.projection" : "")
             .replace("@DECODER@", sizes.tied() ? "embedding" : "decoder")
             .replace("@RETURN@", end)
-            .replace("@MASS@", sizes.parts().size(PartKind.LOOKUP) > 0 ? MASS : "");
+            .replace("@MASS@", sizes.parts().hasLookup() ? MASS : "");
     return text.replace("@EQUATIONS@", "%08x".formatted(text.hashCode()));
   }
 

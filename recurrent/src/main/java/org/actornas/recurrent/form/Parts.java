@@ -40,6 +40,10 @@ public record Parts(boolean lstm, Map<PartKind, Integer> sizes) {
     return sizes.getOrDefault(part, 0);
   }
 
+  public boolean hasLookup() {
+    return size(PartKind.LOOKUP) > 0;
+  }
+
   public Parts with(PartKind part, int size) {
     Map<PartKind, Integer> other = new HashMap<>(sizes);
     other.put(part, size);

@@ -9,7 +9,6 @@ import org.actornas.recurrent.fit.Fit;
 import org.actornas.recurrent.fit.FitRemarks;
 import org.actornas.recurrent.fit.FitRequest;
 import org.actornas.recurrent.form.Cells;
-import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.speed.CostModel;
 import org.actornas.recurrent.speed.TimeCharge;
@@ -48,7 +47,7 @@ public interface Recipe {
 
   /** Whether a model of the search may contain its training text. */
   default boolean mayLookUp() {
-    return cells().layout().sharedParts().size(PartKind.LOOKUP) > 0;
+    return cells().layout().sharedParts().hasLookup();
   }
 
   // ---- the sizes

@@ -1,7 +1,6 @@
 package org.actornas.recurrent.recipe.onestage;
 
 import org.actornas.recurrent.cell.WeightsShape;
-import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.training.model.CellShape;
 
 /**
@@ -36,7 +35,7 @@ record OneStageMemory(CellShape largest, int models, long trained, long compared
   double bytes() {
     WeightsShape sizes = largest.sizes();
     double words = sizes.vocabulary();
-    double lookup = sizes.parts().size(PartKind.LOOKUP) > 0 ? LOOKED_UP * sizes.embedding() : 0;
+    double lookup = sizes.parts().hasLookup() ? LOOKED_UP * sizes.embedding() : 0;
     double layer = (double) sizes.layerUnits() * largest.cell().nodes();
     // the floats for each token
     double toTrain = 3 * words + lookup + 25.0 * sizes.hidden() + 7 * layer;

@@ -8,7 +8,6 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.work.Report;
 import org.actornas.recurrent.export.BestCellFolder;
-import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.recipe.ModelNumbers;
 import org.actornas.recurrent.training.TrainedCell;
 import org.actornas.recurrent.training.model.LstmSize;
@@ -43,7 +42,7 @@ record ModelExport(LeaseRunner runner, TrainingLease lease, boolean standsIn) {
     if (lease.work().yardstick() && runner.recipe().lstm() == LstmSize.SAME_TIME) {
       numbers.put(ModelNumbers.MINIBATCHES, lease.work().total());
     }
-    if (trained.shape().sizes().parts().size(PartKind.LOOKUP) > 0) {
+    if (trained.shape().sizes().parts().hasLookup()) {
       numbers.put(ModelNumbers.LOOKUP_TOKENS, runner.corpus().tokens(Split.TRAIN).length);
     }
     if (!standsIn && runner.recipe().lstm() != LstmSize.NONE) {
