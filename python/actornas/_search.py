@@ -219,7 +219,9 @@ def run(
         if proposer:
             proposer.start(nas)
         if shows_status or not quiet:
-            nas.show_progress(Progress(folder, keys), stays=not quiet)
+            # A line that is redrawn would run into what the user's code prints in this process.
+            may_print = bool(proposer or (server and keys["workers.count"] == 1))
+            nas.show_progress(Progress(folder, keys), stays=not quiet and (may_print or in_notebook()))
         if server:
             server.serve(nas)
         try:

@@ -4,6 +4,8 @@ import contextlib
 import io
 import json
 import os
+import subprocess
+import sys
 import time
 from pathlib import Path
 from unittest import mock
@@ -72,3 +74,47 @@ class StatusLineTest(SearchCase):
                 shown += os.read(screen, 1000)
 
         self.assertEqual({part.strip() for part in shown.split(b"\r\033[K")}, {b"", b"x" * 79, b"careful", b"result"})
+
+
+SEARCH = """
+import sys, time, actornas
+
+def train(choices):
+    print("training", choices["n"])
+    time.sleep(0.6)
+    return 1 / choices["n"]
+
+if __name__ == "__main__":
+    actornas.search(train, {"n": [0, 1, 2]}, evaluations=3, workers=int(sys.argv[1]))
+"""
+
+
+class TerminalTest(SearchCase):
+    def search(self, workers):
+        """Returns all that a search writes to its terminal."""
+        Path("search.py").write_text(SEARCH)
+        screen, device = os.openpty()
+        self.addCleanup(os.close, screen)
+        command, shown = [sys.executable, "search.py", str(workers)], b""
+        with subprocess.Popen(command, stdout=device, stderr=device, env={**os.environ, "TERM": "xterm"}) as caller:
+            os.close(device)
+            with contextlib.suppress(OSError):
+                while more := os.read(screen, 1000):
+                    shown += more
+        self.assertEqual(caller.returncode, 0, shown)
+        return shown.decode().replace("\r\n", "\n")
+
+    def test_nothing_erases_what_a_function_prints(self):
+        shown = self.search(workers=1)
+
+        self.assertIn("training 2\n", shown)
+        self.assertIn("\nZeroDivisionError", shown)
+        self.assertNotRegex(shown, "\033\\[\\d*[AJK]")
+
+    def test_the_bar_gives_way_to_a_traceback_and_to_the_result(self):
+        shown = self.search(workers=2)
+        visible = "\n".join(line.rpartition("\r\033[K")[2] for line in shown.split("\n"))
+
+        self.assertIn("\r\033[Kstarting the search", shown)
+        self.assertRegex(visible, "(?ms)^The function failed.*^ZeroDivisionError.*^Search finished")
+        self.assertNotRegex(visible, "so far|s left|\033")

@@ -63,4 +63,5 @@ class Notes:
             elif len(self.tracebacks) < _MOST_TRACEBACKS:
                 self.tracebacks.append(text)
                 if not self._quiet:
+                    erase()
                     print(text, file=sys.stderr, flush=True)

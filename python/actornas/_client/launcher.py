@@ -22,7 +22,7 @@ from urllib.parse import unquote
 from . import bundled
 from .nas_warnings import NasWarnings
 from .progress import Progress
-from .status_line import StatusLine
+from .status_line import StatusLine, erase
 
 # Reads a pipe, which the system closes if the caller is killed.
 _GUARD = 'read -r _ || { kill -s TERM -- "-$1"; rm -rf -- "$2"; }'
@@ -111,14 +111,21 @@ class NasProcess:
     """A running nas, which ends with this process at the latest."""
 
     def __init__(
-        self, arguments: Sequence[str], variables: Mapping[str, str], scratch: Path, quiet: bool, warnings: NasWarnings
+        self,
+        arguments: Sequence[str],
+        variables: Mapping[str, str],
+        scratch: Path,
+        quiet: bool,
+        warnings: NasWarnings,
+        may_draw: bool = False,
     ) -> None:
+        """With `may_draw`, nas gets the terminal. Its progress then erases whatever this process prints there."""
         self.warnings = warnings
         self._errors: collections.deque[str] = collections.deque(maxlen=500)
         self._printing = threading.Lock()
         self._status = contextlib.ExitStack()
         self._awaited = "waiting for the cluster"
-        is_live = not quiet and sys.stdout is sys.__stdout__ and os.isatty(1)
+        is_live = may_draw and not quiet and sys.stdout is sys.__stdout__ and os.isatty(1)
         # In a session of its own, nas gets Ctrl-C only from us. A second signal would end it at once.
         self._process = subprocess.Popen(
             [find(), *arguments],
@@ -160,12 +167,12 @@ class NasProcess:
 
     def _print(self, line: str, stream: TextIO) -> None:
         with self._printing, contextlib.suppress(OSError, ValueError):
+            erase()
             print(line, end="", file=stream, flush=True)
 
     def show_progress(self, progress: Progress, stays: bool) -> None:
-        """Shows how far the search is, unless nas has a terminal to do so itself."""
-        if self._process.stdout:
-            self._status.callback(StatusLine(progress.text, stays, self._printing).close)
+        """Shows how far the search is."""
+        self._status.callback(StatusLine(progress.text, stays, self._printing).close)
 
     def show_awaited(self) -> None:
         """Shows the latest state that a quiet nas has received from a cluster."""

@@ -87,7 +87,8 @@ def _wait(
             file.write_text(configuration.hocon(keys), encoding="utf-8")
             arguments.append(f"--config={file}")
         variables = {"NAS_REASON_FILE": str(reason), "NAS_CALLER_WARNS": "1"}
-        with contextlib.closing(NasProcess(arguments, variables, Path(scratch), quiet, NasWarnings())) as nas:
+        nas = NasProcess(arguments, variables, Path(scratch), quiet, NasWarnings(), may_draw=True)
+        with contextlib.closing(nas):
             if shows_status:
                 nas.show_awaited()
             try:
