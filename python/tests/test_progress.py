@@ -90,7 +90,7 @@ if __name__ == "__main__":
 
 
 class TerminalTest(SearchCase):
-    def search(self, workers):
+    def search(self, workers, exit_code=0):
         """Returns all that a search writes to its terminal."""
         Path("search.py").write_text(SEARCH)
         screen, device = os.openpty()
@@ -101,7 +101,7 @@ class TerminalTest(SearchCase):
             with contextlib.suppress(OSError):
                 while more := os.read(screen, 1000):
                     shown += more
-        self.assertEqual(caller.returncode, 0, shown)
+        self.assertEqual(caller.returncode, exit_code, shown)
         return shown.decode().replace("\r\n", "\n")
 
     def test_nothing_erases_what_a_function_prints(self):
@@ -118,3 +118,9 @@ class TerminalTest(SearchCase):
         self.assertIn("\r\033[Kstarting the search", shown)
         self.assertRegex(visible, "(?ms)^The function failed.*^ZeroDivisionError.*^Search finished")
         self.assertNotRegex(visible, "so far|s left|\033")
+
+    def test_only_the_exception_tells_of_an_error(self):
+        shown = self.search(workers=-1, exit_code=1)
+
+        self.assertEqual(shown.count("the configuration has an error"), 1)
+        self.assertEqual(shown.count("workers.count = -1"), 1)

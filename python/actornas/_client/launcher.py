@@ -28,6 +28,8 @@ from .status_line import StatusLine, erase
 _GUARD = 'read -r _ || { kill -s TERM -- "-$1"; rm -rf -- "$2"; }'
 _WRONG_SETTINGS = (2, 3)
 _AWAITED = re.compile(r"search \S+: (.+)")
+# The steps of a build begin alike, but end in dots.
+_LAST_MESSAGE = re.compile(r"nas: (?!.* \.\.\.$)")
 _WARNING_SECONDS = 0.5
 _GUARD_PIPES: weakref.WeakSet[IO[bytes]] = weakref.WeakSet()
 
@@ -125,6 +127,7 @@ class NasProcess:
         self._printing = threading.Lock()
         self._status = contextlib.ExitStack()
         self._awaited = "waiting for the cluster"
+        self._is_closing = False
         is_live = may_draw and not quiet and sys.stdout is sys.__stdout__ and os.isatty(1)
         # In a session of its own, nas gets Ctrl-C only from us. A second signal would end it at once.
         self._process = subprocess.Popen(
@@ -158,6 +161,8 @@ class NasProcess:
         for line in lines:
             if lines is self._process.stderr:
                 self._errors.append(line)
+                if _LAST_MESSAGE.match(line) and not self._is_closing:
+                    stream = None  # wait() raises the rest
                 if self.warnings.takes(line):
                     continue
             elif state := _AWAITED.match(line):
@@ -218,6 +223,7 @@ class NasProcess:
 
     def close(self) -> None:
         """Lets nas save the search and end. A further Ctrl-C kills it."""
+        self._is_closing = True
         try:
             self._status.close()
             self._end(signal.SIGTERM)
