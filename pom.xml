@@ -653,7 +653,7 @@
                 <dependencyConvergence/>
                 <requirePluginVersions/>
                 <bannedDependencies>
-                  <message>Akka 2.8.5, Akka HTTP 10.5.3 and Akka Management 1.4.0 are the newest releases under Apache-2.0: see NOTICE.</message>
+                  <message>Use Akka 2.8.5, Akka HTTP 10.5.3 and Akka Management 1.4.0. Each release becomes Apache-2.0 on its own date, so check that date and update NOTICE before you take a newer one.</message>
                   <excludes>
                     <exclude>com.typesafe.akka:akka-*:(2.8.5,9)</exclude>
                     <exclude>com.lightbend.akka.*:*:(1.4.0,)</exclude>
@@ -761,6 +761,28 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
+          </plugin>
+          <plugin>
+            <!-- the tests of several modules read the runs that releases have stored -->
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>stored-runs</id>
+                <inherited>false</inherited>
+                <phase>generate-test-resources</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <delete dir="target/stored"/>
+                    <unzip dest="target/stored">
+                      <fileset dir="deploy/src/test/stored" includes="*.zip"/>
+                    </unzip>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

@@ -4,16 +4,16 @@ import shutil
 import sys
 from pathlib import Path
 
+from releases import execute, history, unpacked
 from search_case import SearchCase
-from test_stored_runs import RELEASE, WITH_PARTS, execute, history
 
 
 class StoredShrinkTest(SearchCase):
     def test_the_same_call_returns_the_stored_model_without_a_new_trial(self):
-        self.assert_returns_stored_model(RELEASE, "True (5, 3) (5, 3)\n")
+        self.assert_returns_stored_model(unpacked("format-15"), "True (5, 3) (5, 3)\n")
 
     def test_a_stored_module_of_the_users_class_is_returned_and_restored(self):
-        self.assert_returns_stored_model(WITH_PARTS, "True Net True\n")
+        self.assert_returns_stored_model(unpacked("format-15-parts"), "True Net True\n")
 
     def assert_returns_stored_model(self, release, printed):
         stored = release / "stored/shrink-finished"

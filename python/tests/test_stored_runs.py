@@ -4,7 +4,6 @@ import json
 import math
 import os
 import shutil
-import subprocess
 import sys
 from pathlib import Path
 from unittest import mock
@@ -12,31 +11,26 @@ from unittest import mock
 import actornas
 import torch
 from cluster_case import ClusterCase
+from releases import execute, history, listed, unpacked
 from search_case import SearchCase
 
-STORED = Path(__file__).resolve().parents[2] / "deploy/src/test/stored"
-RELEASE = STORED / "format-15"
-WITH_PARTS = STORED / "format-15-parts"
 SPACE = {"lr": {"min": 1e-4, "max": 1.0, "log": True}, "layers": range(1, 6), "norm": [None, "layer"]}
 
 
 class StoredRunsTest(SearchCase):
     def test_a_stored_search_keeps_its_trials_and_calls_the_function_only_for_new_ones(self):
-        searches = [
-            (file.parent, search)
-            for file in sorted(STORED.glob("*/expected.json"))
-            for search in json.loads(file.read_bytes()).get("python_searches", [])
-        ]
+        searches = [(unpacked(name), search) for name, search in listed("python_searches")]
         self.assertTrue(searches)
         for release, search in searches:
             with self.subTest(release=release.name, run=search["run"]):
                 self.assert_continues(release, search)
 
     def test_a_larger_call_continues_a_search_that_began_with_given_results(self):
-        stored = WITH_PARTS / "stored/given-finished"
+        release = unpacked("format-15-parts")
+        stored = release / "stored/given-finished"
         run = shutil.copytree(stored, Path("stored", stored.name))
 
-        ended = execute(sys.executable, WITH_PARTS / "given.py", run.name, "8")
+        ended = execute(sys.executable, release / "given.py", run.name, "8")
 
         self.assertEqual(ended.stdout, "11\n", ended.stderr)
         self.assertEqual(history(run)[:9], history(stored))
@@ -72,13 +66,14 @@ class StoredClusterShrinkTest(ClusterCase):
 
     @classmethod
     def prepare_home(cls):
-        shutil.copytree(RELEASE / "shrink-core/searches", cls.home / "runs")
+        cls.release = unpacked("format-15", cls.home)
+        shutil.copytree(cls.release / "shrink-core/searches", cls.home / "runs")
         path = mock.patch.dict(os.environ, PATH=f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}")
         path.start()
         cls.addClassCleanup(path.stop)
 
     def test_a_node_finishes_a_stored_job_with_a_smaller_trained_model(self):
-        stored, run = RELEASE / "shrink-core/searches" / self.NAME, self.home / "runs" / self.NAME
+        stored, run = self.release / "shrink-core/searches" / self.NAME, self.home / "runs" / self.NAME
         nas = Path(os.environ["NAS_HOME"], "bin/nas")
 
         ended = execute(nas, "resume", "--wait", f"--core={self.cluster}", self.NAME)
@@ -97,11 +92,3 @@ class StoredClusterShrinkTest(ClusterCase):
         self.assertLessEqual(winner["numbers"]["flops_share"], 0.5)
         self.assertLess(winner["numbers"]["loss"], 1)
         self.assertEqual(torch.export.load(best / "model.pt2").module()(torch.zeros(5, 2, 4)).shape, (5, 3))
-
-
-def execute(*command):
-    return subprocess.run(command, capture_output=True, text=True, timeout=300, check=False)
-
-
-def history(run):
-    return (run / "history.jsonl").read_bytes().splitlines()

@@ -12,10 +12,10 @@ from unittest import mock
 
 import actornas
 from actornas._client.launcher import call
+from releases import unpacked
 from search_case import SearchCase
 from small_text import CONVERSATIONS, SHORT
 
-RELEASED = Path(__file__).resolve().parents[2] / "deploy/src/test/stored/format-15-one-stage/model"
 KILLED = """
 import actornas, os, sys
 model = actornas.load_model(sys.argv[1])
@@ -50,7 +50,8 @@ class TextTest(SearchCase):
             self.assertEqual(actornas.search_text(CONVERSATIONS, name="chat", **SHORT).folder, model.folder)
 
     def test_the_server_of_a_released_model_ends_with_a_killed_python_whose_fork_lives(self) -> None:
-        with subprocess.Popen([sys.executable, "-c", KILLED, RELEASED], stdin=subprocess.PIPE) as python:
+        model = unpacked("format-15-one-stage") / "model"
+        with subprocess.Popen([sys.executable, "-c", KILLED, model], stdin=subprocess.PIPE) as python:
             self.assertEqual(python.wait(), -signal.SIGKILL)
             self.wait_until(lambda: not self.processes())
 

@@ -104,6 +104,7 @@ class StoredRunsTest {
       all.pythonSearches().forEach(search -> listed.add(search.run()));
       listed.addAll(all.givens());
       listed.addAll(all.shrinks());
+      listed.addAll(all.inOwnFolder());
       all.twins().forEach(twins -> listed.add(twins.run()));
       all.twins().forEach(twins -> listed.addAll(twins.killed()));
       all.timed().forEach(search -> listed.add(search.run()));

@@ -17,12 +17,12 @@ import org.actornas.checkpoint.Extent;
 import org.actornas.checkpoint.RunFile;
 
 /**
- * The runs that one release has stored, in a folder of {@code deploy/src/test/stored}. Beside the
- * runs, the folder has their {@code corpus} or other texts, their programs and an {@code
- * expected.json} that lists them.
+ * The runs that one release has stored, in a folder that the build unpacks from {@code
+ * deploy/src/test/stored}. Beside the runs, the folder has their {@code corpus} or other texts,
+ * their programs and an {@code expected.json} that lists them.
  */
 public record StoredRuns(Path folder) {
-  private static final Path ALL = Path.of("..", "deploy", "src", "test", "stored");
+  private static final Path ALL = Path.of("..", "target", "stored");
   private static final JsonMapper JSON =
       JsonMapper.builder()
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
@@ -34,7 +34,7 @@ public record StoredRuns(Path folder) {
   /**
    * The content of {@code expected.json}. Each {@code run} is a path in the release's folder.
    * {@code python/tests/*_stored_runs.py} continue the Python searches, the searches with given
-   * results and the shrinks.
+   * results, the shrinks, and the runs that need the release's folder as their working folder.
    *
    * @param slow the runs among the twins that only the slow tests continue
    */
@@ -44,6 +44,7 @@ public record StoredRuns(Path folder) {
       List<StoredSearch> pythonSearches,
       List<String> givens,
       List<String> shrinks,
+      List<String> inOwnFolder,
       List<StoredTwins> twins,
       List<StoredTimedSearch> timed,
       List<StoredTraining> trainings,
@@ -143,7 +144,7 @@ public record StoredRuns(Path folder) {
     Path copy = SmallRuns.copy(folder.resolve(run), into.resolve(Path.of(run).getFileName()));
     for (Path file : configurations(copy)) {
       String config = Files.readString(file);
-      for (String text : List.of("corpus", "book.txt", "records.jsonl", "other.txt")) {
+      for (String text : List.of("corpus", "book.txt", "records.jsonl", "other.txt", "table.csv")) {
         config =
             config.replace(
                 "path = \"%s\"".formatted(text),

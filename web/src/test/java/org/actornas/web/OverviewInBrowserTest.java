@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the page on stored runs, in a window of 1280 by 800 pixels. */
 @EnabledIf(value = "org.actornas.web.Browser#isInstalled", disabledReason = Browser.MISSING)
 class OverviewInBrowserTest {
-  private static final Path STORED = Path.of("..", "deploy", "src", "test", "stored");
+  private static final Path STORED = Path.of("..", "target", "stored");
   private static final String ONE_STAGE = "format-15-one-stage/stored/";
   @TempDir private static Path folder;
   private static WebServer server;

@@ -33,7 +33,7 @@ import org.tensorflow.types.TInt32;
  * stored.
  */
 class SavedModelsTest {
-  private static final Path STORED = Path.of("..", "deploy", "src", "test", "stored");
+  private static final Path STORED = Path.of("..", "target", "stored");
 
   static List<Path> models() throws IOException {
     try (Stream<Path> files = Files.walk(STORED)) {
