@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Finalist;
+import org.actornas.controller.task.FinalsRules;
 import org.actornas.controller.task.SearchEvent;
 import org.actornas.controller.task.Subject;
 import org.actornas.controller.task.Task;
@@ -25,33 +26,53 @@ import org.actornas.runs.plan.Variants;
 import org.actornas.runs.plan.WinnerRules;
 
 /**
- * The last stage of a search, which trains the model that the user gets: the {@link Finals} among
- * several models, or the {@link WinnerTraining} of one. A search chooses it once.
+ * The last stage of a search, which trains the model that the user gets. It owns the leases, their
+ * deadlines, the restart of a model that has diverged, and the leading model. A {@link
+ * StageSchedule} says what trains next: the {@link Finals} among several models, or the {@link
+ * WinnerTraining} of one.
  *
- * <p>Each decides who trains, for how long, and how much is left. This class has what both need:
- * the leases that take the models to the goal of a round, the restart of a model that has diverged,
- * and the state for a checkpoint. A round ends when all its models have reached its goal, so the
- * order of their results does not matter.
+ * <p>A round ends when all its models have reached its goal, so the order of their results does not
+ * matter. Times are in seconds.
  */
-public abstract sealed class FinalStage permits Finals, WinnerTraining {
+public final class FinalStage {
   /** Marks the settings of a search's identity that are fixed only during this stage. */
   public static final String SETTING = "the finals' ";
 
   /** A yardstick is timed on one of this many parts of its training. */
   private static final int TIMED_PART = 100;
 
-  final Subject subject;
-  final Objectives objectives;
+  /** A lease is planned for at most half of the time that is left, and may take this share. */
+  private static final double DEADLINE = 0.75;
 
-  /** The candidates in the order of their turns, and then the yardsticks. Empty at first. */
-  final List<Finalist> all = new ArrayList<>();
+  /** The last lease is planned for all that time. */
+  private static final double LAST_DEADLINE = 1.25;
 
+  private final Subject subject;
+  private final Objectives objectives;
+  private final StageBudget budget;
+  private final StageSchedule schedule;
+  private final Terms terms;
   private final Map<Long, Task.ModelTraining> open = new LinkedHashMap<>();
 
-  /** Until the stage begins, the plan without a budget of time. */
-  FinalsPlan plan;
+  /** Until the stage begins, it has no models, and the plan without a budget of time. */
+  private StageRound round;
 
-  int round;
+  /** Whether the round has ended for a change of its team, so that its pace says nothing. */
+  private boolean teamHasChanged;
+
+  /**
+   * The conditions that come with a schedule.
+   *
+   * @param percentForEpochs the part of a budget of time after which no epoch begins
+   * @param required the architectures that must be among the final candidates
+   * @param eligibleYardstick a yardstick that can win, because it is in the search space
+   * @param followsTeam whether a lease grows with its team, and has a deadline
+   */
+  public record Terms(
+      int percentForEpochs,
+      List<Architecture> required,
+      Optional<Architecture> eligibleYardstick,
+      boolean followsTeam) {}
 
   /**
    * The round that is under way.
@@ -92,84 +113,46 @@ public abstract sealed class FinalStage permits Finals, WinnerTraining {
     }
   }
 
-  FinalStage(Subject subject) {
+  public FinalStage(Subject subject, StageBudget budget) {
     this.subject = subject;
     this.objectives = subject.objectives();
-    this.plan = subject.finals().orElseGet(() -> new FinalsPlan(1, List.of(), 1, 0, 0));
+    this.budget = budget;
+    FinalsPlan usual = subject.finals().orElseGet(() -> new FinalsPlan(1, List.of(), 1, 0, 0));
+    this.round = new StageRound(usual, List.of(), 0);
+    FinalsRules rules = subject.finalsRules();
+    if (rules.stage() instanceof WinnerRules winner) {
+      schedule = new WinnerTraining(winner, budget);
+      terms = new Terms(12, List.of(winner.standard()), Optional.empty(), true);
+    } else {
+      Variants variants = (Variants) rules.stage();
+      boolean trains = subject.finals().isPresent() || budget.hasRetraining();
+      schedule =
+          new Finals(subject, new FinalsPace(budget, rules.limits(), variants, hasOwnYardstick()));
+      terms = new Terms(trains ? 25 : 85, List.of(), variants.selection().yardstick(), false);
+    }
   }
 
-  public static FinalStage of(Subject subject, StageBudget budget) {
-    FinalStageRules rules = subject.finalsRules().stage();
-    return rules instanceof WinnerRules winner
-        ? new WinnerTraining(subject, winner, budget)
-        : new Finals(subject, (Variants) rules, budget);
+  public Terms terms() {
+    return terms;
   }
-
-  // ---- what each stage decides
-
-  /** The percentage of a budget of time after which no epoch begins. */
-  public abstract int percentForEpochs();
-
-  /** The architectures that this stage needs among the final candidates. */
-  public abstract List<Architecture> requiredCandidates();
-
-  /**
-   * Chooses the models, and plans their first round.
-   *
-   * @param ranked those of the scored candidates that may enter, best first; not empty
-   */
-  abstract Snapshot enter(List<Trial> scored, List<Trial> ranked);
-
-  /** The candidates that train in this round. After the last one, they are the winners. */
-  abstract List<Finalist> field();
-
-  /** Takes note that all models have reached the goal of a round that is not the last. */
-  abstract void endRound();
-
-  /** Returns the plan with a further round. A budget of time plans each round when it begins. */
-  abstract FinalsPlan extended();
-
-  /** The yardstick, if it must show its speed in a short lease before the candidates train. */
-  Optional<Finalist> untimed() {
-    return Optional.empty();
-  }
-
-  /** Takes note that this lease has ended. */
-  void timed(Finalist yardstick) {}
-
-  /** The most minibatches of a lease. */
-  abstract int leaseLength();
-
-  /** Whether a lease that has come so far should end now, because the time would not suffice. */
-  public boolean isOverdue(Task.ModelTraining task, long minibatches) {
-    return false;
-  }
-
-  /** Takes note that a lease has ended early. By default, a further one does the rest. */
-  void endedEarly(long minibatches) {}
-
-  /** The winners, the best first, when all training is done. */
-  abstract List<Finalist> winners();
-
-  /** The steps that the busiest of some workers has yet to take. */
-  abstract double stepsLeft(int workers);
 
   // ---- the course of the stage
 
   /** Chooses the models, unless no candidate has a value and meets the constraints. */
-  final void begin(List<Trial> scored) {
+  void begin(List<Trial> scored) {
     List<Trial> ranked =
         objectives.rank(scored).best(Integer.MAX_VALUE).stream()
             .map(Ranking.Entry::trial)
             .filter(trial -> objectives.violation(trial.result()) == 0)
             .toList();
     if (!ranked.isEmpty()) {
-      restore(enter(scored, ranked));
+      StageRound first = schedule.first(round.plan(), scored, ranked);
+      restore(new Snapshot(first.plan(), first.all(), List.of(), 0));
     }
   }
 
-  final boolean hasBegun() {
-    return !all.isEmpty();
+  boolean hasBegun() {
+    return !round.all().isEmpty();
   }
 
   /**
@@ -177,26 +160,26 @@ public abstract sealed class FinalStage permits Finals, WinnerTraining {
    *
    * @param first the number of the first task
    */
-  final List<Task> plan(long first) {
-    if (open.isEmpty() && untimed().isPresent()) {
-      long until = Math.max(1, plan.total() / TIMED_PART);
-      Task.ModelTraining task =
-          new Task.ModelTraining(
-              first, untimed().orElseThrow(), Math.min(until, leaseLength()), plan.total());
-      open.put(first, task);
-      return List.of(task);
+  List<Task> plan(long first) {
+    if (untimed().isPresent()) {
+      long total = round.plan().total();
+      long until = Math.min(Math.max(1, total / TIMED_PART), round.plan().lease());
+      open.put(first, new Task.ModelTraining(first, untimed().orElseThrow(), until, total));
+      return List.copyOf(open.values());
     }
-    if (open.isEmpty() && plan.goal(round) < plan.total() && behind().isEmpty()) {
-      endRound();
-      round++;
-      if (round == plan.rounds().size()) {
-        plan = extended();
+    if (open.isEmpty() && !isLastRound() && round.behind(round.goal()).isEmpty()) {
+      if (!teamHasChanged) {
+        budget.notePace(round);
       }
+      teamHasChanged = false;
+      round = schedule.next(round);
     }
+    FinalsPlan leases =
+        terms.followsTeam() ? round.plan().withLease(budget.leaseOfTeam(round)) : round.plan();
     List<Task> tasks = new ArrayList<>();
-    for (Finalist one : behind()) {
+    for (Finalist one : round.behind(round.goal())) {
       if (open.values().stream().noneMatch(task -> task.finalist().is(one))) {
-        FinalsPlan.Stretch lease = plan.withLease(leaseLength()).next(one.done(), one.yardstick());
+        FinalsPlan.Stretch lease = leases.next(one.done(), one.yardstick());
         Task.ModelTraining task =
             new Task.ModelTraining(first + tasks.size(), one, lease.goal(), lease.total());
         open.put(task.id(), task);
@@ -206,23 +189,8 @@ public abstract sealed class FinalStage permits Finals, WinnerTraining {
     return tasks;
   }
 
-  final Stream<Finalist> contenders() {
-    return all.stream().filter(one -> !one.yardstick() && !one.hasGivenUp());
-  }
-
-  final Stream<Finalist> yardsticks() {
-    return all.stream().filter(one -> one.yardstick() && !one.hasGivenUp());
-  }
-
-  /** The models that have not reached the goal of this round. */
-  final List<Finalist> behind() {
-    return running().filter(one -> one.done() < plan.goal(round)).toList();
-  }
-
-  /** The models of this round. No yardstick trains if all candidates have given up. */
-  final Stream<Finalist> running() {
-    int rivals = field().isEmpty() ? 0 : plan.yardsticksIn(round);
-    return Stream.concat(field().stream(), yardsticks().limit(rivals));
+  private boolean isLastRound() {
+    return round.goal() >= round.plan().total();
   }
 
   /**
@@ -230,7 +198,7 @@ public abstract sealed class FinalStage permits Finals, WinnerTraining {
    *
    * @param nextTask the number of the first task that follows
    */
-  final Effects finish(SearchEvent.ModelTrained event, long nextTask) {
+  Effects finish(SearchEvent.ModelTrained event, long nextTask) {
     Task.ModelTraining task = event.task();
     Task.ModelTraining planned = Objects.requireNonNull(open.remove(task.id()));
     Finalist before = task.finalist();
@@ -240,40 +208,109 @@ public abstract sealed class FinalStage permits Finals, WinnerTraining {
             ? before.trained(trial, task.until())
             : before.restarted(
                 subject.resultRules().failureIsDivergence() ? before.trial() : trial);
-    boolean wasTimed = open.isEmpty() && untimed().filter(after::is).isPresent();
-    all.replaceAll(one -> one.is(after) ? after : one);
-    if (wasTimed) {
-      timed(after);
+    if (untimed().filter(after::is).isPresent()) {
+      planAfterTiming(after);
+    } else {
+      replace(after);
     }
-    if (task.until() < planned.until()) {
-      endedEarly(after.done());
+    if (task.until() < planned.until() && mayEndRoundAt(after.done())) {
+      teamHasChanged = !isPastDeadline();
+      round = new StageRound(round.plan().shortenedTo(after.done()), round.all(), round.index());
     }
-    if (round >= plan.halvings() && after.done() == 0) {
+    if (round.index() >= round.plan().halvings() && after.done() == 0) {
       letSecondGoFirst(after);
     }
     List<Trial> lines = new ArrayList<>();
-    if (!after.yardstick() && after.done() < plan.total()) {
+    if (!after.yardstick() && after.done() < round.plan().total()) {
       lines.add(stopped(trial));
     }
     List<Task> tasks = plan(nextTask);
     for (Finalist winner : result().map(TrainedModels::winners).orElse(List.of())) {
       if (winner.yardstick()) {
-        lines.add(stopped(field().get(0).trial()));
+        lines.add(stopped(round.field().get(0).trial()));
       }
       lines.add(line(winner.trial()));
     }
     return new Effects(tasks, lines, List.of());
   }
 
+  private void replace(Finalist model) {
+    round = round.with(round.all().stream().map(one -> one.is(model) ? model : one).toList());
+  }
+
   /** A model that has diverged gets a lower learning rate, which costs more than it leads by. */
   private void letSecondGoFirst(Finalist diverged) {
-    (diverged.yardstick() ? yardsticks() : contenders())
+    List<Finalist> all = new ArrayList<>(round.all());
+    (diverged.yardstick() ? round.yardsticks() : round.contenders())
         .filter(one -> one.bracket() == diverged.bracket())
         .limit(2)
         .filter(second -> second.restarts() < diverged.restarts())
         .findFirst()
         .ifPresent(second -> Collections.swap(all, all.indexOf(second), all.indexOf(diverged)));
+    round = round.with(all);
   }
+
+  // ---- time
+
+  private boolean hasOwnYardstick() {
+    return subject.finals().filter(usual -> usual.yardsticks() > 0).isPresent()
+        && subject.finalsRules().yardstick().isPresent();
+  }
+
+  /**
+   * The user's yardstick, if it must show its speed in a short lease before the candidates train.
+   * It may be many times slower than they are, and must train as long.
+   */
+  private Optional<Finalist> untimed() {
+    boolean isDue =
+        open.isEmpty()
+            && budget.hasTime()
+            && hasOwnYardstick()
+            && round.all().stream()
+                .allMatch(one -> one.done() == 0 && (one.yardstick() || one.restarts() == 0));
+    return round
+        .yardsticks()
+        .findFirst()
+        .filter(one -> isDue && Double.isNaN(one.secondsPerStep()));
+  }
+
+  /** The yardstick begins anew too, to get the winner's learning rates. */
+  private void planAfterTiming(Finalist yardstick) {
+    FinalsPlan plan = round.plan();
+    double seconds = budget.spent() - plan.plannedAt() - budget.validation();
+    double steps = budget.steps(List.of(yardstick.done()), models(), budget.workers());
+    replace(yardstick.done() > 0 ? yardstick.timed(seconds / steps) : yardstick);
+    round = schedule.next(new StageRound(plan.unplanned(plan.finalists()), round.all(), -1));
+  }
+
+  /** Whether a lease that has come so far should end now, because the time would not suffice. */
+  public boolean isOverdue(Task.ModelTraining task, long minibatches) {
+    return mayEndRoundAt(minibatches)
+        && task.until() - minibatches > FinalsPlan.SHORTEST_ROUND
+        && isPastDeadline();
+  }
+
+  private boolean isPastDeadline() {
+    FinalStageRules rules = subject.finalsRules().stage();
+    double taken = budget.spent() - round.plan().plannedAt();
+    double available = taken + budget.left(rules.closing() * budget.pace(rules.cost()));
+    return taken > available * (isLastRound() ? LAST_DEADLINE : DEADLINE);
+  }
+
+  /** A yardstick must reach the same goal, and a model that began again must catch up first. */
+  private boolean mayEndRoundAt(long minibatches) {
+    return terms.followsTeam()
+        && budget.hasTime()
+        && round.plan().yardsticks() == 0
+        && round.endsPlan()
+        && minibatches > round.plan().goal(round.index() - 1);
+  }
+
+  double stepsLeft(int workers) {
+    return schedule.stepsLeft(round, workers);
+  }
+
+  // ---- the lines of the history
 
   private Trial stopped(Trial trial) {
     return trial.with(line(trial).result().asLast());
@@ -312,44 +349,56 @@ public abstract sealed class FinalStage permits Finals, WinnerTraining {
         objectives.main().ofPaper()
             ? Stream.concat(only.numbers().stream(), tradeOffs(all)).toList()
             : all.numbers();
-    Report line =
-        new Report(all.reward(), numbers, all.failure(), false, Math.min(round, plan.halvings()));
+    Report line = new Report(all.reward(), numbers, all.failure(), false, position().round() - 1);
     return trial.with(all.course().map(line::with).orElse(line));
   }
 
   // ---- the state
 
   /** Empty until the stage is over, and if all candidates have given up. */
-  final Optional<TrainedModels> result() {
-    return !open.isEmpty() || field().isEmpty()
+  Optional<TrainedModels> result() {
+    return !open.isEmpty() || round.field().isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new TrainedModels(winners(), yardsticks().findFirst(), plan, List.copyOf(all)));
+            new TrainedModels(
+                winners(), round.yardsticks().findFirst(), round.plan(), round.all()));
   }
 
-  /** The number of models in this round, whether or not they have reached its goal. */
-  final int models() {
-    return plan.contenders(round) + plan.yardsticksIn(round);
+  private List<Finalist> winners() {
+    Comparator<Finalist> bestFirst = Comparator.comparing(Finalist::trial, objectives.bestFirst());
+    List<Finalist> winners = round.field().stream().sorted(bestFirst).toList();
+    return round
+        .yardsticks()
+        .findFirst()
+        .filter(one -> terms.eligibleYardstick().equals(Optional.of(one.trial().architecture())))
+        .filter(one -> bestFirst.compare(one, winners.get(0)) < 0)
+        .map(List::of)
+        .orElse(winners);
   }
 
-  final Position position() {
+  int models() {
+    return round.models();
+  }
+
+  Position position() {
+    FinalsPlan plan = round.plan();
     return new Position(
-        Math.min(round, plan.halvings()) + 1,
+        Math.min(round.index(), plan.halvings()) + 1,
         plan.halvings() + 1,
-        round < plan.halvings() ? plan.goal(round) : plan.total());
+        round.index() < plan.halvings() ? round.goal() : plan.total());
   }
 
-  final boolean isOpen(long taskId) {
+  boolean isOpen(long taskId) {
     return open.containsKey(taskId);
   }
 
-  final List<Task.ModelTraining> openTasks() {
+  List<Task.ModelTraining> openTasks() {
     return List.copyOf(open.values());
   }
 
   /** The best of the latest results. The yardstick counts only until a candidate has one. */
-  final Optional<Trial> leader() {
-    return all.stream()
+  Optional<Trial> leader() {
+    return round.all().stream()
         .filter(one -> one.done() > 0)
         .min(
             Comparator.comparing(Finalist::yardstick)
@@ -358,24 +407,22 @@ public abstract sealed class FinalStage permits Finals, WinnerTraining {
   }
 
   /** The planned minibatches. */
-  final int total() {
-    return (int) Math.min(Integer.MAX_VALUE, plan.minibatches());
+  int total() {
+    return (int) Math.min(Integer.MAX_VALUE, round.plan().minibatches());
   }
 
   /** The minibatches that are done. */
-  final int done() {
-    return (int) Math.min(total(), all.stream().mapToLong(Finalist::done).sum());
+  int done() {
+    return (int) Math.min(total(), round.all().stream().mapToLong(Finalist::done).sum());
   }
 
-  final Snapshot snapshot() {
-    return new Snapshot(plan, List.copyOf(all), openTasks(), round);
+  Snapshot snapshot() {
+    return new Snapshot(round.plan(), round.all(), openTasks(), round.index());
   }
 
   /** Gives a stage that has not begun a state. */
-  final void restore(Snapshot snapshot) {
-    plan = snapshot.plan();
-    round = snapshot.round();
-    all.addAll(snapshot.all());
+  void restore(Snapshot snapshot) {
+    round = new StageRound(snapshot.plan(), snapshot.all(), snapshot.round());
     snapshot.open().forEach(task -> open.put(task.id(), task));
   }
 }

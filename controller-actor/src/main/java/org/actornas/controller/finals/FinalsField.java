@@ -28,13 +28,13 @@ final class FinalsField {
   private FinalsField() {}
 
   /**
-   * Returns the state in which finals begin.
+   * Returns the round with which finals begin.
    *
    * @param given the candidates that enter as they are, whatever their rank is
    * @param found the other candidates, best first
    * @param yardstick the candidate that is the user's yardstick
    */
-  static FinalStage.Snapshot of(
+  static StageRound of(
       List<Trial> given,
       List<Trial> found,
       Optional<Trial> yardstick,
@@ -46,7 +46,7 @@ final class FinalsField {
         : withVariants(given, found, usual, pace);
   }
 
-  private static FinalStage.Snapshot alongFront(
+  private static StageRound alongFront(
       List<List<Trial>> given,
       List<List<Trial>> found,
       Optional<Trial> yardstick,
@@ -71,10 +71,10 @@ final class FinalsField {
     if (plan.yardsticks() > 0) {
       all.add(Finalist.entering(yardstick.orElse(all.get(0).trial()), true, Optional.empty()));
     }
-    return new FinalStage.Snapshot(plan, all, List.of(), 0);
+    return new StageRound(plan, all, 0);
   }
 
-  private static FinalStage.Snapshot withVariants(
+  private static StageRound withVariants(
       List<Trial> given, List<Trial> found, FinalsPlan usual, FinalsPace pace) {
     Selection selection = pace.variants().selection();
     int least = given.size() + Math.min(1, found.size());
@@ -88,7 +88,7 @@ final class FinalsField {
     for (Variant variant : tried.ofYardstick(plan.yardsticks() == 0 ? 0 : plan.finalists())) {
       all.add(Finalist.entering(yardstick, true, Optional.of(variant)));
     }
-    return new FinalStage.Snapshot(plan, all, List.of(), 0);
+    return new StageRound(plan, all, 0);
   }
 
   /** Lets the variants take turns. Each takes the best candidate that gives a new model with it. */

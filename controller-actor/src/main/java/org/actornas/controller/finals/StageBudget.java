@@ -1,7 +1,10 @@
 package org.actornas.controller.finals;
 
+import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Queue;
 import java.util.function.IntSupplier;
 import java.util.function.IntUnaryOperator;
 import org.actornas.protocol.trial.Phase;
@@ -23,7 +26,13 @@ public final class StageBudget {
 
   private static final double SHORTEST_STEP = 1e-6;
 
+  /**
+   * A round may wait for a lost worker or for a restart, so the median pace of this many counts.
+   */
+  private static final int PACES = 3;
+
   private final SearchSettings settings;
+  private final Queue<Double> latestPaces = new ArrayDeque<>();
   private Effort effort = Effort.NONE;
   private int workers = 1;
   private long architectures;
@@ -58,8 +67,21 @@ public final class StageBudget {
     return workers;
   }
 
-  int workersPerModel(int models) {
-    return workersPerModel.applyAsInt(models);
+  /** A team gets more minibatches, so that its leases last about as long as one worker's. */
+  int leaseOfTeam(StageRound round) {
+    return (int)
+        (round.plan().lease() / DataParallel.cost(workersPerModel.applyAsInt(round.models())));
+  }
+
+  /** The steps of the busiest worker until the models of a round have so many minibatches. */
+  double stepsUntil(long goal, StageRound round, int available) {
+    List<Long> lacking = round.behind(goal).stream().map(one -> goal - one.done()).toList();
+    return steps(lacking, round.models(), available);
+  }
+
+  /** The steps of the busiest worker for some minibatches of each model of a round. */
+  double stepsForEach(long minibatches, StageRound round, int available) {
+    return steps(Collections.nCopies(round.models(), minibatches), round.models(), available);
   }
 
   /**
@@ -72,7 +94,7 @@ public final class StageBudget {
     LongSummaryStatistics lengths =
         minibatches.stream().mapToLong(Long::longValue).summaryStatistics();
     double inTurns = Math.ceil((double) minibatches.size() / available) * lengths.getAverage();
-    return DataParallel.cost(workersPerModel(models), period.getAsInt())
+    return DataParallel.cost(workersPerModel.applyAsInt(models), period.getAsInt())
         * Math.max((double) lengths.getMax(), inTurns);
   }
 
@@ -95,6 +117,25 @@ public final class StageBudget {
   /** The time of a step, if the latest round of a plan has ended after so many. */
   double paceSince(FinalsPlan plan, double steps) {
     return Math.max(SHORTEST_STEP, (spent() - plan.plannedAt()) / steps);
+  }
+
+  void notePace(StageRound ended) {
+    long minibatches = ended.goal() - ended.plan().goal(ended.index() - 1);
+    latestPaces.add(paceSince(ended.plan(), stepsForEach(minibatches, ended, workers)));
+    if (latestPaces.size() > PACES) {
+      latestPaces.remove();
+    }
+  }
+
+  /** The time of a step in the latest rounds, or else the {@link #guessedPace}. */
+  double pace(double cost) {
+    return latestPaces.isEmpty()
+        ? guessedPace(cost)
+        : latestPaces.stream().sorted().toList().get((latestPaces.size() - 1) / 2);
+  }
+
+  boolean knowsPace() {
+    return latestPaces.size() >= PACES - 1;
   }
 
   /** The time of a pass over the validation data. */

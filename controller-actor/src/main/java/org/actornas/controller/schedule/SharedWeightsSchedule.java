@@ -90,16 +90,17 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     this.feasible =
         new FeasibleTrials(subject.objectives(), subject.finalsRules().limits().front().bounds());
     this.stageBudget = new StageBudget(settings);
-    this.finalStage = FinalStage.of(subject, stageBudget);
+    this.finalStage = new FinalStage(subject, stageBudget);
     this.closing = new ClosingPhases(settings, subject, finalStage);
-    this.spending = new Spending(settings, subject.objectives(), finalStage.percentForEpochs());
+    this.spending =
+        new Spending(settings, subject.objectives(), finalStage.terms().percentForEpochs());
     // the later phases give up at most an eighth of their time
     this.coldStart =
         new ColdStart(
             settings
                 .budget()
                 .time()
-                .multipliedBy(100L - finalStage.percentForEpochs())
+                .multipliedBy(100L - finalStage.terms().percentForEpochs())
                 .dividedBy(800));
   }
 
@@ -254,7 +255,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     progress.require(phase() == Phase.EPOCH_END, event);
     if (isLastEpoch()) { // keep the last epoch's metrics for the status
       if (epoch() < settings.epochs() && spending.reached().equals(Optional.of(Budget.Part.TIME))) {
-        log.epochsShortened(epoch(), settings.epochs(), finalStage.percentForEpochs());
+        log.epochsShortened(epoch(), settings.epochs(), finalStage.terms().percentForEpochs());
       }
       progress.enter(closing.phase());
     } else {
@@ -296,7 +297,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     if (sample.purpose() == Next.Purpose.CANDIDATES) {
       List<Architecture> given =
           Stream.concat(
-                  finalStage.requiredCandidates().stream(),
+                  finalStage.terms().required().stream(),
                   StartingPoint.architecturesOf(subject.named(), sample.count()).stream())
               .distinct()
               .limit(sample.count())

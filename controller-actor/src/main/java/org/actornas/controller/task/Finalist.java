@@ -1,5 +1,6 @@
 package org.actornas.controller.task;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +33,9 @@ public record Finalist(
     Optional<Variant> variant,
     int bracket,
     OptionalDouble leader) {
+  /** Checkpoints have a yardstick's speed under this name in its result, until its next lease. */
+  private static final String SECONDS_PER_STEP = "nas.seconds_per_step";
+
   public static Finalist entering(Trial candidate, boolean yardstick, Optional<Variant> variant) {
     return new Finalist(
         variant.map(one -> candidate.shortened(one.decisions())).orElse(candidate),
@@ -58,6 +62,18 @@ public record Finalist(
 
   public Finalist restarted(Trial result) {
     return new Finalist(result, yardstick, restarts + 1, 0, variant, bracket, leader);
+  }
+
+  /** Returns a model that has shown its speed, and begins anew. */
+  public Finalist timed(double secondsPerStep) {
+    List<Report.NamedNumber> numbers = new ArrayList<>(trial.result().numbers());
+    numbers.add(new Report.NamedNumber(SECONDS_PER_STEP, secondsPerStep));
+    return trained(trial.with(Report.of(trial.reward(), numbers)), 0);
+  }
+
+  /** NaN unless it has just been {@link #timed}. */
+  public double secondsPerStep() {
+    return trial.result().number(SECONDS_PER_STEP);
   }
 
   /** Whether both are the same model, at any point of its training. */

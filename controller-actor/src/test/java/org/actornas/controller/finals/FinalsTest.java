@@ -53,14 +53,14 @@ class FinalsTest {
         new Trial.Origin(1, "w", 3, 4));
   }
 
-  private static Optional<Finals> among(
+  private static Optional<FinalStage> among(
       List<Trial> scored, Objectives objectives, FinalsPlan plan) {
     return PACE.among(scored, List.of(), Optional.empty(), objectives, plan);
   }
 
   /** Plays the finals in a random order, and restores them from a snapshot after each task. */
-  private Finals play(long seed, ToDoubleFunction<Task.ModelTraining> perplexity) {
-    Finals finals =
+  private FinalStage play(long seed, ToDoubleFunction<Task.ModelTraining> perplexity) {
+    FinalStage finals =
         among(
                 IntStream.range(0, 9).mapToObj(i -> candidate(i, i)).toList(),
                 Objectives.PERPLEXITY,
@@ -69,12 +69,16 @@ class FinalsTest {
     return play(finals, seed, perplexity);
   }
 
-  private Finals play(Finals finals, long seed, ToDoubleFunction<Task.ModelTraining> perplexity) {
+  private FinalStage play(
+      FinalStage finals, long seed, ToDoubleFunction<Task.ModelTraining> perplexity) {
     return play(finals, PACE, seed, perplexity);
   }
 
-  private Finals play(
-      Finals finals, SmallFinals pace, long seed, ToDoubleFunction<Task.ModelTraining> perplexity) {
+  private FinalStage play(
+      FinalStage finals,
+      SmallFinals pace,
+      long seed,
+      ToDoubleFunction<Task.ModelTraining> perplexity) {
     long next = finals.plan(0).size();
     Random random = new Random(seed);
     while (!finals.openTasks().isEmpty()) {
@@ -102,7 +106,7 @@ class FinalsTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   void the_better_half_goes_on_in_whatever_order_the_results_arrive(long seed) {
-    Finals finals = play(seed, FinalsTest::reversed);
+    FinalStage finals = play(seed, FinalsTest::reversed);
 
     assertThat(
             done.stream()
@@ -121,7 +125,7 @@ class FinalsTest {
 
   @Test
   void a_finalist_that_diverges_starts_again_and_can_win() {
-    Finals finals =
+    FinalStage finals =
         play(
             1,
             task ->
@@ -135,7 +139,7 @@ class FinalsTest {
 
   @Test
   void the_second_takes_over_from_a_winner_that_always_diverges() {
-    Finals finals =
+    FinalStage finals =
         play(
             1,
             task ->
@@ -169,7 +173,7 @@ class FinalsTest {
 
   @Test
   void a_near_copy_of_a_better_candidate_comes_last_and_a_copy_not_at_all() {
-    Finals finals =
+    FinalStage finals =
         among(
                 List.of(
                     candidate(0, 0, 0, 0, 0, 0),
@@ -199,7 +203,7 @@ class FinalsTest {
 
   @Test
   void a_finalist_at_which_the_workers_fail_is_not_started_again() {
-    Finals finals =
+    FinalStage finals =
         among(List.of(candidate(0, 0), candidate(1, 1)), Objectives.PERPLEXITY, PLAN).orElseThrow();
     Task.ModelTraining first = (Task.ModelTraining) finals.plan(0).get(0);
 
@@ -224,7 +228,7 @@ class FinalsTest {
     Trial fast = candidate(1, 1).with(timed(60, 40));
     assertThat(among(List.of(slow), bounded, PLAN)).isEmpty();
 
-    Finals finals = among(List.of(slow, fast), bounded, PLAN).orElseThrow();
+    FinalStage finals = among(List.of(slow, fast), bounded, PLAN).orElseThrow();
     long next = finals.plan(0).size();
     while (!finals.openTasks().isEmpty()) {
       Effects effects =
@@ -277,7 +281,7 @@ class FinalsTest {
     Objectives own =
         new Objectives(new Objective("perplexity", Objective.Goal.MIN, -1), Objectives.Span.STAGE);
     SmallFinals program = new SmallFinals(PACE.limits(), Variants.NONE, SmallFinals.OF_PROGRAM);
-    Finals finals =
+    FinalStage finals =
         program
             .among(
                 List.of(candidate(0, 0)),
@@ -316,7 +320,7 @@ class FinalsTest {
             candidate(2, 2),
             candidate(3, 3).with(Objective.PERPLEXITY.report(Double.POSITIVE_INFINITY, 0)));
 
-    Finals finals =
+    FinalStage finals =
         PACE.among(
                 scored,
                 List.of(Architecture.of(3), Architecture.of(2)),
@@ -354,7 +358,7 @@ class FinalsTest {
     SmallFinals pace = pace(new Variants(List.of(variant(0, 1, 1)), 1, 0, selection));
     List<Trial> scored = List.of(candidate(0, 0), candidate(1, 1), candidate(2, 2));
 
-    Finals finals =
+    FinalStage finals =
         play(
             pace.among(scored, List.of(), Optional.empty(), Objectives.PERPLEXITY, PLAN)
                 .orElseThrow(),
@@ -393,7 +397,7 @@ class FinalsTest {
             0);
     List<Trial> scored = List.of(candidate(0, 7, 0), candidate(1, 7, 1), candidate(2, 8, 0));
 
-    Finals finals =
+    FinalStage finals =
         play(
             pace(variants)
                 .among(scored, List.of(), Optional.empty(), Objectives.PERPLEXITY, PLAN)

@@ -61,7 +61,7 @@ class FrontFinalsTest {
                         new Trial.Origin(1, "w", 0, 0)))
             .toList();
     FinalsPlan plan = new FinalsPlan(2, 50, 200, 300).withYardstick(yardstick.isPresent());
-    Finals finals = pace.among(scored, List.of(), yardstick, OBJECTIVES, plan).orElseThrow();
+    FinalStage finals = pace.among(scored, List.of(), yardstick, OBJECTIVES, plan).orElseThrow();
     long next = finals.plan(0).size();
     while (!finals.openTasks().isEmpty()) {
       Task.ModelTraining task = finals.openTasks().get(0);

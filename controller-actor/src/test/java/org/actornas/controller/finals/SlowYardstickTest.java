@@ -55,7 +55,7 @@ class SlowYardstickTest {
         new SmallFinals(new FinalsPlan.Limits(1, 0.3f, finalists, 1000), Variants.NONE);
     Optional<Architecture> yardstick = Optional.of(Architecture.of(0));
     FinalsPlan usual = new FinalsPlan(finalists, 50, 1000, 1000);
-    Finals finals = small.of(List.of(), yardstick, Objectives.REWARD, usual, budget);
+    FinalStage finals = small.of(List.of(), yardstick, Objectives.REWARD, usual, budget);
     double now = 0;
     spend(budget, now, workers);
     finals.begin(
@@ -88,10 +88,8 @@ class SlowYardstickTest {
     }
 
     assertThat(150 + now).isBetween(585.0, 605.0);
-    assertThat(finals.yardsticks())
-        .singleElement()
-        .extracting(Finalist::done)
-        .isEqualTo(finals.winners().get(0).done());
+    TrainedModels result = finals.result().orElseThrow();
+    assertThat(result.yardstick().map(Finalist::done)).contains(result.winner().done());
   }
 
   private static void spend(StageBudget budget, double seconds, int workers) {

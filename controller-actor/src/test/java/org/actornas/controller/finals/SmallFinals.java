@@ -34,24 +34,24 @@ record SmallFinals(FinalsPlan.Limits limits, Variants variants, ResultRules rule
   }
 
   /** Begins the finals; empty if no candidate may enter. */
-  Optional<Finals> among(
+  Optional<FinalStage> among(
       List<Trial> scored,
       List<Architecture> starts,
       Optional<Architecture> yardstick,
       Objectives objectives,
       FinalsPlan plan) {
-    Finals finals = of(starts, yardstick, objectives, plan);
+    FinalStage finals = of(starts, yardstick, objectives, plan);
     finals.begin(scored);
-    return Optional.of(finals).filter(Finals::hasBegun);
+    return Optional.of(finals).filter(FinalStage::hasBegun);
   }
 
-  Finals restored(Objectives objectives, FinalStage.Snapshot snapshot) {
-    Finals finals = of(List.of(), Optional.empty(), objectives, snapshot.plan());
+  FinalStage restored(Objectives objectives, FinalStage.Snapshot snapshot) {
+    FinalStage finals = of(List.of(), Optional.empty(), objectives, snapshot.plan());
     finals.restore(snapshot);
     return finals;
   }
 
-  private Finals of(
+  private FinalStage of(
       List<Architecture> starts,
       Optional<Architecture> yardstick,
       Objectives objectives,
@@ -64,7 +64,7 @@ record SmallFinals(FinalsPlan.Limits limits, Variants variants, ResultRules rule
         new StageBudget(SmallSchedule.of(1, 1, 1, 1, new SearchSettings.Candidates(9, 1, 0))));
   }
 
-  Finals of(
+  FinalStage of(
       List<Architecture> starts,
       Optional<Architecture> yardstick,
       Objectives objectives,
@@ -80,7 +80,7 @@ record SmallFinals(FinalsPlan.Limits limits, Variants variants, ResultRules rule
             rules,
             new FinalsRules(
                 limits, variants, yardstick.map(SmallFinals::named), TaskSizes.UNKNOWN));
-    return new Finals(subject, variants, budget);
+    return new FinalStage(subject, budget);
   }
 
   private static StartingPoint named(Architecture architecture) {

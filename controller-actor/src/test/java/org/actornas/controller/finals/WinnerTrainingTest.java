@@ -48,7 +48,7 @@ class WinnerTrainingTest {
             1,
             0,
             Long.MAX_VALUE);
-    return FinalStage.of(
+    return new FinalStage(
         new Subject(
             Objectives.PERPLEXITY,
             id -> new StreamCursor(id, 0, new float[0]),

@@ -1,11 +1,15 @@
 package org.actornas.runs.plan;
 
 /**
- * What a problem tells the stage that trains its result. The kind of the rules chooses the stage.
+ * What a problem tells the stage that trains its result. The kind of the rules chooses its
+ * schedule.
  */
 public sealed interface FinalStageRules permits Variants, WinnerRules {
   /** About how many minibatches of shared training take as long as one of this stage. */
   double cost();
+
+  /** About how many minibatches take as long as a model's last tests; 0 if that is unknown. */
+  double closing();
 
   /** How many models one candidate can give. */
   int variantCount();

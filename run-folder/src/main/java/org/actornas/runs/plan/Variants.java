@@ -9,9 +9,6 @@ import java.util.Set;
  *
  * @param all the most promising first; empty if all finalists have the settings of the
  *     configuration
- * @param cost about how many minibatches of shared training take as long as one of a finalist
- * @param closing about how many minibatches of a finalist take as long as its last tests; 0 if that
- *     is unknown
  */
 public record Variants(List<Variant> all, double cost, double closing, Selection selection)
     implements FinalStageRules {

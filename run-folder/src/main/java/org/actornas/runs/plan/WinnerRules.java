@@ -12,7 +12,6 @@ import org.actornas.protocol.work.Report;
  * @param standard the default architecture, which is always a candidate
  * @param choice takes the candidates, best first. Returns the winner, and then any reserve
  * @param settings the values with which the winner trains
- * @param closing about how many of its minibatches take as long as its last tests
  */
 public record WinnerRules(
     Architecture standard,
