@@ -70,7 +70,7 @@ class Launch:
         self.say(f"Searching in {relative(folder)}, {recipe}.")
         calls = functools.partial(JobCalls, job)
         if not (folder / "config.conf").exists():
-            keys = self.fitted | keys
+            keys = {"run.caller": f"actornas.{self._kind.function}"} | self.fitted | keys
         try:
             self._raised = _search.run(calls, keys, runs, folder, quiet=True, shows_status=not self._quiet)
         except KeyboardInterrupt:
@@ -99,7 +99,7 @@ class Launch:
             file.write_bytes(pickling.dumps_for_cluster(self._job))
         except Exception as error:
             raise ConfigurationError(f"The model, data or loss cannot go to a cluster: {error!r:.300}") from error
-        # The user may name another interpreter.
+        # The user may name another interpreter. The module tells nas its caller, as an older core rejects run.caller.
         python = keys.get("evaluation.command", ["python3"])
         keys["evaluation.command"] = [
             *([python] if isinstance(python, str) else python),

@@ -31,17 +31,16 @@ import org.actornas.runs.results.Metric;
 
 /** Shows architectures that share the weights of a user's supernet. */
 public final class SupernetPresentation implements Presentation {
-  private final boolean isShrink;
+  private final Caller caller;
   private final String command;
   private final SupernetWords words;
   private final SupernetModels.Wishes wishes;
 
-  public SupernetPresentation(String command, SupernetWords words, SupernetModels.Wishes wishes) {
-    this.isShrink = ShrinkTables.isItsCommand(command);
-    this.command =
-        isShrink
-            ? ShrinkTables.NAME
-            : ChoiceTables.isItsCommand(command) ? ChoiceTables.NAME : command;
+  public SupernetPresentation(
+      Caller caller, String command, SupernetWords words, SupernetModels.Wishes wishes) {
+    this.caller = caller;
+    // the command of a caller only connects the search to the function
+    this.command = caller == Caller.NONE ? command : caller.function();
     this.words = words;
     this.wishes = wishes;
   }
@@ -64,10 +63,10 @@ public final class SupernetPresentation implements Presentation {
 
   @Override
   public List<ResultTable> leadingTables(Path run) throws IOException {
-    return switch (command) {
-      case ShrinkTables.NAME -> ShrinkTables.read(run);
-      case ChoiceTables.NAME -> ChoiceTables.read(run);
-      default -> List.of();
+    return switch (caller) {
+      case SHRINK -> ShrinkTables.read(run);
+      case SEARCH_MODEL -> ChoiceTables.read(run);
+      case NONE -> List.of();
     };
   }
 
@@ -141,7 +140,7 @@ public final class SupernetPresentation implements Presentation {
   private String result(SupernetWinner winner, RunSnapshot run) {
     return winner.sentence(words)
         + models(run)
-            .filter(any -> !isShrink && !command.equals(ChoiceTables.NAME))
+            .filter(any -> caller == Caller.NONE)
             .flatMap(SupernetModels::verdict)
             .map(text -> " " + text)
             .orElse("");
@@ -149,7 +148,7 @@ public final class SupernetPresentation implements Presentation {
 
   @Override
   public Optional<String> adviceOnBounds(RunSnapshot run) {
-    return isShrink ? Optional.empty() : SupernetModels.adviceOnBounds(run, wishes);
+    return caller == Caller.SHRINK ? Optional.empty() : SupernetModels.adviceOnBounds(run, wishes);
   }
 
   private static long sum(RunSnapshot run, Metric count) {
@@ -268,7 +267,7 @@ public final class SupernetPresentation implements Presentation {
       page.put("in_" + stage.label(), "on " + data(stage));
     }
     page.put("reward_note", ""); // the controller learns from ranks, so the page shows no reward
-    if (command.equals(ChoiceTables.NAME)) {
+    if (caller == Caller.SEARCH_MODEL) {
       page.put("baseline_note", "The baseline model has the first choices.");
     }
     page.put("curves_title", "Trials " + words.shared());

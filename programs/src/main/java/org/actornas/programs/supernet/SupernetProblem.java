@@ -46,12 +46,12 @@ public record SupernetProblem(
     List<String> steering)
     implements Problem, Workload {
   /**
-   * How the program trains.
+   * How the program trains, and for whom.
    *
    * @param retrainMinibatches the length of a training from scratch in a study
    * @param ownOptimizers whether each lease of a round has an optimizer's state of its own
    */
-  public record Training(long seed, int retrainMinibatches, boolean ownOptimizers) {}
+  public record Training(long seed, int retrainMinibatches, boolean ownOptimizers, Caller caller) {}
 
   private static final Objectives LOSS =
       new Objectives(new Objective("loss", Objective.Goal.MIN, -1), Objectives.Span.STAGE);
@@ -148,6 +148,7 @@ public record SupernetProblem(
   public Presentation presentation() {
     SearchSettings.SharedPhase shared = search.schedule().shared();
     return new SupernetPresentation(
+        training.caller(),
         command,
         SupernetWords.of(shared.pretrained(), shared.minibatches() > 0),
         new SupernetModels.Wishes(yardstick.map(Supplier::get), limits.front().bounds(), steering));

@@ -72,13 +72,17 @@ class ShrinkTablesTest {
   }
 
   @Test
-  void only_the_commands_of_the_function_count_as_a_shrink() {
+  void a_run_without_the_key_has_the_caller_of_its_released_command() {
+    String relay = "eval \"${ACTORNAS_RELAY:?only actornas.%s can continue this search}\"";
     assertThat(
             Stream.of(
-                    "sh -c eval \"${ACTORNAS_RELAY:?only actornas.shrink can continue this search}\"",
-                    "python3 -m actornas.shrink_job job.pickle",
-                    "python3 shrink.py")
-                .map(ShrinkTables::isItsCommand))
-        .containsExactly(true, true, false);
+                    List.of("sh", "-c", relay.formatted("shrink")),
+                    List.of("python3", "-m", "actornas.shrink_job", "job.pickle"),
+                    List.of("sh", "-c", relay.formatted("search_model")),
+                    List.of("python3", "-m", "actornas._choices", "job.pickle"),
+                    List.of("python3", "shrink.py"))
+                .map(Caller::implied))
+        .containsExactly(
+            Caller.SHRINK, Caller.SHRINK, Caller.SEARCH_MODEL, Caller.SEARCH_MODEL, Caller.NONE);
   }
 }

@@ -16,6 +16,7 @@ import org.actornas.controller.core.ControllerSettings.Checkpoints;
 import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.task.StartingPoint;
 import org.actornas.programs.command.ProgramSettings;
+import org.actornas.programs.supernet.Caller;
 import org.actornas.programs.trial.TrialSettings;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -66,6 +67,7 @@ public record SearchConfig(
     PrecisionChoice precision,
     Log log,
     Shipping shipping,
+    Caller caller,
     ClusterConfig cluster,
     Map<String, String> values) {
   /** The keys that affect a search's results. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.actornas.programs.ProgramProblem;
 import org.actornas.programs.ProgramSearch;
 import org.actornas.programs.command.ProgramSettings;
+import org.actornas.programs.supernet.Caller;
 import org.actornas.programs.supernet.SupernetProblem;
 import org.actornas.recurrent.CellPresentation;
 import org.actornas.recurrent.CorpusWorkload;
@@ -176,7 +177,8 @@ public final class ProblemKinds {
           new SupernetProblem.Training(
               config.run().seed(),
               config.study().retrainMinibatches(),
-              config.weights().ownOptimizers()),
+              config.weights().ownOptimizers(),
+              config.caller() == Caller.NONE ? Caller.implied(config.command()) : config.caller()),
           config.finals(),
           config
               .ownYardstick()
