@@ -19,8 +19,7 @@ from typing import Any
 
 import actornas
 import torch
-from actornas._shrink.distillation import Task
-from actornas._shrink.job import Data
+from actornas._job.task import Data, Task
 from actornas._shrink.network import Network
 from actornas._shrink.preparation import Preparation
 from actornas._shrink.rebuilding import rebuild

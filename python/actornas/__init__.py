@@ -3,10 +3,11 @@
 import typing as _typing
 
 from . import _aliases
-from ._choices.api import freeze, restore, search_model
+from ._choices.api import freeze, search_model
 from ._choices.results import FoundModel
 from ._client.launcher import ConfigurationError, SearchError
 from ._client.results import Architecture, Trials, load
+from ._restore import restore
 from ._runtime.randomness import rows, seed_all
 from ._runtime.trial import choices, directory, report, stopped, trials
 from ._search import search

@@ -60,7 +60,17 @@ ALIASES = {
     "actornas.torch_tensors": "actornas._supernet.torch_tensors",
     "actornas.trial": "actornas._runtime.trial",
     "actornas.weights_file": "actornas._supernet.weights_file",
+    "actornas._shrink.copies": "actornas._job.copies",
+    "actornas._shrink.packing": "actornas._job.packing",
 }
+
+MOVED = {
+    "actornas._job.calls:Call": "actornas.shrink_trace",
+    "actornas._job.task:Data": "actornas.shrink_job",
+    "actornas._job.task:Task": "actornas.shrink_distilling",
+    "actornas._job.task:optimizer": "actornas.shrink_distilling",
+}
+"""The released module of each pickled definition that has moved alone. That module must still import it."""
 
 
 def install() -> None:

@@ -4,8 +4,7 @@ import warnings
 
 import actornas
 import torch
-from actornas._shrink.distillation import Task
-from actornas._shrink.job import Data
+from actornas._job.task import Data, Task
 from actornas._shrink.preparation import Preparation, Wishes
 from torch import nn
 from torch.nn import functional as F

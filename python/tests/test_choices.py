@@ -12,8 +12,7 @@ from actornas._choices import files
 from actornas._choices.job import Job, Supernet
 from actornas._choices.preparation import Preparation
 from actornas._choices.space import ModelSpace
-from actornas._shrink.distillation import Task
-from actornas._shrink.job import Data
+from actornas._job.task import Data, Task
 from actornas.nn import InputChoice, LayerChoice, Repeat
 from torch import nn
 from torch.nn import functional as F

@@ -4,10 +4,12 @@ The files in released/ were written by the last version without subpackages. Nev
 """
 
 import ast
+import graphlib
 import importlib
 import importlib.util
 import os
 import pickle
+import pkgutil
 import shutil
 import subprocess
 import sys
@@ -17,17 +19,18 @@ from pathlib import Path
 
 import actornas
 import torch
+from actornas._aliases import MOVED
 from actornas._function.pickling import dumps_for_cluster
-from actornas._shrink.distillation import Task
-from actornas._shrink.job import Data, Job
+from actornas._job.task import Data, Task
+from actornas._shrink.job import Job
 from actornas._shrink.preparation import Preparation
 from shrink_case import X, Y, trained
 
 PACKAGE = Path(actornas.__file__).parent
 RELEASED = Path(__file__).parent / "released"
-# Each part may import only those before it.
-ORDER = ["_aliases", "_runtime", "_client", "_function", "_strategy", "_search", "_supernet", "_job", "_shrink"]
-ORDER += ["nn", "_choices", "_text", "__init__"]
+# Each part may import only those of the layers before it.
+LAYERS = ["_aliases", "_runtime", "_client", "_function", "_strategy", "_search", "_supernet", "_job nn"]
+LAYERS += ["_choices _shrink _text", "_restore", "__init__"]
 FLAT_MODULES = """
     calling carried channel configuration counting declared fingerprint fresh function inherited launcher learner
     module_state notes numpy_learner overlap pickling progress randomness recipe relay results searching serving
@@ -44,20 +47,30 @@ def python(*arguments, path=PACKAGE.parent):
     )
 
 
-def imported_parts(file):
-    package = ".".join(file.relative_to(PACKAGE.parent).parts[:-1])
-    for node in ast.walk(ast.parse(file.read_bytes())):
-        if isinstance(node, ast.ImportFrom) and node.level:
-            module = importlib.util.resolve_name("." * node.level + (node.module or ""), package)
-            yield from (f"{module}.{name.name}".split(".")[1] for name in node.names)
+def imports():
+    """Returns what each module imports from the package, also inside its functions."""
+    graph = {}
+    for file in PACKAGE.rglob("*.py"):
+        own = ".".join(file.relative_to(PACKAGE.parent).with_suffix("").parts)
+        graph[own] = set()
+        for node in ast.walk(ast.parse(file.read_bytes())):
+            if isinstance(node, ast.ImportFrom) and node.level:
+                module = importlib.util.resolve_name("." * node.level + (node.module or ""), own.rpartition(".")[0])
+                graph[own] |= {module, *(f"{module}.{name.name}" for name in node.names)} - {"actornas"}
+    return graph
 
 
 class LayoutTest(unittest.TestCase):
-    def test_the_subpackages_have_no_cycles(self):
-        for file in PACKAGE.rglob("*.py"):
-            own = file.relative_to(PACKAGE).parts[0].removesuffix(".py")
-            with self.subTest(file=file):
-                self.assertLessEqual(set(imported_parts(file)), set(ORDER[: ORDER.index(own) + 1]))
+    def test_a_part_imports_only_lower_layers(self):
+        layer = {part: place for place, parts in enumerate(LAYERS) for part in parts.split()}
+        for module, imported in imports().items():
+            own = module.split(".")[1]
+            for part in {one.split(".")[1] for one in imported} - {own}:
+                self.assertLess(layer[part], layer[own], f"{module} imports {part}")
+
+    def test_the_modules_have_no_cycles(self):
+        order = list(graphlib.TopologicalSorter(imports()).static_order())  # raises CycleError
+        self.assertLess(order.index("actornas._job.task"), order.index("actornas._choices.job"))
 
     def test_the_package_needs_only_the_standard_library(self):
         self.assertEqual(python("-S", "-c", "from actornas import *").stderr, "")
@@ -72,6 +85,14 @@ class AliasTest(unittest.TestCase):
                 self.assertIs(module, sys.modules[module.__spec__.name])
                 self.assertTrue(module.__name__.startswith("actornas._"))
         self.assertEqual({name: getattr(actornas, name) for name in actornas.__all__}, public)
+
+    def test_a_moved_definition_is_pickled_and_found_by_its_released_name(self):
+        for name, released in MOVED.items():
+            with self.subTest(name):
+                definition = pkgutil.resolve_name(name)
+                pickled = dumps_for_cluster(definition)
+                self.assertIn(released.encode(), pickled)
+                self.assertIs(pickle.loads(pickled), definition)
 
     def test_a_released_module_is_an_attribute_without_its_import(self):
         script = "import actornas; print(actornas.trial.report is actornas.report, hasattr(actornas, 'trail'))"

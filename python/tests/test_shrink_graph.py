@@ -6,11 +6,11 @@ import unittest
 import actornas
 import shrink_models
 import torch
+from actornas._job.calls import Call
 from actornas._shrink import export
 from actornas._shrink.distillation import Teacher, main_output
 from actornas._shrink.elastic import Shape
 from actornas._shrink.network import Network
-from actornas._shrink.tracing import Call
 from shrink_case import Custom, custom, prepare
 from shrink_models import classify
 from torch import nn

@@ -10,11 +10,11 @@ import actornas
 import numpy
 import test_shrink_modules
 import torch
+from actornas._job.calls import Call
 from actornas._shrink import export
 from actornas._shrink.distillation import Teacher
 from actornas._shrink.network import Network
 from actornas._shrink.preparation import Wishes
-from actornas._shrink.tracing import Call
 from search_case import SearchCase
 from shrink_case import Custom, X, custom, prepare, shrink
 from torch import nn

@@ -5,18 +5,15 @@ from __future__ import annotations
 import functools
 import math
 import numbers
-import os
 from collections.abc import Callable, Mapping
 from datetime import timedelta
-from pathlib import Path
 from time import monotonic
 from typing import Any
 
 from .._client.launcher import ConfigurationError, find
 from .._client.status_line import step
 from .._job import arguments
-from .._shrink import api as shrinking
-from .results import FoundModel, folder_of
+from .results import FoundModel
 
 _LEARNING_RATE = 3e-3
 _UNITS = {"flops": "FLOPs per row, as in 2e6", "parameters": "parameters, as in 50_000", "latency_ms": "milliseconds"}
@@ -98,9 +95,8 @@ def search_model(
     find()
     arguments.require_pytorch("search_model")
 
-    from .._shrink import distillation
-    from .._shrink.copies import own_generators, unwrapped
-    from .._shrink.job import Data
+    from .._job import task
+    from .._job.copies import own_generators, unwrapped
     from .job import Job
     from .preparation import device_of, guarded
     from .search import ModelSearch
@@ -109,9 +105,9 @@ def search_model(
     device = device_of(model := unwrapped(model))
     job = Job(
         ModelSpace(model).copy_on("cpu"),
-        distillation.Task(loss, evaluate, None),
-        Data({"train": train, "valid": valid, **({} if test is None else {"test": test})}, batch_size, collate),
-        optimizer or functools.partial(distillation.optimizer, rate=learning_rate or _LEARNING_RATE),
+        task.Task(loss, evaluate, None),
+        task.Data({"train": train, "valid": valid, **({} if test is None else {"test": test})}, batch_size, collate),
+        optimizer or functools.partial(task.optimizer, rate=learning_rate or _LEARNING_RATE),
         max_gradient_norm,
         latency_batch_size,
     )
@@ -134,27 +130,6 @@ def freeze(model: Any, choices: Mapping[str, Any] | None = None) -> Any:
     from . import files
 
     return files.frozen(model, dict(choices or {}))
-
-
-def restore(run: str | os.PathLike[str], model: Any, *, bound: float | None = None, device: Any = "cpu") -> Any:
-    """Returns a model of a finished search_model() or shrink(), as its `load()` does.
-
-    Args:
-        run: The run's name or folder, or the `path` of one model.
-        model: A module that is built like the one in that call. It stays unchanged. After shrink(), layers that `loss`
-            does not use need their trained weights.
-        bound: The bound of the model, if a run of shrink() has several.
-        device: The device of the result.
-
-    Raises:
-        ConfigurationError: The run has no such model, or `model` differs from the original.
-    """
-    if (folder := folder_of(Path(run))) is None:
-        return shrinking.restore(run, model, bound=bound, device=device)
-    from .._shrink.copies import unwrapped
-    from . import files
-
-    return files.read(folder, unwrapped(model), device)
 
 
 def _bounds(given: Mapping[str, Any]) -> dict[str, float]:

@@ -12,7 +12,7 @@ from typing import Any
 
 import torch
 
-from .._shrink import export
+from .._job.timing import seconds_of, wait_for
 from .._supernet.flop_counter import counted
 from .space import Architecture, Branch, Condition, ModelSpace, holds
 
@@ -29,7 +29,7 @@ class Meter:
     @torch.no_grad()
     def total(self, measure: str, branches: Sequence[Branch]) -> float:
         if measure == LATENCY:
-            return 1000 * export.seconds_of([self._run], self._device, _LATENCY_ROUNDS)[0]
+            return 1000 * seconds_of([self._run], self._device, _LATENCY_ROUNDS)[0]
         return round(sum(self.by_branch(measure, branches).values()))
 
     @torch.no_grad()
@@ -49,7 +49,7 @@ class Meter:
         return costs
 
     def _milliseconds(self) -> float:
-        export.wait_for(self._device)
+        wait_for(self._device)
         return 1000 * time.perf_counter()
 
     def _divided(self, branches: Sequence[Branch], read: Callable[[], float]) -> dict[Branch, float]:

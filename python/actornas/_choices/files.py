@@ -12,15 +12,14 @@ from typing import Any
 import torch
 
 from .._client.launcher import ConfigurationError
-from .._shrink import export
-from .._shrink.copies import copy_of
-from .._shrink.restoring import read_tensors
-from .._shrink.results import CONSTANTS
-from .._shrink.tracing import Call
+from .._job import graph_file
+from .._job.calls import Call
+from .._job.copies import copy_of
+from .._job.folder import CHOICES, CONSTANTS, GRAPH
 from .._supernet.recipe import Choices
+from .._supernet.torch_saved import read_tensors
 from .._supernet.torch_tensors import bytes_of
 from .._supernet.weights_file import FILE, write_weights
-from .results import CHOICES
 from .space import ModelSpace
 
 
@@ -34,7 +33,7 @@ def write(folder: Path, space: ModelSpace, choices: Choices, call: Call | None, 
         "choices": choices,
         "places": space.places(architecture),
         "latency_rows": latency_rows,
-        "export_failure": _export(module, call, folder / export.FILE) if call else "loss does not call model(...)",
+        "export_failure": _export(module, call, folder / GRAPH) if call else "loss does not call model(...)",
     }
     (folder / CHOICES).write_text(json.dumps(description, indent=2) + "\n", encoding="utf-8")
 
@@ -58,12 +57,12 @@ def _export(module: Any, call: Call, file: Path) -> str:
     for tensor in example.tensors():
         sizes = tensor.shape[: 1 if tensor.dim() > 3 else None]  # tracing images of any size takes far longer
         shapes[tensor] = {dim: torch.export.Dim.AUTO for dim, size in enumerate(sizes) if size > 1}
-    module.register_forward_hook(lambda _, args, result: export.plain_result(result))  # a class would need its library
+    module.register_forward_hook(lambda _, args, result: graph_file.plain_result(result))  # a class would need its library
     disabled = logging.root.manager.disable
     logging.disable()  # a failed export logs and prints whole graphs
     try:
         with contextlib.redirect_stderr(io.StringIO()):
-            export.write(module, example.args, example.kwargs, shapes, str(file))
+            graph_file.write(module, example.args, example.kwargs, shapes, str(file))
     except Exception as error:  # noqa: BLE001 - the module itself is the result, and may do what no graph can
         file.unlink(missing_ok=True)
         return f"torch.export raises {type(error).__name__}: {next(iter(str(error).splitlines()), ''):.150}"

@@ -11,11 +11,10 @@ from typing import Any
 
 import torch
 
+from .._job.calls import calls_of
+from .._job.task import Data, Task
 from .._runtime.channel import Channel
 from .._runtime.randomness import rows, seed_all
-from .._shrink.distillation import Task
-from .._shrink.job import Data
-from .._shrink.tracing import calls_of
 from .._supernet.recipe import Choices, Recipe
 from .._supernet.server import Server
 from .._supernet.split import Split

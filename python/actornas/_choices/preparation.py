@@ -15,8 +15,9 @@ import torch
 from torch.utils import _pytree as pytree
 
 from .._client.launcher import ConfigurationError
+from .._job import checks
 from .._job.table import short
-from .._shrink import export, layers, modes
+from .._job.timing import seconds_of
 from .._supernet.torch_gradients import NO_GRADIENT
 from .._supernet.torch_learner import TorchLearner
 from .._supernet.torch_tensors import to_device
@@ -48,7 +49,7 @@ def device_of(model: Any) -> Any:
         raise ConfigurationError("The model has lazy layers, whose shapes could depend on a choice. Give their sizes.")
     if any(one._forward_hooks or one._forward_pre_hooks for one in model.modules() if isinstance(one, _Choice)):
         raise ConfigurationError("A choice has a hook, which the result would lose. Register it on the candidates.")
-    return layers.only_device(model)
+    return checks.only_device(model)
 
 
 @contextlib.contextmanager
@@ -108,7 +109,7 @@ class Preparation:
             ) from error
         if taken := numbers.keys() & {FLOPS, PARAMETERS, LATENCY}:
             raise ConfigurationError(f"evaluate returns {min(taken)!r}, which the search measures. Use another name.")
-        modes.warn_of_own_draws(functools.partial(self._numbers, self.space.model), self.splits)
+        checks.warn_of_own_draws(functools.partial(self._numbers, self.space.model), self.splits)
         try:
             self._numbers(self.space.plain(self.space.architecture({})))
         except Exception as error:
@@ -209,7 +210,7 @@ class Preparation:
             for one in covering:
                 step(one)
             steps = [functools.partial(step, one) for one in (choices, self.space.choices(self.space.architecture({})))]
-            self.step_seconds, self.baseline_seconds = export.seconds_of(steps, self._device, _TIMED_STEPS)
+            self.step_seconds, self.baseline_seconds = seconds_of(steps, self._device, _TIMED_STEPS)
         except Exception as error:
             hint = " Use sparse=False, or pass your own optimizer." * ("sparse gradients" in str(error))
             raise ConfigurationError(f"A step of training fails: {str(error).rstrip('.')}.{hint}") from error
@@ -218,7 +219,7 @@ class Preparation:
         self.space.model.eval()
         rows = valid.minibatches(0, range(2), size)
         with torch.no_grad():
-            [seconds] = export.seconds_of([lambda: learner.evaluate(choices, next(rows))], self._device, 1)
+            [seconds] = seconds_of([lambda: learner.evaluate(choices, next(rows))], self._device, 1)
         self.validation_seconds = seconds * valid.size / len(valid.rows_of(0, 0, size))
 
     @torch.no_grad()
@@ -227,7 +228,7 @@ class Preparation:
         modules = [files.read(one, self._job.model, self._device) for one in folders]
         run = self._net.runner(modules[0])
         runs = [functools.partial(run, one) for one in modules]
-        return [1000 * one for one in export.seconds_of(runs, self._device, _LATENCY_ROUNDS)]
+        return [1000 * one for one in seconds_of(runs, self._device, _LATENCY_ROUNDS)]
 
 
 def listed(costs: Mapping[str, float]) -> str:

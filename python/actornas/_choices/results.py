@@ -10,8 +10,8 @@ from typing import Any
 from .._client.launcher import ConfigurationError
 from .._client.wording import counted
 from .._job import screen, table
+from .._job.folder import CHOICES
 
-CHOICES = "choices.json"
 _LEAST_PLACES = 6
 _LONGEST_PLACE = 57
 

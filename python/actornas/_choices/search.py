@@ -17,10 +17,9 @@ from .._client.fingerprint import fingerprint
 from .._client.results import Trials
 from .._client.status_line import step
 from .._client.wording import counted
+from .._job.folder import GRAPH, write_latency
 from .._job.launch import Kind, Launch, trained
 from .._job.table import with_shares
-from .._shrink import export
-from .._shrink.results import write_latency
 from .._supernet.weights_file import FILE
 from .costs import LATENCY
 from .job import TRIALS_PER_EPOCH, Job
@@ -139,7 +138,7 @@ class ModelSearch:
                 numbers[LATENCY] = time
 
         def model(folder: Path, numbers: Mapping[str, float]) -> FoundModel:
-            path = folder / (export.FILE if (folder / export.FILE).exists() else FILE)
+            path = folder / (GRAPH if (folder / GRAPH).exists() else FILE)
             shares = with_shares(numbers, first or numbers)
             result = FoundModel(trials.folder, path, shares, finals["minibatches"], self._job.model)
             result._cluster, result._is_baseline = trials._cluster, folder != best

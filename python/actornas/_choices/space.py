@@ -12,7 +12,7 @@ from typing import Any
 import torch
 
 from .._client.launcher import ConfigurationError
-from .._shrink.copies import like, tensors_in
+from .._job.copies import like, tensors_in
 from .._supernet.recipe import Choices
 from ..nn import _Choice
 

@@ -14,7 +14,7 @@ from collections.abc import Mapping
 from types import CodeType, FunctionType
 from typing import Any
 
-from .._aliases import ALIASES
+from .._aliases import ALIASES, MOVED
 
 # Forks share larger data. Fresh processes would each have a copy.
 MOST_BYTES = 1 << 30
@@ -102,6 +102,8 @@ class _AliasPickler(_Base):  # type: ignore[misc]
     def reducer_override(self, value: Any) -> Any:
         if isinstance(value, (type, FunctionType)):
             name = value.__qualname__
+            if released := MOVED.get(f"{value.__module__}:{name}"):
+                return pkgutil.resolve_name, (f"{released}:{name}",)
             for alias, module in ALIASES.items():
                 if value.__module__ == module and getattr(sys.modules[module], name, None) is value:
                     return pkgutil.resolve_name, (f"{alias}:{name}",)

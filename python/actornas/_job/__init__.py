@@ -1,1 +1,1 @@
-"""What the calls that take a model have in common: their arguments, their search, and their table."""
+"""What search_model() and shrink() share, from their arguments to the files and the table of their result."""

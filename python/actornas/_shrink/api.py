@@ -4,10 +4,8 @@ from __future__ import annotations
 
 import functools
 import numbers
-import os
 from collections.abc import Callable, Mapping, Sequence
 from datetime import timedelta
-from pathlib import Path
 from time import monotonic
 from typing import Any
 
@@ -95,9 +93,8 @@ def shrink(
     find()
     arguments.require_pytorch("shrink")
 
-    from .copies import own_generators
-    from .distillation import Task
-    from .job import Data
+    from .._job.copies import own_generators
+    from .._job.task import Data, Task
     from .preparation import Preparation, Wishes
     from .search import Shrinking, stored_decisions
 
@@ -115,13 +112,6 @@ def shrink(
                 prepared = next((one for one in earlier if stored == set(one.job.space.decisions(bounds))), prepared)
             shrinking = Shrinking(prepared, bounds, learning_rate, quiet)
         return shrinking.run(keys, deadline, cluster)
-
-
-def restore(run: str | os.PathLike[str], model: Any, *, bound: float | None = None, device: Any = "cpu") -> Any:
-    """Does the work of actornas.restore for a run of shrink()."""
-    from . import restoring
-
-    return restoring.restore(Path(run), model, bound, device)
 
 
 def _bounds(given: Mapping[str, Any]) -> tuple[str, list[float]]:

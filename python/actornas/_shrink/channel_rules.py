@@ -9,9 +9,9 @@ from typing import Any
 
 import torch
 
+from .._job.packing import PACKED_RECURRENT, RECURRENT
 from .dimensions import Dim
-from .packing import PACKED_RECURRENT
-from .tracing import BATCH_NORM, RECURRENT, Step
+from .tracing import BATCH_NORM, Step
 
 Dims = list[Dim]
 

@@ -9,11 +9,12 @@ import torch
 from torch.utils import _pytree as pytree
 
 from .._client.launcher import ConfigurationError
-from .copies import without_fast_path
+from .._job.calls import Call
+from .._job.copies import without_fast_path
 from .distillation import Part
 from .elastic import Elastic, Shape
 from .network import Network
-from .tracing import Call, Program
+from .tracing import Program
 
 # An output may differ by this share of its largest value, because sums have another order.
 _ROUNDING = 1e-3

@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
-import dataclasses
 import hashlib
-from collections.abc import Callable, Mapping
 from typing import Any
 
 import torch
 from torch.nn import functional as F
 
-from .._supernet.recipe import as_number, as_numbers
+from .._job.calls import Call
+from .._job.task import Task
+from .._job.task import (
+    optimizer as optimizer,  # noqa: PLC0414 - stored pickles look for it here
+)
 from .._supernet.torch_tensors import bytes_of
 from .network import Network, Variant
-from .tracing import Call, Program
+from .tracing import Program
 
 _TEMPERATURE = 2.0
 _WARM_UP = 10
@@ -43,20 +45,6 @@ class Part(torch.nn.Module):
                 return self._network.result(leaves)
         self.calls.append((call, self._network.run(self._variant, call, fast=True)))
         return self._network.result(self.calls[-1][1])
-
-
-@dataclasses.dataclass
-class Task:
-    """The user's functions, and how a part learns from the original."""
-
-    loss: Callable[[Any, Any], Any]
-    evaluate: Callable[[Any, Any], Mapping[str, Any]] | None
-    distill: str | None
-
-    def numbers(self, model: Any, batch: Any) -> dict[str, float]:
-        numbers = {"loss": as_number(self.loss(model, batch), "The result of loss")}
-        others = as_numbers(self.evaluate(model, batch)) if self.evaluate else {}
-        return {**numbers, **others, **numbers}
 
 
 class Teacher:
@@ -112,11 +100,6 @@ class Teacher:
         return output[order].shape == shuffled.shape and bool(
             torch.allclose(output[order], shuffled, rtol=1e-3, atol=1e-4)
         )
-
-
-def optimizer(parameters: Any, rate: float) -> Any:
-    listed = list(parameters)
-    return torch.optim.AdamW(listed, rate, weight_decay=0.05, fused=listed[0].device.type in ("cpu", "cuda"))
 
 
 def main_output(leaves: list[Any]) -> Any:

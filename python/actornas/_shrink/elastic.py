@@ -14,12 +14,13 @@ from typing import Any
 
 import torch
 
+from .._job.calls import Call
 from .._supernet.flop_counter import counted
 from . import channel_rules
 from .channel_rules import Traced
 from .dimensions import Dim
 from .network import Network, Variant
-from .tracing import Call, Program, Ref, Step, names_in, needed, substitute
+from .tracing import Program, Ref, Step, names_in, needed, substitute
 
 Layout = tuple[tuple[Any, int, int], ...]
 """The parts of a dimension. Each has the name of its group or None, its channels, and the elements of a channel."""

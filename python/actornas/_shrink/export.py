@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-import contextlib
 import functools
 import os
-import statistics
-import time
 import warnings
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from inspect import Parameter, Signature
 from types import MethodType
 from typing import Any
@@ -17,11 +14,11 @@ import torch
 from torch.export.passes import move_to_device_pass
 from torch.utils import _pytree as pytree
 
+from .._job.calls import Call
+from .._job.graph_file import plain_result, write
+from .._job.timing import seconds_of
 from .network import Network
-from .packing import with_real_operations
-from .tracing import RECURRENT, Call, Program
-
-FILE = "model.pt2"
+from .tracing import Program
 
 
 def save(network: Network, program: Program, call: Call, path: str) -> None:
@@ -42,46 +39,6 @@ def save(network: Network, program: Program, call: Call, path: str) -> None:
     vars(forward)["__signature__"] = Signature([Parameter(name, Parameter.POSITIONAL_OR_KEYWORD) for name in names])
     vars(network.cpu())["forward"] = forward
     write(network, example.args, kwargs, shapes, path)
-
-
-def write(module: Any, args: tuple[Any, ...], kwargs: dict[str, Any], shapes: Any, path: str) -> None:
-    with warnings.catch_warnings(), _any_length():
-        warnings.simplefilter("ignore")
-        exported = torch.export.export(module, args, kwargs, dynamic_shapes=shapes, strict=False)
-        exported.example_inputs = None  # they are the user's data
-        torch.export.save(with_real_operations(exported), path)
-
-
-@contextlib.contextmanager
-def _any_length() -> Iterator[None]:
-    """Gives recurrent layers a rule for their shapes. PyTorch's own unrolls them, which fixes a sequence's length."""
-
-    def shapes(inputs: Any, state: Any, *options: Any) -> tuple[Any, ...]:
-        states, is_bidirectional = state if isinstance(state, (list, tuple)) else [state], options[5]
-        output = inputs.new_empty(*inputs.shape[:-1], states[0].shape[-1] * (2 if is_bidirectional else 1))
-        return output, *map(torch.empty_like, states)
-
-    operations = [getattr(torch.ops.aten, target.split(".")[1]).input for target in RECURRENT]
-    before = [dict(one.py_kernels) for one in operations]
-    keys = torch.DispatchKey.CompositeImplicitAutograd, torch.DispatchKey.Autograd
-    try:
-        for one in operations:
-            one.py_kernels.update(dict.fromkeys(keys, shapes))
-            one._dispatch_cache.clear()
-        yield
-    finally:
-        for one, kernels in zip(operations, before):
-            one.py_kernels = kernels
-            one._dispatch_cache.clear()
-
-
-def plain_result(value: Any) -> Any:
-    if isinstance(value, Mapping):
-        return {key: plain_result(part) for key, part in value.items()}
-    if isinstance(value, (list, tuple)):
-        return [*map(plain_result, value)] if isinstance(value, list) else (*map(plain_result, value),)
-    leaves = pytree.tree_leaves(value)
-    return value if len(leaves) == 1 and leaves[0] is value else tuple(leaves)
 
 
 def load(path: str | os.PathLike[str], output_form: Any, attributes: Mapping[str, Any], device: Any) -> Any:
@@ -128,20 +85,3 @@ def latencies(models: Sequence[Callable[..., Any]], call: Call, rounds: int) -> 
     runs = [functools.partial(model, *call.args, **call.kwargs) for model in models]
     with torch.no_grad():
         return seconds_of(runs, call.tensors()[0].device, rounds)
-
-
-def seconds_of(runs: Sequence[Callable[[], Any]], device: Any, rounds: int) -> list[float]:
-    """Returns the median seconds of each function. They take turns, so that a busy machine slows all alike."""
-    times: list[list[float]] = [[] for _ in runs]
-    for _ in range(rounds + 1):
-        for run, own in zip(runs, times):
-            start = time.perf_counter()
-            run()
-            wait_for(device)
-            own.append(time.perf_counter() - start)
-    return [statistics.median(own[1:]) for own in times]
-
-
-def wait_for(device: Any) -> None:
-    if device.type != "cpu":
-        getattr(torch, device.type).synchronize(*[] if device.type == "mps" else [device])

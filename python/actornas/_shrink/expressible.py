@@ -21,11 +21,12 @@ import torch
 from torch import nn
 from torch.utils import _pytree as pytree
 
+from .._job.calls import Call
+from .._job.copies import copy_of
 from .._supernet.flop_counter import flops
 from . import blueprints, reloading
 from .blueprints import Blueprint, Slot
 from .channel_sorting import agree, failing, outputs
-from .copies import copy_of
 from .elastic import Shape
 from .layers import untraced
 from .network import Network
@@ -40,7 +41,6 @@ from .rebuilding import (
     rebuild,
 )
 from .search_space import Space
-from .tracing import Call
 
 # Attributes that may equal a width, but never mean one.
 _NO_WIDTH = re.compile(r"^_|token|position|vocab|layers?$|layer_i|label|class|n_ctx|seq|length|window|block_size")

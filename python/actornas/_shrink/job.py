@@ -6,42 +6,30 @@ import dataclasses
 import json
 import os
 import sys
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from .._job.calls import Call
+from .._job.folder import CONSTANTS, GRAPH, LAYERS
+from .._job.task import Data, Task
 from .._job.worker import serve_file
 from .._runtime.channel import Channel
 from .._supernet.recipe import Choices, Recipe
 from .._supernet.server import Server
-from .._supernet.split import Split, split_of
 from .._supernet.torch_tensors import bytes_of, worker_device
 from .._supernet.weights_file import FILE, write_weights
 from . import blueprints, distillation, export
-from .distillation import Part, Task, Teacher
+from .distillation import Part, Teacher
 from .elastic import Shape
 from .network import Network, Variant
-from .results import CONSTANTS, LAYERS
 from .search_space import SIZE, Space
-from .tracing import Call
 
 BOUND = "bound"
 """The second objective: the tightest bound that an architecture meets."""
 # Batches for the statistics of batch normalization: few in a trial, and more where the numbers are reported.
 _IN_TRIALS, _IN_RESULTS = 1, 16
 _LATENCY_ROUNDS = 7
-
-
-@dataclasses.dataclass
-class Data:
-    """The user's data by name, as `supernet` takes it."""
-
-    parts: dict[str, Any]
-    batch_size: int
-    collate: Callable[[list[Any]], Any] | None
-
-    def splits(self) -> dict[str, Split]:
-        return {name: split_of(name, rows, self.collate) for name, rows in self.parts.items()}
 
 
 @dataclasses.dataclass
@@ -182,7 +170,7 @@ class _Server(Server):
 
     def _save(self, network: Network, choices: Choices, folder: str) -> Any:
         program, small = self._elastic.program, self._job.write(network, choices, folder)
-        path = os.path.join(folder, export.FILE)
+        path = os.path.join(folder, GRAPH)
         export.save(small, program, self._job.example, path)
         return export.load(path, program.output_form, program.attributes, self._device)
 

@@ -10,7 +10,8 @@ import torch
 from torch import nn
 
 from .._client.launcher import ConfigurationError
-from .copies import identity_of
+from .._job.checks import only_device
+from .._job.copies import identity_of
 from .rebuilding import member
 
 
@@ -66,10 +67,3 @@ def device_of(model: Any) -> Any:
     if types := {str(one.dtype) for one in model.parameters()} & {"torch.float16", "torch.bfloat16"}:
         raise ConfigurationError(f"The model has {min(types)}, which is too coarse for training. Pass model.float().")
     return device
-
-
-def only_device(model: Any) -> Any:
-    devices = {one.device for one in model.parameters()}
-    if len(devices) != 1:
-        raise ConfigurationError(f"The model has parameters on {len(devices)} devices. They must be on one.")
-    return devices.pop()

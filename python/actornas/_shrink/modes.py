@@ -3,22 +3,20 @@
 from __future__ import annotations
 
 import itertools
-import math
 import random
 import sys
-from collections.abc import Callable, Container
+from collections.abc import Callable
 from typing import Any
 
 import torch
 
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
+from .._job.checks import differ
+from .._job.copies import own_generators, working_copy
 from .._runtime.randomness import seed_all
 from .._supernet.recipe import as_number
-from .copies import own_generators, working_copy
 
-_ROUNDING = 1e-4
-_READINGS = 3
 # Rare stochastic depth scales its branch, which changes a loss by less than this share.
 _CLEAR = 0.1
 
@@ -113,21 +111,3 @@ def _generators(device: Any) -> Any:
 
 def _is_users(module: Any) -> bool:
     return not type(module).forward.__module__.startswith("torch.") and not hasattr(module, "running_mean")
-
-
-@torch.no_grad()
-def warn_of_own_draws(measure: Callable[[str], dict[str, float]], splits: Container[str]) -> None:
-    """Each batch seeds the global generators, so only another one can change the numbers of a split's first batch."""
-    for name in ("valid", "test") if "test" in splits else ("valid",):
-        first, *others = (measure(name) for _ in range(_READINGS))
-        if changed := [key for key in first if any(differ(first[key], one[key]) for one in others)]:
-            warn(
-                f"The same model gives different values of {changed[0]} on the same batch of {name}, so noise "
-                "affects the comparison of the models. If loss, evaluate or the data draw random numbers, take "
-                "them from the global generators of torch, numpy.random or random, which the search seeds."
-            )
-            return
-
-
-def differ(one: float, other: float, share: float = _ROUNDING) -> bool:
-    return not math.isclose(one, other, rel_tol=share, abs_tol=1e-7) and not (math.isnan(one) and math.isnan(other))

@@ -10,8 +10,9 @@ from typing import Any
 import torch
 from torch.utils import _pytree as pytree
 
-from .packing import traced_as
-from .tracing import BATCH_NORM, RECURRENT, Call, Program, Step, names_in, substitute
+from .._job.calls import Call
+from .._job.packing import RECURRENT, traced_as
+from .tracing import BATCH_NORM, Program, Step, names_in, substitute
 
 
 @dataclasses.dataclass(frozen=True)

@@ -15,6 +15,18 @@ from typing import Any
 import torch
 
 from .._client.launcher import ConfigurationError
+from .._job import checks, packing
+from .._job.calls import Call, calls_of
+from .._job.copies import (
+    copy_of,
+    on_cpu,
+    tensors_in,
+    unwrapped,
+    without_fast_path,
+    working_copy,
+)
+from .._job.folder import GRAPH
+from .._job.task import Data, Task
 from .._supernet.recipe import Choices
 from .._supernet.torch_tensors import to_device
 from . import (
@@ -26,27 +38,18 @@ from . import (
     expressible,
     layers,
     modes,
-    packing,
     reloading,
 )
 from .blueprints import Blueprint
 from .channel_sorting import outputs
-from .copies import (
-    copy_of,
-    on_cpu,
-    tensors_in,
-    unwrapped,
-    without_fast_path,
-    working_copy,
-)
-from .distillation import Part, Task, Teacher
+from .distillation import Part, Teacher
 from .elastic import Elastic, Shape
 from .expressible import Subject
-from .job import Data, Job, latency_share
+from .job import Job, latency_share
 from .network import Network
 from .rebuilding import member, rebuild
 from .search_space import Space
-from .tracing import Call, call_of, calls_of, trace
+from .tracing import call_of, trace
 
 UNIFORM, SHALLOW = "uniform pruning", "fewer blocks"
 # The sizes among which a bound on latency is sought, as shares of the FLOPs.
@@ -144,7 +147,7 @@ class Preparation:
         channel_sorting.require_same(elastic, [(example, outputs(self.original, example)), *examples])
         channel_sorting.require_same_sizes(elastic, self.original, samples)
         self._require_usable(elastic, batches[2])
-        modes.warn_of_own_draws(
+        checks.warn_of_own_draws(
             lambda name: task.numbers(self.original, *self._batches(name, [0])), self.splits
         )
         elastic.keep([name for name in elastic.program.tensors if self._is_kept(name)])
@@ -275,7 +278,7 @@ class Preparation:
         doing = "be saved"
         try:
             with tempfile.TemporaryDirectory() as folder, torch.no_grad():
-                path = os.path.join(folder, export.FILE)
+                path = os.path.join(folder, GRAPH)
                 export.save(small, elastic.program, job.example, path)
                 result = export.load(path, elastic.program.output_form, elastic.program.attributes, self.device)
                 for name, call in samples.items():

@@ -20,7 +20,7 @@ from torch import nn
 from torch.nn.utils.prune import BasePruningMethod
 from torch.nn.utils.weight_norm import WeightNorm
 
-from .copies import copy_of, identity_of, like
+from .._job.copies import copy_of, identity_of, like
 
 IDENTITY, ZERO, DELETED = "identity", "zero", "deleted"
 

@@ -12,9 +12,9 @@ from typing import Any
 
 import torch
 
+from .._job.calls import Call
+from .._job.copies import copy_of
 from .channel_sorting import agree, outputs
-from .copies import copy_of
-from .tracing import Call
 
 
 def unsaved(model: Any) -> set[str]:

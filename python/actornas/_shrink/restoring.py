@@ -12,17 +12,13 @@ import torch
 
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
-from .._supernet.torch_tensors import from_bytes
-from .._supernet.weights_file import FILE, read_types, read_weights
-from .copies import copy_of, tensors_in, unwrapped
+from .._job.copies import copy_of, tensors_in, unwrapped
+from .._job.folder import CONSTANTS, LAYERS
+from .._supernet.torch_saved import read_tensors
+from .._supernet.weights_file import FILE
 from .layers import digest
 from .rebuilding import member, rebuild
-from .results import CONSTANTS, LAYERS, folder_of
-
-
-def read_tensors(file: Path) -> dict[str, Any]:
-    types = read_types(str(file))
-    return {name: from_bytes(data, getattr(torch, types[name]), shape) for name, shape, data in read_weights(str(file))}
+from .results import folder_of
 
 
 def read_module(folder: Path, original: Any, recipe: Mapping[str, Any], device: Any) -> Any:

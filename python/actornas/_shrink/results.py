@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import json
 from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
@@ -11,8 +10,7 @@ from typing import Any
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError, SearchError
 from .._job import screen, table
-
-LAYERS, CONSTANTS, LATENCY = "layers.json", "constants.safetensors", "latency.json"
+from .._job.folder import LAYERS
 
 
 class SmallerModel:
@@ -98,12 +96,6 @@ class SmallerModels(list[SmallerModel]):
         room = screen.HEIGHT - len(lines) - len(steps)
         warned = screen.warnings(warnings, room - 2)
         return "\n".join([*lines, *screen.first(self._notes, room - len(warned), "note"), *warned, *steps])
-
-
-def write_latency(folder: Path, rows: int, original_ms: float, ms: float) -> None:
-    with contextlib.suppress(OSError):  # only nas show needs it
-        times = {"rows": rows, "original_ms": original_ms, "ms": ms}
-        (folder / LATENCY).write_text(json.dumps(times) + "\n", encoding="utf-8")
 
 
 def winner(entrants: list[dict[str, Any]], bounds: Iterable[float], bound: float) -> dict[str, Any]:

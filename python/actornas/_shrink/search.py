@@ -20,6 +20,7 @@ from .._client.results import Trials, load
 from .._client.status_line import step
 from .._client.wording import counted
 from .._job import screen
+from .._job.folder import GRAPH, LAYERS, write_latency
 from .._job.launch import Kind, Launch, trained
 from .._job.table import with_shares
 from .._supernet.flop_counter import flops
@@ -31,7 +32,7 @@ from .job import BOUND
 from .preparation import SIZES, Preparation
 from .rebuilding import is_pretrained
 from .restoring import read_module
-from .results import LAYERS, SmallerModel, SmallerModels, write_latency
+from .results import SmallerModel, SmallerModels
 from .results import winner as winner_of
 from .search_space import SIZE
 
@@ -171,7 +172,7 @@ class Shrinking:
         entrants = finals["entrants"]
         read = functools.partial(export.load, output_form=program.output_form, attributes=program.attributes)
         winners = [winner_of(entrants, self._bounds, bound) for bound in self._bounds]
-        paths = [best.joinpath(*Path(one["folder"]).parts[1:], export.FILE) for one in winners]
+        paths = [best.joinpath(*Path(one["folder"]).parts[1:], GRAPH) for one in winners]
         graphs = [read(path, device=prepared.device) for path in paths]
         builders = [self._builder(path.parent, graph) for path, graph in zip(paths, graphs)]
         modules = [

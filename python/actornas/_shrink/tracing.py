@@ -17,15 +17,15 @@ from torch.export.graph_signature import InputKind, OutputKind
 from torch.utils import _pytree as pytree
 
 from .._client.launcher import ConfigurationError
-from . import packing
-from .copies import identity_of
+from .._job import packing
+from .._job.calls import Call, calls_of
+from .._job.copies import identity_of
 
 BATCH_NORM = "batch_norm"
 _PLAIN = (bool, int, float, str, type(None), torch.dtype)
 # In evaluation mode, these return their first argument.
 _IDENTITIES = {"aten.clone.default", "aten.alias.default", "aten.contiguous.default", "aten.dropout.default"}
 _BATCH_NORMS = {"aten._native_batch_norm_legit_no_training.default", "aten._batch_norm_no_update.default"}
-RECURRENT = {f"aten.{kind}.input" for kind in ("lstm", "gru", "rnn_tanh", "rnn_relu")}
 # A view depends on how its tensor lies in memory, which changes with slices.
 _VIEWS = {"aten.view.default", "aten._unsafe_view.default"}
 
@@ -53,30 +53,6 @@ class Step:
 
     def reads(self) -> list[str]:
         return list(names_in([*self.args, *self.kwargs.values()]))
-
-
-@dataclasses.dataclass(frozen=True)
-class Call:
-    """The arguments of one call of the model."""
-
-    args: tuple[Any, ...]
-    kwargs: dict[str, Any]
-
-    def leaves(self) -> tuple[list[Any], Any]:
-        return pytree.tree_flatten((self.args, dict(sorted(self.kwargs.items()))))
-
-    def tensors(self) -> list[Any]:
-        return [leaf for leaf in self.leaves()[0] if torch.is_tensor(leaf)]
-
-    def form(self) -> str:
-        """Describes all that is fixed by tracing, as in `model(tensor, causal=True)`."""
-        args, kwargs = pytree.tree_map_only(torch.Tensor, lambda _: ..., (self.args, self.kwargs))
-        words = [*map(repr, args), *(f"{key}={value!r}" for key, value in sorted(kwargs.items()))]
-        return f"model({', '.join(words)})".replace("Ellipsis", "tensor")
-
-    def each(self, change: Callable[[Any], Any]) -> Call:
-        """Returns the call with other tensors."""
-        return Call(*pytree.tree_map_only(torch.Tensor, change, (self.args, self.kwargs)))
 
 
 @dataclasses.dataclass(frozen=True)
@@ -125,14 +101,6 @@ def needed(steps: Sequence[Step], outputs: list[Any]) -> tuple[list[Step], set[s
         if step.name in names:
             names.update(step.reads())
     return [step for step in steps if step.name in names], names
-
-
-@contextlib.contextmanager
-def calls_of(model: Any) -> Iterator[list[Call]]:
-    """Records the calls of a model."""
-    calls: list[Call] = []
-    with model.register_forward_pre_hook(lambda _, args, kwargs: calls.append(Call(args, kwargs)), with_kwargs=True):
-        yield calls
 
 
 def call_of(model: Any, function: Callable[[Any, Any], Any], batch: Any) -> Call:
@@ -227,7 +195,7 @@ def _reason(error: Exception) -> str:
     first = str(error).strip().partition("\n")[0][:300]
     if "DataDependent" in type(error).__name__:
         first = "its Python code depends on the value of a tensor"
-    libraries = tuple(os.path.dirname(file) + os.sep for file in (torch.__file__, __file__))
+    libraries = tuple(os.path.dirname(file) + os.sep for file in (torch.__file__, __file__, packing.__file__))
     users = [one for one in traceback.extract_tb(error.__traceback__) if not one.filename.startswith(libraries)]
     return first + "".join(f' (File "{one.filename}", line {one.lineno}: {one.line})' for one in users[-1:])
 

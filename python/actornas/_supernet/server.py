@@ -20,7 +20,7 @@ from .._runtime.randomness import seed_all
 from . import leakage
 from .learner import Learner, UnmeasurableError
 from .recipe import Choices, Recipe, as_numbers
-from .split import Split, split_of
+from .split import Split
 
 _PROGRESS_SECONDS = 0.2
 # A saved model may differ from the supernet by this share, because its sums have another order.
@@ -96,6 +96,15 @@ def supernet(
             if server.choices is not None:
                 print(f"The error below occurred with the choices {server.choices}", file=sys.stderr)
             raise
+
+
+def split_of(name: str, data: Any, collate: Callable[[list[Any]], Any] | None) -> Split:
+    """Returns the reader for any form of data."""
+    if "DataLoader" in {kind.__name__ for kind in type(data).__mro__}:
+        from .torch_loader import LoaderSplit
+
+        return LoaderSplit(name, data)
+    return Split(name, data, collate)
 
 
 class Server:

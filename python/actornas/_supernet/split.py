@@ -95,15 +95,6 @@ class Split:
         return f"{self.size} rows, sample {hashlib.sha256(repr(stable).encode()).hexdigest()[:12]}"
 
 
-def split_of(name: str, data: Any, collate: Callable[[list[Any]], Any] | None) -> Split:
-    """Returns the reader for any form of data."""
-    if "DataLoader" in {kind.__name__ for kind in type(data).__mro__}:
-        from .torch_loader import LoaderSplit
-
-        return LoaderSplit(name, data)
-    return Split(name, data, collate)
-
-
 def require_rows(name: str, data: Any) -> None:
     """Rejects data whose rows cannot be chosen by number."""
     kinds = {kind.__name__ for kind in type(data).__mro__}

@@ -6,6 +6,7 @@ import contextlib
 import copy
 import os
 from collections.abc import Callable, Iterator
+from pathlib import Path
 from typing import Any
 
 import torch
@@ -13,7 +14,7 @@ import torch
 from .learner import UnmeasurableError, signature
 from .recipe import Choices, Recipe
 from .torch_tensors import assign, bytes_of, from_bytes
-from .weights_file import FILE, read_weights, write_weights
+from .weights_file import FILE, read_types, read_weights, write_weights
 
 
 def save(recipe: Recipe, model: Any, choices: Choices, folder: str) -> Any:
@@ -114,3 +115,8 @@ def _forward_of(module: Any, forward: Callable[..., Any]) -> Iterator[None]:
     finally:
         del own["forward"], own["_compiled_call_impl"]
         own.update(before)
+
+
+def read_tensors(file: Path) -> dict[str, Any]:
+    types = read_types(str(file))
+    return {name: from_bytes(data, getattr(torch, types[name]), shape) for name, shape, data in read_weights(str(file))}

@@ -17,6 +17,7 @@ from torch.overrides import TorchFunctionMode
 from .._client.launcher import ConfigurationError
 
 _LAYERS = ("lstm", "gru", "rnn_tanh", "rnn_relu")
+RECURRENT = {f"aten.{kind}.input" for kind in _LAYERS}
 PACKED_RECURRENT = {f"aten.{kind}.data" for kind in _LAYERS}
 _PACK, _PAD = "_pack_padded_sequence", "_pad_packed_sequence"
 _ADVICE = (

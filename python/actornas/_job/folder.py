@@ -1,0 +1,15 @@
+"""The files that a trained model has beside its weights."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+from pathlib import Path
+
+GRAPH, CONSTANTS, CHOICES, LAYERS = "model.pt2", "constants.safetensors", "choices.json", "layers.json"
+
+
+def write_latency(folder: Path, rows: int, original_ms: float, ms: float) -> None:
+    with contextlib.suppress(OSError):  # only nas show needs it
+        times = {"rows": rows, "original_ms": original_ms, "ms": ms}
+        (folder / "latency.json").write_text(json.dumps(times) + "\n", encoding="utf-8")

@@ -1,0 +1,45 @@
+"""What the user gives besides the model: the functions and the data. Jobs for a cluster pickle them."""
+
+from __future__ import annotations
+
+import dataclasses
+from collections.abc import Callable, Mapping
+from typing import Any
+
+import torch
+
+from .._supernet.recipe import as_number, as_numbers
+from .._supernet.server import split_of
+from .._supernet.split import Split
+
+
+@dataclasses.dataclass
+class Task:
+    """The user's functions, and how a smaller model learns from the original."""
+
+    loss: Callable[[Any, Any], Any]
+    evaluate: Callable[[Any, Any], Mapping[str, Any]] | None
+    distill: str | None
+
+    def numbers(self, model: Any, batch: Any) -> dict[str, float]:
+        numbers = {"loss": as_number(self.loss(model, batch), "The result of loss")}
+        others = as_numbers(self.evaluate(model, batch)) if self.evaluate else {}
+        return {**numbers, **others, **numbers}
+
+
+@dataclasses.dataclass
+class Data:
+    """The user's data by name, as `supernet` takes it."""
+
+    parts: dict[str, Any]
+    batch_size: int
+    collate: Callable[[list[Any]], Any] | None
+
+    def splits(self) -> dict[str, Split]:
+        return {name: split_of(name, rows, self.collate) for name, rows in self.parts.items()}
+
+
+# The name of a run of search_model() has a hash of this code, even of a docstring. A change strands interrupted runs.
+def optimizer(parameters: Any, rate: float) -> Any:
+    listed = list(parameters)
+    return torch.optim.AdamW(listed, rate, weight_decay=0.05, fused=listed[0].device.type in ("cpu", "cuda"))
