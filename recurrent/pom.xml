@@ -25,10 +25,6 @@
     </dependency>
     <dependency>
       <groupId>org.actornas</groupId>
-      <artifactId>controller-actor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.actornas</groupId>
       <artifactId>text</artifactId>
     </dependency>
     <dependency>

@@ -33,6 +33,10 @@
     </dependency>
     <dependency>
       <groupId>org.actornas</groupId>
+      <artifactId>controller-actor</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.actornas</groupId>
       <artifactId>recurrent</artifactId>
     </dependency>
     <dependency>

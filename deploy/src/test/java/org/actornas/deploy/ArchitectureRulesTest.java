@@ -147,6 +147,8 @@ class ArchitectureRulesTest {
           .mayOnlyAccessLayers("checkpoint", "protocol")
           .whereLayer("controller")
           .mayOnlyAccessLayers("tensorflow", "runs", "checkpoint", "protocol")
+          .whereLayer("controller")
+          .mayOnlyBeAccessedByLayers("deploy", "cluster", "web", "search")
           .whereLayer("worker")
           .mayOnlyAccessLayers("tensorflow", "runs", "checkpoint", "protocol")
           .whereLayer("weights")

@@ -63,7 +63,7 @@ record CellResult(
         recipe,
         summary.best(),
         text,
-        recipe.wording(summary.result().problem().finals(text).isPresent()),
+        recipe.wording(summary.result().work().finals().isPresent()),
         split);
   }
 

@@ -298,7 +298,7 @@ final class LanguageModelPresentation extends CellPresentation {
     if (!hasFinals || run.corpus().isEmpty()) {
       return Optional.empty();
     }
-    if (run.corpus().flatMap(run.problem()::finals).isEmpty()) {
+    if (run.work().finals().isEmpty()) {
       return Optional.of(
           RunDiagnostics.warning(
               "model-missing",

@@ -31,6 +31,7 @@ import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.TaskSizes;
 import org.actornas.runs.plan.Variants;
+import org.actornas.runs.plan.WorkPlan;
 import org.actornas.text.corpus.Corpus;
 import org.actornas.text.corpus.CorpusException;
 import org.actornas.text.corpus.Split;
@@ -211,50 +212,55 @@ public record RecurrentProblem(
   }
 
   @Override
-  public TaskSizes sizes(CorpusFacts text) {
-    TrainingSettings.Sizes shared = recipe.sharedSizes();
-    return new TaskSizes(
-        (double) shared.tokens(),
-        (double) shared.steps() * validation.batch(),
-        Math.min(
-            text.validTokens(),
-            (double) scoredMinibatches() * validation.splitStreams() * shared.steps()),
-        (double) trainings.retrainingEpochs() * text.trainTokens(),
-        recipe.training().sizes().tokens() * finalStage(text).cost());
-  }
+  public WorkPlan workOn(CorpusFacts text) {
+    return new WorkPlan() {
+      @Override
+      public TaskSizes sizes() {
+        TrainingSettings.Sizes shared = recipe.sharedSizes();
+        return new TaskSizes(
+            (double) shared.tokens(),
+            (double) shared.steps() * validation.batch(),
+            Math.min(
+                text.validTokens(),
+                (double) scoredMinibatches() * validation.splitStreams() * shared.steps()),
+            (double) trainings.retrainingEpochs() * text.trainTokens(),
+            recipe.training().sizes().tokens() * finalStage().cost());
+      }
 
-  /** A text that is too short for the settings of a training has no finals. */
-  @Override
-  public Optional<FinalsPlan> finals(CorpusFacts text) {
-    TrainingSettings settings = recipe.training();
-    TrainingSettings.Sizes sizes = settings.sizes();
+      /** A text that is too short for the settings of a training has no finals. */
+      @Override
+      public Optional<FinalsPlan> finals() {
+        TrainingSettings settings = recipe.training();
+        TrainingSettings.Sizes sizes = settings.sizes();
 
-    int scored = Math.min(text.validTokens(), text.testTokens());
-    if (longest(text) == 0 || Streams.minibatchCount(scored, settings.testStreams(), 1) == 0) {
-      return Optional.empty();
-    }
-    double searched =
-        (double) schedule.epochs()
-            * schedule.shared().minibatches()
-            * recipe.sharedSizes().tokens();
-    return recipe.plan(trainings.finals(), searched / sizes.tokens(), longest(text));
-  }
+        int scored = Math.min(text.validTokens(), text.testTokens());
+        if (longest() == 0 || Streams.minibatchCount(scored, settings.testStreams(), 1) == 0) {
+          return Optional.empty();
+        }
+        double searched =
+            (double) schedule.epochs()
+                * schedule.shared().minibatches()
+                * recipe.sharedSizes().tokens();
+        return recipe.plan(trainings.finals(), searched / sizes.tokens(), longest());
+      }
 
-  /** The minibatches of all passes that a training may make over a text. */
-  private long longest(CorpusFacts text) {
-    TrainingSettings.Sizes sizes = recipe.training().sizes();
-    return (long) recipe.training().limits().maxEpochs()
-        * Streams.minibatchCount(text.trainTokens(), sizes.batch(), sizes.steps());
-  }
+      /** The minibatches of all passes that a training may make over a text. */
+      private long longest() {
+        TrainingSettings.Sizes sizes = recipe.training().sizes();
+        return (long) recipe.training().limits().maxEpochs()
+            * Streams.minibatchCount(text.trainTokens(), sizes.batch(), sizes.steps());
+      }
 
-  @Override
-  public FinalStageRules finalStage(CorpusFacts text) {
-    // the last tests read the validation split twice, and at twice the speed of training
-    double closing =
-        (2.0 * text.validTokens() + text.testTokens()) / 2 / recipe.training().sizes().tokens();
-    return hasFinals()
-        ? recipe.finalStage(text.vocabulary(), closing, longest(text))
-        : Variants.NONE;
+      @Override
+      public FinalStageRules finalStage() {
+        // the last tests read the validation split twice, and at twice the speed of training
+        double closing =
+            (2.0 * text.validTokens() + text.testTokens()) / 2 / recipe.training().sizes().tokens();
+        return hasFinals()
+            ? recipe.finalStage(text.vocabulary(), closing, longest())
+            : Variants.NONE;
+      }
+    };
   }
 
   @Override

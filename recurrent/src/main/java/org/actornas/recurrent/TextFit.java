@@ -49,7 +49,7 @@ public record TextFit(Map<String, Object> values, FitRequest request, Fit chosen
     boolean fitsVocabulary = fitsVocabulary(given, open);
     long began = nanoTime.getAsLong();
     TextSurvey text = survey(given.corpus(), fitsVocabulary);
-    Optional<FinalsPlan> plan = given.finals(text.facts());
+    Optional<FinalsPlan> plan = given.workOn(text.facts()).finals();
     if (plan.isEmpty()) {
       return Optional.empty();
     }

@@ -183,10 +183,10 @@ class RecurrentProblemTest {
     RecurrentProblem problem = problem(isOneStage);
     CorpusFacts text = problem.load().corpus().orElseThrow();
 
-    assertThat(problem.finalStage(text))
+    assertThat(problem.workOn(text).finalStage())
         .isInstanceOf(isOneStage ? WinnerRules.class : Variants.class);
-    assertThat(problem.finals(text).orElseThrow().total()).isEqualTo(TOTAL);
-    assertThat(problem.sizes(text).pass() < text.validTokens())
+    assertThat(problem.workOn(text).finals().orElseThrow().total()).isEqualTo(TOTAL);
+    assertThat(problem.workOn(text).sizes().pass() < text.validTokens())
         .as("scores a part")
         .isEqualTo(isOneStage);
   }
@@ -226,8 +226,10 @@ class RecurrentProblemTest {
       assertThat(train(engine, only, false, 4).number("perplexity")).isLessThan(1.5 * exported);
     }
     assertThat(further.space().size()).isOne();
-    assertThat(further.finalStage(work.corpus().orElseThrow())).isInstanceOf(WinnerRules.class);
-    assertThat(further.finals(work.corpus().orElseThrow()).orElseThrow().yardsticks()).isZero();
+    assertThat(further.workOn(work.corpus().orElseThrow()).finalStage())
+        .isInstanceOf(WinnerRules.class);
+    assertThat(further.workOn(work.corpus().orElseThrow()).finals().orElseThrow().yardsticks())
+        .isZero();
   }
 
   /** Scores one candidate, and trains it and the yardstick to the end. */

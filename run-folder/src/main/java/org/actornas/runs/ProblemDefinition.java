@@ -5,17 +5,14 @@ import java.util.Optional;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
-import org.actornas.runs.plan.FinalStageRules;
-import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
-import org.actornas.runs.plan.TaskSizes;
-import org.actornas.runs.plan.Variants;
+import org.actornas.runs.plan.WorkPlan;
 
 /**
  * What a search looks for. It is chosen once, from {@code evaluation.kind}. It comes from the
  * configuration alone, so a reader of runs needs neither its data nor its program.
  */
-public interface ProblemDefinition {
+public interface ProblemDefinition extends WorkPlan {
   SearchSpace space();
 
   Objectives objectives();
@@ -40,29 +37,9 @@ public interface ProblemDefinition {
     return space().json(architecture);
   }
 
-  /** The sizes of the tasks on a text, for the estimate of the remaining time. */
-  default TaskSizes sizes(CorpusFacts corpus) {
-    return TaskSizes.UNKNOWN;
-  }
-
-  /** The sizes of the tasks of a search without a text, in any unit. */
-  default TaskSizes sizes() {
-    return TaskSizes.UNKNOWN;
-  }
-
-  /** The finals of a search without a text; empty if it has none. */
-  default Optional<FinalsPlan> finals() {
-    return Optional.empty();
-  }
-
-  /** The finals of a search on a text; empty if it has none. */
-  default Optional<FinalsPlan> finals(CorpusFacts corpus) {
-    return Optional.empty();
-  }
-
-  /** The rules by which a search on a text trains its result. */
-  default FinalStageRules finalStage(CorpusFacts corpus) {
-    return Variants.NONE;
+  /** Only a problem whose work follows from the size of a text needs this. */
+  default WorkPlan workOn(CorpusFacts text) {
+    return this;
   }
 
   default Presentation presentation() {

@@ -21,6 +21,7 @@ import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Remarks;
 import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.WorkPlan;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.Metric;
 import org.actornas.runs.results.ShownObjectives;
@@ -119,9 +120,8 @@ public record RunSnapshot(
 
   /** The share of the finals' leases that is done; empty unless finals have begun. */
   public Optional<Double> finalsDone() {
-    return corpus
-        .flatMap(problem()::finals)
-        .or(problem()::finals)
+    return work()
+        .finals()
         .filter(any -> scoringLeft() <= 0)
         .map(
             all ->
@@ -132,8 +132,11 @@ public record RunSnapshot(
 
   /** A candidate can enter the finals once for each variant. */
   private long possibleFinalists() {
-    int variants = corpus.map(text -> problem().finalStage(text).variantCount()).orElse(1);
-    return usableCandidates() * variants;
+    return usableCandidates() * work().finalStage().variantCount();
+  }
+
+  public WorkPlan work() {
+    return corpus.map(problem()::workOn).orElse(problem());
   }
 
   public ProblemDefinition problem() {

@@ -21,7 +21,6 @@ import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.Presentation;
-import org.actornas.runs.ProblemDefinition;
 import org.actornas.runs.Run;
 import org.actornas.runs.RunDiagnostics;
 import org.actornas.runs.RunOutline;
@@ -301,12 +300,10 @@ record RunDetails(
   }
 
   private static int finalists(RunSnapshot record) {
-    ProblemDefinition problem = record.problem();
-    Optional<FinalsPlan> plan = record.corpus().flatMap(problem::finals).or(problem::finals);
     return record
         .finals()
         .map(FinalsResult::finalists)
-        .or(() -> plan.map(FinalsPlan::finalists))
+        .or(() -> record.work().finals().map(FinalsPlan::finalists))
         .orElse(0);
   }
 

@@ -34,10 +34,9 @@ import org.actornas.protocol.work.Lease;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.CorpusFacts;
 import org.actornas.runs.plan.EntropyUse;
-import org.actornas.runs.plan.FinalStageRules;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.StrategyName;
-import org.actornas.runs.plan.Variants;
+import org.actornas.runs.plan.WorkPlan;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.config.StrategyReference;
 import org.actornas.search.config.TrialResources;
@@ -246,14 +245,11 @@ public final class SearchParts {
             config.problem().objectives(),
             id -> supernet().orElseThrow().start(id),
             sharedCorpus().stream().mapToDouble(CorpusFacts::vocabulary).findFirst(),
-            corpusFacts().flatMap(problem::finals).or(problem::finals),
+            work().finals(),
             config.startingPoints(),
             problem.resultRules(),
             new FinalsRules(
-                config.finals(),
-                finalStage(),
-                config.yardstickPoint(),
-                corpusFacts().map(problem::sizes).orElseGet(problem::sizes))),
+                config.finals(), work().finalStage(), config.yardstickPoint(), work().sizes())),
         new LeaseDesk.Rules(
             corpusHash(),
             config.workers().leaseTimeout(),
@@ -271,8 +267,8 @@ public final class SearchParts {
             : Optional.empty());
   }
 
-  private FinalStageRules finalStage() {
-    return corpusFacts().map(problem::finalStage).orElse(Variants.NONE);
+  private WorkPlan work() {
+    return corpusFacts().map(problem::workOn).orElse(problem);
   }
 
   private Team team() {
@@ -294,7 +290,9 @@ public final class SearchParts {
         config.weights().compression(),
         weightsBytes(),
         new Team.PerModel(
-            problem.trainsJointly() ? workers.perModel().orElse(finalStage().mostWorkers()) : 1,
+            problem.trainsJointly()
+                ? workers.perModel().orElse(work().finalStage().mostWorkers())
+                : 1,
             config.weights().averagesGradients()));
   }
 

@@ -1,4 +1,4 @@
-package org.actornas.recurrent.training.standalone;
+package org.actornas.search.local;
 
 import java.nio.file.Path;
 import org.actornas.checkpoint.Identity;

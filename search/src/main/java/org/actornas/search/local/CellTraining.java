@@ -1,4 +1,4 @@
-package org.actornas.recurrent.training.standalone;
+package org.actornas.search.local;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
