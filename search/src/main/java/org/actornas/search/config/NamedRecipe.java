@@ -15,6 +15,9 @@ import org.actornas.runs.plan.StrategyName;
 final class NamedRecipe {
   static final String BOUNDED_FILE = "bounded-defaults.conf";
   static final String PARTS_FILE = "parts-defaults.conf";
+  private static final Config BOUNDED = resource(BOUNDED_FILE);
+  private static final Config PARTS = resource(PARTS_FILE).withFallback(BOUNDED);
+  private static final Config ONE_STAGE = resource(OneStageKeys.FILE).withFallback(PARTS);
 
   /** Empty if {@link AutoRecipe} chooses. */
   static final Key<Optional<RecipeName>> KEY =
@@ -40,9 +43,9 @@ final class NamedRecipe {
   static Config defaults(RecipeName name) {
     return switch (name) {
       case FIXED -> ConfigFactory.empty();
-      case BOUNDED -> resource(BOUNDED_FILE);
-      case PARTS -> resource(PARTS_FILE).withFallback(resource(BOUNDED_FILE));
-      case ONE_STAGE -> resource(OneStageKeys.FILE).withFallback(defaults(RecipeName.PARTS));
+      case BOUNDED -> BOUNDED;
+      case PARTS -> PARTS;
+      case ONE_STAGE -> ONE_STAGE;
     };
   }
 
