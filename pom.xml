@@ -82,10 +82,9 @@
     <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
-    <!-- .ci/run adds the tests tagged main-job, and .ci/nightly the slow ones, as in
-         ./mvnw verify -Dtest.groups=slow -Dtest.excluded-groups= -->
+    <!-- CONTRIBUTING.md describes the tags -->
     <test.groups/>
-    <test.excluded-groups>main-job,slow</test.excluded-groups>
+    <test.excluded-groups>integration,slow</test.excluded-groups>
     <!-- most tests end before the optimizing compiler would pay -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler>
     <!-- without maxPhysicalBytes=0, JavaCPP reads the size of the process at each allocation -->
@@ -96,6 +95,9 @@
       --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</test.jvm-arguments>
     <!-- the smallest share of lines that the tests of a module must cover -->
     <coverage.floor>0.88</coverage.floor>
+    <!-- ${integration.phase}, in a module that reaches its floor only with the integration tests -->
+    <coverage.phase>verify</coverage.phase>
+    <integration.phase>none</integration.phase>
     <!-- package, in a module whose fixtures the tests of later modules use -->
     <fixtures.phase>none</fixtures.phase>
     <maven.test.skip>false</maven.test.skip>
@@ -863,6 +865,36 @@
       </build>
     </profile>
     <profile>
+      <id>integration</id>
+      <properties>
+        <test.excluded-groups>slow</test.excluded-groups>
+        <integration.phase>verify</integration.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- runs further tests on what verify has just compiled, checked and assembled -->
+      <id>after-verify</id>
+      <properties>
+        <maven.clean.skip>true</maven.clean.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <maven.antrun.skip>true</maven.antrun.skip>
+        <protobuf.skip>true</protobuf.skip>
+        <assembly.skipAssembly>true</assembly.skipAssembly>
+        <skipITs>true</skipITs>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <skipMain>true</skipMain>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- no version of the formatter runs on both JDK 17 and 25 -->
       <id>new-jdk</id>
       <activation>
@@ -888,7 +920,7 @@
             <executions>
               <execution>
                 <id>floor</id>
-                <phase>verify</phase>
+                <phase>${coverage.phase}</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>

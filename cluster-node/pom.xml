@@ -14,6 +14,7 @@
 
   <properties>
     <coverage.floor>0.80</coverage.floor>
+    <coverage.phase>${integration.phase}</coverage.phase>
     <fixtures.phase>package</fixtures.phase>
     <!-- later modules wait for this one, so its tests use both cores -->
     <forkCount>2</forkCount>

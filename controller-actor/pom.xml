@@ -12,11 +12,6 @@
   <artifactId>controller-actor</artifactId>
   <description>The controller: its policy, search strategies, leases, and the record of a run</description>
 
-  <properties>
-    <!-- later modules wait for this one, so its tests use both cores -->
-    <forkCount>2</forkCount>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.actornas</groupId>

@@ -14,6 +14,7 @@
 
   <properties>
     <coverage.floor>0.83</coverage.floor>
+    <coverage.phase>${integration.phase}</coverage.phase>
     <!-- the floors for the tests of all modules together -->
     <coverage.joint-floor>0.88</coverage.joint-floor>
     <coverage.recurrent-floor>0.88</coverage.recurrent-floor>
@@ -223,7 +224,7 @@
             <executions>
               <execution>
                 <id>floor</id>
-                <phase>verify</phase>
+                <phase>${integration.phase}</phase>
                 <goals>
                   <goal>run</goal>
                 </goals>

@@ -32,12 +32,14 @@ import org.actornas.search.kept.KeptTrials;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests node startup while a core node's actor system runs in this process. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Tag("integration")
 class ClusterNodeTest {
   @TempDir Path folder;
   private ActorSystem<Void> core;

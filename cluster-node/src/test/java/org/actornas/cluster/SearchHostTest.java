@@ -32,10 +32,12 @@ import org.actornas.search.config.InvalidConfigException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the host with searches whose corpus is missing. */
+@Tag("integration")
 class SearchHostTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final String SMALL = "nas.model.hidden-size = 8";

@@ -10,12 +10,14 @@ import java.util.concurrent.TimeUnit;
 import org.actornas.deploy.cluster.SmallDisk;
 import org.actornas.deploy.command.SmallSearch;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a search in a separate process on a small disk that fills up. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("integration")
 class FullDiskTest {
   private static final int EPOCHS = 150;
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a search has the same result even if it is killed or stopped and then resumed. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("integration")
 class KillAndResumeTest {
   private static final int EPOCHS = 20;
 

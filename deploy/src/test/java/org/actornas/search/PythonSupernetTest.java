@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.actornas.deploy.command.SmallSearch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs searches whose supernets use the package actornas. */
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
+@Tag("integration")
 class PythonSupernetTest {
   private static final String PYTORCH = System.getenv().getOrDefault("NAS_PYTORCH", "");
   private static final Path EXACT =

@@ -38,6 +38,7 @@ import org.actornas.search.StoredRuns.StoredStudy;
 import org.actornas.search.StoredRuns.StoredTraining;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.kept.KeptTrials;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Opens and continues the runs that releases have stored; see {@link StoredRuns}. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("integration")
 class StoredRunsTest {
   private static final String HISTORY = "history.jsonl";
   private static final String TOKEN = "token-of-this-test";

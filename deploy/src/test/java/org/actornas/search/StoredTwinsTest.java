@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Continues the searches that a release has stored both finished and killed, and those by time. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("integration")
 class StoredTwinsTest {
   private static final String HISTORY = "history.jsonl";
   private static final String FINALS = "best/finals.json";
@@ -111,14 +112,12 @@ class StoredTwinsTest {
     }
   }
 
-  @Tag("main-job")
   @Test
   void a_killed_search_with_a_bound_and_parts_ends_like_its_twin() throws Exception {
     a_killed_search_ends_like_its_finished_twin(
         PARTS, "stored/text-killed-finals", PARTS.expected().twins().get(0));
   }
 
-  @Tag("main-job")
   @Test
   void a_search_that_was_killed_while_its_winner_trained_ends_like_its_twin() throws Exception {
     a_killed_search_ends_like_its_finished_twin(

@@ -13,6 +13,7 @@ import org.actornas.deploy.command.SmallSearch;
 import org.actornas.search.TestMachine;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Reads all views of real searches of a user's supernet. */
 @EnabledIf(value = "hasPython", disabledReason = "python3 is not on the PATH")
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("integration")
 class SupernetResultsTest {
   private static final String OF_CELLS =
       "(?i)perplexit|\\bppl\\b|\\bcells?\\b|token|nas (train|generate)";

@@ -68,6 +68,7 @@ class KeptProgramTest {
     return "{\"code\": \"%s\"}".formatted(python);
   }
 
+  @Tag("integration")
   @Test
   void one_process_serves_trials_that_each_have_their_folder_and_output() {
     try (Program program = python(LOOP, LONG, 1)) {
@@ -83,6 +84,7 @@ class KeptProgramTest {
     assertThat(dir.resolve("t3/farewell")).exists();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -101,6 +103,7 @@ class KeptProgramTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void links_serve_further_attempts_and_trials_until_the_process_ends() throws IOException {
     Files.createFile(Files.createDirectory(dir.resolve("data")).resolve("file"));
@@ -113,6 +116,7 @@ class KeptProgramTest {
     assertThat(dir.resolve("b/data")).doesNotExist();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"not actornas.stopped(), 2", "True, 1"})
   void a_process_survives_early_stopping_if_it_leaves_the_trial(String goesOn, double count) {
@@ -127,6 +131,7 @@ class KeptProgramTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void a_program_of_another_role_is_rejected() {
     try (Program program =

@@ -26,6 +26,7 @@ import org.actornas.programs.process.ProcessFamily;
 import org.actornas.programs.process.Watchdog;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +72,7 @@ class ProgramTest {
     return Files.exists(stat) && !Files.readString(stat).contains(") Z ");
   }
 
+  @Tag("integration")
   @Test
   void a_limit_on_silence_spares_a_program_that_prints_and_ends_one_that_does_not() {
     String dots = "for i in 1 2 3 4 5 6; do printf . >&2; sleep 0.5; done; echo '{\"reward\": 1}'";
@@ -198,6 +200,7 @@ class ProgramTest {
         .startsWith("The program printed the " + value + ", which is not a finite number. ");
   }
 
+  @Tag("integration")
   @Test
   void a_program_that_ignores_signals_is_killed_with_its_children_when_its_time_is_up()
       throws IOException {
@@ -331,6 +334,7 @@ class ProgramTest {
     assertThat(file("child-saved")).exists();
   }
 
+  @Tag("integration")
   @Test
   void the_watchdog_ends_a_program_when_its_pipe_closes() throws Exception {
     ProcessBuilder builder = new ProcessBuilder("setsid", "sleep", "1000");

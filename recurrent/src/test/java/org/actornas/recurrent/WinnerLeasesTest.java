@@ -53,6 +53,7 @@ import org.actornas.worker.engine.Workload;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +62,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real engines train the winner of one stage for 120 minibatches, alone or as a team of two. */
 @Timeout(120)
+@Tag("integration")
 class WinnerLeasesTest {
 
   private static final int TOTAL = 120;

@@ -33,7 +33,7 @@ public record StoredRuns(Path folder) {
 
   /**
    * The content of {@code expected.json}. Each {@code run} is a path in the release's folder.
-   * {@code python/tests/*_stored_runs.py} continue the Python searches, the searches with given
+   * {@code python/tests/*_stored_*.py} continue the Python searches, the searches with given
    * results, the shrinks, and the runs that need the release's folder as their working folder.
    *
    * @param slow the runs among the twins that only the slow tests continue

@@ -15,6 +15,7 @@ import java.util.Optional;
 import org.actornas.search.SmallRuns;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the page on stored runs, in a window of 1280 by 800 pixels. */
 @EnabledIf(value = "org.actornas.web.Browser#isInstalled", disabledReason = Browser.MISSING)
+@Tag("integration")
 class OverviewInBrowserTest {
   private static final Path STORED = Path.of("..", "target", "stored");
   private static final String ONE_STAGE = "format-15-one-stage/stored/";

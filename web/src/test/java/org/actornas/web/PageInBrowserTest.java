@@ -15,6 +15,7 @@ import org.actornas.search.SmallRuns;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.openqa.selenium.WebElement;
  * installed.
  */
 @EnabledIf(value = "org.actornas.web.Browser#isInstalled", disabledReason = Browser.MISSING)
+@Tag("integration")
 class PageInBrowserTest {
   private static final int EVALUATIONS = 2 * 4 + SmallRuns.CANDIDATES;
   private static final String MARKUP = "<img src=x onerror=alert(1)>";

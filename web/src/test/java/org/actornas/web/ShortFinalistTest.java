@@ -16,6 +16,7 @@ import org.actornas.runs.Presentation;
 import org.actornas.search.config.Runs;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +86,7 @@ class ShortFinalistTest {
         .containsEntry("let the LSTM write", List.of("generate", lstm.toString()));
   }
 
+  @Tag("integration")
   @Test
   @EnabledIf(value = "org.actornas.web.Browser#isInstalled", disabledReason = Browser.MISSING)
   void the_overview_has_the_table_and_both_charts() {

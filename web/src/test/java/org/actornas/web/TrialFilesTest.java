@@ -17,6 +17,7 @@ import org.actornas.runs.json.JsonText;
 import org.actornas.search.SmallRuns;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,6 +87,7 @@ class TrialFilesTest {
     return JsonText.read(text("printed?run=goals&" + query, 200), TrialOutput.class).files();
   }
 
+  @Tag("integration")
   @Test
   void a_stopped_search_has_its_unfinished_model_on_request() throws Exception {
     SmallRuns.stoppedInFinals(folder);

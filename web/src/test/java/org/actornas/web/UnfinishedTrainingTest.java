@@ -12,6 +12,7 @@ import org.actornas.runs.json.JsonText;
 import org.actornas.runs.results.TrainingPoint;
 import org.actornas.search.config.Runs;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +68,7 @@ class UnfinishedTrainingTest {
         .endsWith(List.of(1000.0, 1000.0));
   }
 
+  @Tag("integration")
   @Test
   @EnabledIf(value = "org.actornas.web.Browser#isInstalled", disabledReason = Browser.MISSING)
   void the_overview_begins_with_the_training() throws Exception {
@@ -80,6 +82,7 @@ class UnfinishedTrainingTest {
     }
   }
 
+  @Tag("integration")
   @Test
   @EnabledIf(value = "org.actornas.web.Browser#isInstalled", disabledReason = Browser.MISSING)
   void the_overview_shows_the_model_in_training_although_another_candidate_was_better()

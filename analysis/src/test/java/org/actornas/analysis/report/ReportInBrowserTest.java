@@ -16,11 +16,13 @@ import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.analysis.measure.StudyFindings;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Opens the page in Chromium, if it is installed. */
+@Tag("integration")
 class ReportInBrowserTest {
   @TempDir private static Path folder;
 

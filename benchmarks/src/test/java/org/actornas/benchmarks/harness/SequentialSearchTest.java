@@ -57,6 +57,7 @@ class SequentialSearchTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void a_lag_of_the_policy_changes_the_result_in_the_same_way_each_time() throws Exception {
     SearchParts parts = parts("policy.max-lag=2");
@@ -70,6 +71,7 @@ class SequentialSearchTest {
         .isNotEqualTo(new SequentialSearch(parts("policy.max-lag=0")).run().history());
   }
 
+  @Tag("integration")
   @Test
   void three_workers_of_which_one_trains_at_a_time_give_the_result_of_the_plain_loop()
       throws Exception {
@@ -83,6 +85,7 @@ class SequentialSearchTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void rounds_of_three_give_the_same_result_with_one_worker_and_with_three() throws Exception {
     SearchParts parts = parts("workers.count=3", "policy.steps-per-update=3");
@@ -98,6 +101,7 @@ class SequentialSearchTest {
     assertThat(inTurn.history()).isNotEqualTo(new SequentialSearch(parts).run().history());
   }
 
+  @Tag("integration")
   @Test
   void three_workers_evaluate_as_many_architectures_as_one() throws Exception {
     // a low learning rate keeps the perplexities predictable

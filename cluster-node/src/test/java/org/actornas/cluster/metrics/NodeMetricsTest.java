@@ -43,6 +43,7 @@ import org.actornas.search.TestMachine;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -318,6 +319,7 @@ class NodeMetricsTest {
         .containsOnlyOnce("actornas_node_reachable{node=\"gpu-1\"} 1.0");
   }
 
+  @Tag("integration")
   @Test
   void names_and_units_follow_the_conventions_of_prometheus(@TempDir Path folder) throws Exception {
     logLease(1);
@@ -333,6 +335,7 @@ class NodeMetricsTest {
     assertThat(check.waitFor()).as(said).isZero();
   }
 
+  @Tag("integration")
   @Test
   void only_a_training_that_should_advance_counts_as_stalled() throws Exception {
     Process check =
@@ -344,6 +347,7 @@ class NodeMetricsTest {
     assertThat(check.waitFor()).as(said).isZero();
   }
 
+  @Tag("integration")
   @Test
   void dashboard_alerts_and_autoscaler_work_with_prometheus(@TempDir Path folder) throws Exception {
     String prometheus = program("prometheus");

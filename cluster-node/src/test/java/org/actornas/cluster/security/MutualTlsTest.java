@@ -27,6 +27,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests mutual TLS over real sockets, both between nodes and with clients that lack a valid
  * certificate.
  */
+@Tag("integration")
 class MutualTlsTest {
   private static final String CLUSTER = "ours";
   private static final int PATIENCE_MILLIS = 20_000;

@@ -22,11 +22,13 @@ import org.actornas.search.SmallRuns;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces the certificate of a running node. */
+@Tag("integration")
 class RotatedCertificatesTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 

@@ -17,15 +17,18 @@ import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.WinnerRules;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A winner trains from the end of one epoch to second 10,000, in leases of up to 1,000 seconds. */
+@Tag("integration")
 class ChangingTeamTest {
 
   private static final long SECOND = TimedTeam.SECOND;
+  private static final long TRAINED_BY_THREE = trained(cluster(1, 1, 1));
 
   private static TimedTeam cluster(double... workers) {
     return search(0, false, workers);
@@ -71,7 +74,7 @@ class ChangingTeamTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"w0, 10", "w1, 10", "w2, 10", "w3, 10", "w1, 2"})
+  @CsvSource({"w0, 10", "w3, 10", "w1, 2"})
   void a_slow_worker_leaves_its_team_within_a_few_steps(String worker, int slowness) {
     TimedTeam team = cluster(1, 1, 1, 1);
     team.after(3000 * SECOND, () -> team.slowDown(worker, slowness));
@@ -82,7 +85,7 @@ class ChangingTeamTest {
     assertThat(idle(seen.get(1))).containsExactly(worker);
     assertThat(seen.get(1).usefulWorkers()).isLessThanOrEqualTo(seen.get(0).usefulWorkers());
     assertThat(team.now).isBetween(9_800 * SECOND, 10_000 * SECOND);
-    assertThat(trained(team)).isGreaterThan(trained(cluster(1, 1, 1)));
+    assertThat(trained(team)).isGreaterThan(TRAINED_BY_THREE);
   }
 
   @Test

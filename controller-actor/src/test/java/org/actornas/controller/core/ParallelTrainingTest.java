@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.DoubleStream;
 import org.actornas.controller.lease.Team;
 import org.actornas.controller.strategy.Results;
 import org.actornas.protocol.status.Limit;
@@ -62,18 +63,19 @@ class ParallelTrainingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(doubles = {1.1, 1.3, 1.39, 1.5, 2, 4, 10})
-  void a_further_worker_never_makes_training_slower(double slowness) {
-    for (int quick : List.of(1, 2, 3, 7, 15)) {
+  @ValueSource(ints = {1, 2, 3, 7, 15})
+  void a_further_worker_never_makes_training_slower(int quick) {
+    long without =
+        secondTraining(
+            new TimedTeam(ELASTIC, AUTO, DoubleStream.generate(() -> 1).limit(quick).toArray()));
+    for (double slowness : new double[] {1.1, 1.3, 1.39, 1.5, 2, 4, 10}) {
       double[] workers = new double[quick + 1];
       Arrays.fill(workers, 1);
       workers[0] = slowness;
 
       assertThat(secondTraining(new TimedTeam(ELASTIC, AUTO, workers)))
-          .as("beside %d workers", quick)
-          .isLessThanOrEqualTo(
-              secondTraining(
-                  new TimedTeam(ELASTIC, AUTO, Arrays.copyOfRange(workers, 1, quick + 1))));
+          .as("with the slowness %s", slowness)
+          .isLessThanOrEqualTo(without);
     }
   }
 

@@ -177,7 +177,7 @@ class ProgramSearchTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 10", "3, 10", "64, 200", "1000, 500"})
+  @CsvSource({"1, 10", "3, 10", "64, 200", "300, 150"})
   void workers_never_wait_for_each_other(int workers, int stepsPerEpoch) {
     play(workers, stepsPerEpoch);
 

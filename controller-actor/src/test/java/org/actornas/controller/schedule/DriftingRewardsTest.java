@@ -13,6 +13,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.StrategyName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,6 +32,7 @@ class DriftingRewardsTest {
     return DriftingSearch.flaws(architecture) + 10.0 / epoch;
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,

@@ -23,6 +23,7 @@ import org.actornas.protocol.architecture.Untried;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Constraint;
 import org.actornas.runs.plan.StrategyName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -127,6 +128,7 @@ class SteeringTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void the_controller_learns_from_noisy_trials_of_repaired_networks() {
     assertThat(quality(StrategyName.ENAS_MEMORY)).isGreaterThan(1.2 * quality(StrategyName.RANDOM));

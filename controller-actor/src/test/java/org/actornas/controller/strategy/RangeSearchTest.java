@@ -34,6 +34,7 @@ import org.actornas.runs.plan.ReconstructionForm;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.tensorflow.SessionSettings;
 import org.hipparchus.stat.StatUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -205,6 +206,7 @@ class RangeSearchTest {
         .hasSizeGreaterThan(70);
   }
 
+  @Tag("integration")
   @Test
   void a_long_search_gets_through_the_ripples_of_ackley_s_function() {
     SearchSpace wide =

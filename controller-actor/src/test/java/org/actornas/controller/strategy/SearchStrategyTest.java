@@ -63,6 +63,7 @@ class SearchStrategyTest {
         .nextFloat();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @EnumSource(
       names = {"RANDOM", "JAVA", "PYTHON"},
@@ -174,6 +175,7 @@ class SearchStrategyTest {
     }
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @EnumSource(
       names = {"JAVA", "PYTHON", "DARTS_MIXTURE"},

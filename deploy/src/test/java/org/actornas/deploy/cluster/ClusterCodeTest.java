@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A lab whose nodes have neither the user's folder nor each other's. */
+@Tag("integration")
 class ClusterCodeTest {
   private static final String CONFIG =
       """

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A user on a laptop, whose nodes each have a folder of their own. */
-@Tag("main-job")
+@Tag("integration")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ClusterStoryTest {
   @RegisterExtension final TestCluster cluster = new TestCluster();
@@ -28,7 +28,8 @@ class ClusterStoryTest {
 
   @BeforeEach
   void start() throws IOException {
-    core = cluster.cores(1).core(1).atHome().start();
+    // other tests run at the same time, and may delay heartbeats
+    core = cluster.asShipped().cores(1).core(1).atHome().start();
     laptop = Files.createDirectory(cluster.folder().resolve("laptop"));
   }
 

@@ -38,7 +38,7 @@ class ClusterSurvivalTest {
     SEARCH.requireWhole(cluster.run());
   }
 
-  @Tag("main-job")
+  @Tag("integration")
   @Test
   void a_killed_core_resumes_the_search() throws Exception {
     NodeProcess core = cluster.start(2);

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.actornas.search.config.ClusterConfig;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.SearchConfig;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,6 +62,7 @@ class KubernetesManifestTest {
         .isPresent();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {KubernetesManifest.ONE_CORE, KubernetesManifest.THREE_CORES})
   void kustomize_changes_only_the_namespace_and_the_image(String example, @TempDir Path folder)
@@ -84,6 +86,7 @@ class KubernetesManifestTest {
         .containsExactlyInAnyOrderElementsOf(expected);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {KubernetesManifest.ONE_CORE, KubernetesManifest.THREE_CORES})
   void the_autoscaler_alone_sets_the_number_of_worker_pods(String example, @TempDir Path folder)

@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.util.List;
 import org.actornas.deploy.command.SmallSearch.Ended;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs a study that varies a key, and reads its report. */
+@Tag("integration")
 class AblationTest {
   @TempDir static Path folder;
   private static Ended first;
@@ -126,7 +128,7 @@ class AblationTest {
         "validate --strategy=darts-mixture --set=constraints=[{name=microseconds_per_token,max=9}]|3|knows no time"
       })
   void a_strategy_is_checked_without_a_search(String line, int code, String words) {
-    Ended ended = SmallSearch.plain(line.split(" "));
+    Ended ended = SmallSearch.plain((line + " --data=glosses").split(" "));
 
     assertThat(ended.out() + ended.err()).contains(words);
     assertThat(ended.code()).isEqualTo(code);

@@ -19,10 +19,12 @@ import org.actornas.recurrent.export.TrainingResult;
 import org.actornas.runs.FinalsResult;
 import org.actornas.search.SmallRuns;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A search within a bound on the parameters, and the commands that follow it. */
+@Tag("integration")
 class BoundedRunTest {
   @TempDir private static Path shared;
   @TempDir private Path folder;

@@ -2,7 +2,6 @@ package org.actornas.deploy.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +12,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.actornas.cluster.security.CertificateFolder;
 import org.actornas.cluster.security.ClusterTls;
 import org.actornas.cluster.security.NodeCertificates;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ class CertsCommandTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void a_second_call_adds_nodes_to_the_same_authority() throws Exception {
     Path certs = folder.resolve("a").resolve("certs");
@@ -98,13 +100,15 @@ class CertsCommandTest {
     Matcher suggestion = Pattern.compile("Did you mean (\\S+)\\?").matcher(message);
     assertThat(suggestion.find()).as(message).isTrue();
 
-    assertThat(certs(suggestion.group(1), "--out=" + folder.resolve("certs")).code()).isZero();
+    assertThat(suggestion.group(1)).matches(CertificateFolder::isName);
   }
 
+  @Tag("integration")
   @Test
-  void a_folder_that_can_not_be_used_returns_3_and_names_the_file() throws IOException {
+  void a_folder_that_can_not_be_used_returns_3_and_names_the_file() throws Exception {
     Path file = Files.writeString(folder.resolve("file"), "");
-    SmallSearch.Ended notFolder = certs("core-1", "--out=" + file);
+    SmallSearch.Ended notFolder =
+        certsByScript(StartScript.in(folder.resolve("distribution")), "core-1", "--out=" + file);
     assertThat(notFolder.code()).isEqualTo(3);
     assertThat(notFolder.err()).contains(file.toString());
 

@@ -27,12 +27,14 @@ import org.actornas.search.local.LocalSearch;
 import org.actornas.web.RunPages;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands that get a result from a cluster, with a real node in this process. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("integration")
 class ClusterResultTest {
   private static final ClusterSearch SEARCH = new ClusterSearch(3);
 

@@ -26,6 +26,7 @@ import org.actornas.web.WebServer;
 import org.actornas.web.WrittenRuns;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Compares the commands on the runs behind a real web server with those on their folders. */
+@Tag("integration")
 class ClusterRunsTest {
   @TempDir private static Path runs;
   private static WebServer server;

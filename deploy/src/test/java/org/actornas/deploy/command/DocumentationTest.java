@@ -245,6 +245,7 @@ class DocumentationTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void the_tutorial_on_a_text_ends_with_a_score() throws Exception {
     Files.delete(folder.resolve("book.txt")); // the reader has none
@@ -255,6 +256,7 @@ class DocumentationTest {
     assertThat(folder.resolve("output.txt")).content().contains("bits per byte");
   }
 
+  @Tag("integration")
   @Test
   void the_tutorial_on_pytorch_ends_with_predictions() throws Exception {
     runAll(PYTORCH_TUTORIAL);
@@ -264,6 +266,7 @@ class DocumentationTest {
         .containsPattern("\\d+ of 397 digits are right");
   }
 
+  @Tag("integration")
   @Test
   void the_tutorial_on_a_cluster_ends_with_a_fetched_model() throws Exception {
     runAll(CLUSTER_TUTORIAL);
@@ -271,6 +274,7 @@ class DocumentationTest {
     assertThat(folder.resolve("first/best/model.safetensors")).isNotEmptyFile();
   }
 
+  @Tag("integration")
   @Test
   void the_guide_to_tuning_ends_with_a_result() throws Exception {
     assumeTrue(
@@ -281,6 +285,7 @@ class DocumentationTest {
     assertThat(folder.resolve("runs/board/best/architecture.json")).content().contains("lr");
   }
 
+  @Tag("integration")
   @Test
   void the_guide_to_supernets_ends_with_a_result() throws Exception {
     runAll(SUPERNET);

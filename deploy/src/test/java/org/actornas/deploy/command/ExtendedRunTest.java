@@ -17,12 +17,14 @@ import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.LifeCycle;
 import org.actornas.search.lifecycle.RunDirectory;
 import org.actornas.search.problem.SearchParts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Gives a search by program a budget, and then more budget and a wider space. */
+@Tag("integration")
 class ExtendedRunTest {
   @TempDir private Path folder;
 

@@ -16,12 +16,14 @@ import org.actornas.deploy.command.SmallSearch.Ended;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.lifecycle.LifeCycle;
 import org.actornas.search.lifecycle.SearchRunner;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Continues and extends studies of a tiny program. */
+@Tag("integration")
 class ExtendedStudyTest {
   @TempDir private Path folder;
 

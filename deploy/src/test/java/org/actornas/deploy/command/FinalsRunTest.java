@@ -23,12 +23,14 @@ import org.actornas.recurrent.export.TrainingResult;
 import org.actornas.runs.FinalsResult;
 import org.actornas.search.SmallRuns;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Searches that end with finals, and the commands that follow them. */
+@Tag("integration")
 class FinalsRunTest {
 
   private static final String COMPARISON = "than an LSTM of the same size after the same";

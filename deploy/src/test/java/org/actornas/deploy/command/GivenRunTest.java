@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Names depend on the working directory, so their tests start processes. */
+@Tag("integration")
 class GivenRunTest {
   private static final String TOKEN = "the-token-of-the-example-node";
   private static final ActorTestKit KIT = ActorTestKit.create();

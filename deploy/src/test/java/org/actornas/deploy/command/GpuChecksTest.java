@@ -11,10 +11,12 @@ import org.actornas.tensorflow.Precision;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.text.corpus.Corpus;
 import org.actornas.text.corpus.GlossCorpus;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("integration")
 class GpuChecksTest {
   private static final Device GPU = Device.gpu(0);
 

@@ -35,6 +35,7 @@ import org.actornas.search.kept.KeptTrials;
 import org.actornas.search.lifecycle.RunDirectory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command line, the Java API and a cluster continue a search alike, or reject it alike. */
 @Timeout(180)
+@Tag("integration")
 class LifeCycleContractTest {
   private static final String TOKEN = "0123456789abcdef";
   private static final String DECISIONS = "search-space.decisions";

@@ -8,6 +8,7 @@ import java.util.List;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Precision;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -81,6 +82,7 @@ class MachineTest {
         .containsExactly(Check.State.OK);
   }
 
+  @Tag("integration")
   @Test
   void bfloat16_gets_a_step_on_the_cpu_that_agrees_with_float32() throws Exception {
     ConfigSources mixed = new ConfigSources().assignment("tensorflow.precision=bfloat16");

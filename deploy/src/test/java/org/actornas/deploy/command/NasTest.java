@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
@@ -103,6 +104,13 @@ class NasTest {
     return console.run(request -> runner.start(request), arguments);
   }
 
+  /** Reads the glosses as words, because learning their subwords takes seconds. */
+  private int run(String... options) {
+    return nas(
+        Stream.concat(Stream.of("run", "--preset=demo", "--out=" + runs), Stream.of(options))
+            .toArray(String[]::new));
+  }
+
   private Path onlyRun() throws IOException {
     try (var all = Files.list(runs)) {
       List<Path> found = all.toList();
@@ -162,17 +170,17 @@ class NasTest {
 
   @Test
   void runs_that_start_in_the_same_second_have_different_folders() throws Exception {
-    nas("run", "--out=" + runs);
-    nas("run", "--out=" + runs);
-    nas("run", "--out=" + runs);
+    run();
+    run();
+    run();
 
     assertThat(started).extracting(SearchRequest::run).doesNotHaveDuplicates().hasSize(3);
   }
 
   @Test
   void a_run_never_writes_into_the_folder_of_another() {
-    nas("run", "--out=" + runs, "--run-id=mine");
-    int code = nas("run", "--out=" + runs, "--run-id=mine");
+    run("--run-id=mine");
+    int code = run("--run-id=mine");
 
     assertThat(code).isEqualTo(ExitCode.CONFIGURATION.code());
     assertThat(console.err()).contains("a run named 'mine' exists", "nas rm");
@@ -181,7 +189,7 @@ class NasTest {
 
   @Test
   void standard_output_has_only_json_with_the_option_json() throws Exception {
-    nas("run", "--out=" + runs, "--json");
+    run("--json");
 
     List<String> types = new ArrayList<>();
     for (String line : console.out().lines().toList()) {
@@ -193,7 +201,7 @@ class NasTest {
 
   @Test
   void a_quiet_run_writes_only_its_result() {
-    nas("run", "--out=" + runs, "--quiet");
+    run("--quiet");
 
     assertThat(console.err()).isEmpty();
     assertThat(console.out().strip()).startsWith("Search finished");
@@ -208,7 +216,7 @@ class NasTest {
               SearchFailedException.Reason.CORPUS, "/some/text has no train.txt");
         };
 
-    int code = nas("run", "--out=" + runs, "--quiet");
+    int code = run("--quiet");
 
     assertThat(code).isEqualTo(ExitCode.CORPUS.code());
     assertThat(console.err())
@@ -233,7 +241,7 @@ class NasTest {
               public void stop(String reason) {}
             };
 
-    int code = nas("run", "--out=" + runs, "--quiet");
+    int code = run("--quiet");
 
     assertThat(code).isEqualTo(ExitCode.SEARCH_FAILED.code());
     assertThat(console.err()).isEqualTo("nas: it broke" + System.lineSeparator());
@@ -268,7 +276,7 @@ class NasTest {
           throw new IllegalStateException("oh\nno");
         };
 
-    int code = nas("run", "--out=" + runs, "--quiet");
+    int code = run("--quiet");
 
     Path log = onlyRun().resolve("logs/local.jsonl");
     assertThat(code).isEqualTo(ExitCode.UNEXPECTED.code());
@@ -279,7 +287,7 @@ class NasTest {
 
   @Test
   void all_mistakes_in_a_configuration_are_reported_and_no_search_starts() throws Exception {
-    int code = nas("run", "--out=" + runs, "--epochs=0", "--set=search.epoch=3", "--workers=two");
+    int code = run("--epochs=0", "--set=search.epoch=3", "--workers=two");
 
     assertThat(code).isEqualTo(ExitCode.CONFIGURATION.code());
     assertThat(console.err())
@@ -323,7 +331,14 @@ class NasTest {
 
   @Test
   void validate_prints_json_with_typed_values() throws Exception {
-    assertThat(nas("validate", "--json", "--set=policy.learning-rate=1e-3", "--seed=9")).isZero();
+    assertThat(
+            nas(
+                "validate",
+                "--preset=demo",
+                "--json",
+                "--set=policy.learning-rate=1e-3",
+                "--seed=9"))
+        .isZero();
 
     JsonNode json = new ObjectMapper().readTree(console.out()).get("nas");
     assertThat(json.at("/search-space/nodes").asInt()).isEqualTo(4);

@@ -165,6 +165,7 @@ class OneStageRunTest {
         .isCloseTo(result.testPerplexity(), withinPercentage(1e-2));
   }
 
+  @Tag("integration")
   @Test
   void the_report_covers_the_parts_and_the_training_goes_on() throws IOException {
     Path copy = SmallRuns.copy(run, home.resolve("copy"));
@@ -180,6 +181,7 @@ class OneStageRunTest {
     assertThat(copy.resolve("best-of-finals-1")).doesNotExist();
   }
 
+  @Tag("integration")
   @Test
   void the_winner_keeps_the_shared_weights_and_a_yardstick_gets_their_time() throws IOException {
     FinalsResult finals = withShortFinals(20);
@@ -194,7 +196,7 @@ class OneStageRunTest {
         .isCloseTo(finals.winner().get("parameters"), withinPercentage(3));
   }
 
-  @Tag("main-job")
+  @Tag("integration")
   @Test
   void a_search_that_is_killed_before_and_after_its_choice_ends_with_the_same_weights()
       throws Exception {
@@ -214,7 +216,7 @@ class OneStageRunTest {
     SmallSearch.endAfter(output, arguments, words, Duration.ofMinutes(2), Process::destroyForcibly);
   }
 
-  @Tag("main-job")
+  @Tag("integration")
   @Test
   void a_bound_holds_without_a_lookup_and_the_plan_repeats_a_timed_search() throws IOException {
     Path timed = home.resolve("timed");

@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.actornas.deploy.command.SmallSearch.Ended;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the studies in {@code examples/paper} with one seed and tiny sizes. */
+@Tag("integration")
 class PaperStudyTest {
   @ParameterizedTest
   @ValueSource(strings = {"laptop", "gpu"})

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Searches with parts, on a text that rewards copying and on one that does not. */
+@Tag("integration")
 class PartsRunTest {
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -99,7 +100,6 @@ class PartsRunTest {
     assertThat(run.resolve("best-of-finals-1")).doesNotExist();
   }
 
-  @Tag("main-job")
   @Test
   void a_text_and_a_time_are_all_that_a_search_needs() throws IOException {
     Path book =

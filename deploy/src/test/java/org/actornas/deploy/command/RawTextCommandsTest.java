@@ -17,12 +17,14 @@ import java.util.stream.Stream;
 import org.actornas.recurrent.training.BitsPerByte;
 import org.actornas.search.SmallRuns;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Searches a raw text with {@code --text}, and uses the model. */
+@Tag("integration")
 class RawTextCommandsTest {
   private static final JsonMapper JSON = new JsonMapper();
   private static final List<String> PEOPLE = List.of("King", "queen’s cook", "国王", "miller");

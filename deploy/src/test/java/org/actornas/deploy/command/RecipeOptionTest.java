@@ -12,9 +12,11 @@ import java.util.List;
 import org.actornas.deploy.command.SmallSearch.Ended;
 import org.actornas.runs.RunFacts;
 import org.actornas.search.SmallRuns;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("integration")
 class RecipeOptionTest {
   @TempDir private Path folder;
 

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.actornas.deploy.command.SmallSearch.Ended;
 import org.actornas.search.SmallRuns;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that rejected commands leave no files behind, and that the suggested fixes work. */
+@Tag("integration")
 class RejectionTest {
   private static final Pattern ADVICE = Pattern.compile("--set (\\S+=\\d+)");
 
@@ -129,7 +131,7 @@ class RejectionTest {
     String name = "x".repeat(200);
     Path out = folder.resolve((name + "/").repeat(18) + name);
 
-    Ended ended = SmallSearch.plain("run", "--out", out.toString());
+    Ended ended = SmallSearch.plain("run", "--preset=demo", "--out", out.toString());
 
     assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());
     assertThat(ended.err()).contains("but at most 3,695 are possible", "--out");

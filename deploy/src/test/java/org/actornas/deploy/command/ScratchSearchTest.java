@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A search that trains each cell from scratch. */
+@Tag("integration")
 class ScratchSearchTest {
   @TempDir private static Path folder;
   private static StartScript nas;

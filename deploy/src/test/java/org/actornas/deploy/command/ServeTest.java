@@ -39,6 +39,7 @@ import org.actornas.search.lifecycle.ModelFolder;
 import org.actornas.web.Browser;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -411,6 +412,7 @@ class ServeTest {
                     .contains("\"running\":%d,\"waiting\":%d".formatted(running, waiting)));
   }
 
+  @Tag("integration")
   @Test
   void the_page_chats_continues_and_colours_and_keeps_markup_as_text() {
     assumeTrue(Browser.isInstalled(), Browser.MISSING);

@@ -18,12 +18,16 @@ class SettingsWithoutEffectTest {
 
     Ended ended =
         SmallSearch.plain(
-            "validate", "--json", "--config=" + core, "--set=cluster.journal.password=secret");
+            "validate",
+            "--preset=demo",
+            "--json",
+            "--config=" + core,
+            "--set=cluster.journal.password=secret");
 
     assertThat(ended.code()).as(ended.err()).isZero();
     assertThat(ended.err()).contains("nas.cluster.journal has no effect");
     assertThat(ended.out() + ended.err()).doesNotContain("secret");
-    assertThat(SmallSearch.plain("validate").err()).doesNotContain("no effect");
+    assertThat(SmallSearch.plain("validate", "--preset=demo").err()).doesNotContain("no effect");
   }
 
   @Test

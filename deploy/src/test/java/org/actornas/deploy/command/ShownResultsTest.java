@@ -10,12 +10,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.actornas.deploy.command.SmallSearch.Ended;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What people and scripts get from a search with its own objectives. */
+@Tag("integration")
 class ShownResultsTest {
   private static final String SIZES =
       "search-space.decisions = [{ name = size, min = 1, max = 5 }]\n";

@@ -13,12 +13,14 @@ import java.util.stream.Stream;
 import org.actornas.deploy.command.SmallSearch.Ended;
 import org.actornas.search.lifecycle.FolderLock;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs one small study and tests the commands that use its runs. */
+@Tag("integration")
 class StudyCommandTest {
   private static final String CELL = "0 0 1 1 2";
 

@@ -22,6 +22,7 @@ import org.actornas.search.config.ResolvedConfig;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code nas submit} against a server that accepts every search. */
+@Tag("integration")
 class SubmitCommandTest {
   @TempDir Path folder;
   private final List<String> submitted = new ArrayList<>();

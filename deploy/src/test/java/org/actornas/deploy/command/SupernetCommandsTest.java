@@ -21,12 +21,14 @@ import org.actornas.protocol.trial.Trial;
 import org.actornas.search.config.Runs;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands, on the supernet of a program whose one weight counts its training. */
+@Tag("integration")
 class SupernetCommandsTest {
   private static final String PYTHON = "/usr/bin/python3";
   private static final String PROGRAM =

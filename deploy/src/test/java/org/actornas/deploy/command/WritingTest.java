@@ -16,12 +16,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.search.SmallRuns;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Trains small models of raw text, lets them write, and goes on with other texts. */
+@Tag("integration")
 class WritingTest {
   private static final JsonMapper JSON = new JsonMapper();
   private static final List<String> PEOPLE = List.of("king", "queen", "miller", "farmer", "sailor");

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the list only gets longer. {@code python/tests/test_interfaces.py} checks the lines of the Python
  * package.
  */
+@Tag("integration")
 class InterfaceListTest {
   private static final Path LIST = Path.of("src", "test", "released", "interfaces.txt");
 

@@ -19,6 +19,7 @@ import org.actornas.deploy.command.SmallSearch;
 import org.actornas.search.config.ProblemKind;
 import org.actornas.web.Browser;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A whole search of {@link CurveFitting}, which nas finds on its class path. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("integration")
 class ForeignProblemTest {
   private static final int EPOCHS = 12;
   private static final String FOREIGN_WORDS = "(?i)perplexit|\\bppl\\b|\\bcells?\\b|\\bprogram\\b";

@@ -29,6 +29,7 @@ import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.ExplainedFailureException;
 import org.actornas.worker.engine.UnfitEngineException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,6 +146,7 @@ class SupernetEngineTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void each_fault_is_named_and_the_repeated_lease_gives_the_same_result() throws IOException {
     Map<String, String> faults =
@@ -170,6 +172,7 @@ class SupernetEngineTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void a_silent_program_is_ended() throws IOException {
     timeout = Duration.ofSeconds(2);

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.RecurrentCell;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ class CellDotTest {
         .doesNotContain("n0 -> mean [style=dashed];");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("cells")
   void graphviz_can_draw_the_graph(RecurrentCell cell, @TempDir Path directory) throws Exception {

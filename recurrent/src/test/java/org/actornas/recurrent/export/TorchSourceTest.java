@@ -35,6 +35,7 @@ import org.actornas.text.corpus.RawText;
 import org.actornas.text.corpus.Reading;
 import org.actornas.text.corpus.Reading.Tokens;
 import org.actornas.text.subword.AnyText;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs exported models in the Python that NAS_PYTORCH names. It needs torch, safetensors,
  * transformers and ruff.
  */
+@Tag("integration")
 class TorchSourceTest {
   private static final String PYTHON = System.getenv().getOrDefault("NAS_PYTORCH", "");
   private static final String EACH_ACTIVATION = "0 0 1 0 3 1 2 2 0";

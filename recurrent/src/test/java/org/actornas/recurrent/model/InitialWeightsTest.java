@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.weights.BlockValue;
 import org.actornas.recurrent.cell.CellBlocks;
 import org.actornas.recurrent.cell.WeightsShape;
 import org.actornas.recurrent.form.Layout;
@@ -56,10 +57,11 @@ class InitialWeightsTest {
     Set<Integer> starts = new HashSet<>();
     int blocks = 0;
     WeightsShape shape = new WeightsShape(100, 8, 8, 64, NodeForm.PLAIN);
-    for (BlockName block : shape.blocks().keySet()) {
+    for (BlockValue value : INITIAL.of(shape)) {
+      BlockName block = value.name();
       if (!block.equals(CellBlocks.SOFTMAX_BIAS) && !block.equals(CellBlocks.INPUT_BIAS)) {
         blocks++;
-        starts.add(Arrays.hashCode(Arrays.copyOf(INITIAL.of(shape, block), 4)));
+        starts.add(Arrays.hashCode(Arrays.copyOf(value.values(), 4)));
       }
     }
 

@@ -42,6 +42,7 @@ import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.tensorflow.SessionSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -52,6 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * adds to an architecture's loss. Shared weights add more for a choice that they have seldom
  * trained.
  */
+@Tag("integration")
 class PlaceboTest {
   private static final int STUDIES = 100;
   private static final int SEEDS = 8;

@@ -26,9 +26,11 @@ import org.actornas.search.config.SearchConfig;
 import org.actornas.search.evidence.RunModel;
 import org.actornas.search.evidence.RunReport;
 import org.actornas.search.lifecycle.LifeCycle;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("integration")
 class BaseModelRunTest {
 
   @Test

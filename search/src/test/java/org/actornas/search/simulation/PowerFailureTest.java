@@ -15,9 +15,11 @@ import org.actornas.controller.schedule.SearchSnapshot;
 import org.actornas.runs.results.Effort;
 import org.actornas.search.InMemory;
 import org.actornas.search.simulation.FailingDisk.PowerFailure;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("integration")
 class PowerFailureTest {
   @TempDir(factory = InMemory.class)
   private Path dir;

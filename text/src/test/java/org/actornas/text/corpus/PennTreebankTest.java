@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * variable {@code NAS_PTB} gives its location. The default is {@code ../shared/data/ptb}, relative
  * to the repository.
  */
+@Tag("integration")
 class PennTreebankTest {
   private static final Path FOLDER =
       Optional.ofNullable(System.getenv("NAS_PTB"))
