@@ -182,12 +182,13 @@ class SearchHostTest {
     assertThat(SearchBook.stage(runs.resolve("first"))).contains(SearchStage.QUEUED);
     next.tell(
         new HostProtocol.Enlist(
-            new NodeDescription("a", "a:1", List.of("cpu"), false),
+            new NodeDescription("a", "a:1", List.of("cpu"), false, 0),
             "",
             0,
             "",
             Optional.empty(),
-            kit.<NodeProtocol>createTestProbe().ref()));
+            kit.<NodeProtocol>createTestProbe().ref(),
+            ""));
     assertThat(overview(next).searches().get(0).waiting()).isFalse();
     awaitSaved("first", SearchStage.RUNNING);
   }

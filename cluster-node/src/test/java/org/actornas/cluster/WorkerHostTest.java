@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class WorkerHostTest {
   private static final NodeDescription NODE =
-      new NodeDescription("node", "127.0.0.1:1", List.of("cpu"), false);
+      new NodeDescription("node", "127.0.0.1:1", List.of("cpu"), false, 0);
 
   private static final NodeLoad LOAD = new NodeLoad(List.of(0.5), 1e6);
 

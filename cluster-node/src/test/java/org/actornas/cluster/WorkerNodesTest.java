@@ -56,7 +56,8 @@ class WorkerNodesTest {
             tokens,
             "",
             Optional.of(LOAD),
-            node.getRef()));
+            node.getRef(),
+            ""));
   }
 
   @Test
@@ -67,7 +68,7 @@ class WorkerNodesTest {
     nodes.assign(List.of(SEARCH), Map.of(), 2);
     nodes.enlist(
         new Enlist(
-            new NodeDescription("a", "a:1", List.of("cpu"), true),
+            new NodeDescription("a", "a:1", List.of("cpu"), true, 0),
             "",
             0,
             "",
@@ -103,8 +104,8 @@ class WorkerNodesTest {
   void the_second_of_two_nodes_with_one_name_works_only_when_the_first_is_silent() {
     nodes.assign(List.of(SEARCH), Map.of(), 1);
     enlist("a", a, "", 0);
-    NodeDescription namesake = new NodeDescription("a", "b:1", List.of("cpu"), false);
-    Enlist second = new Enlist(namesake, "", 0, "", Optional.empty(), b.getRef());
+    NodeDescription namesake = new NodeDescription("a", "b:1", List.of("cpu"), false, 0);
+    Enlist second = new Enlist(namesake, "", 0, "", Optional.empty(), b.getRef(), "");
     nodes.enlist(second);
 
     assertThat(a.getAllReceived()).containsExactly(new NodeProtocol.Unassigned(), SEARCH);
@@ -122,9 +123,9 @@ class WorkerNodesTest {
   @Test
   void the_failure_of_a_node_is_forgotten_when_its_session_ends() {
     nodes.assign(List.of(SEARCH), Map.of(), 1);
-    NodeDescription node = new NodeDescription("a", "a:1", List.of("cpu"), false);
+    NodeDescription node = new NodeDescription("a", "a:1", List.of("cpu"), false, 0);
     enlist("a", a, "session-1", 0);
-    Enlist failing = new Enlist(node, "session-1", 0, "no text", Optional.empty(), a.getRef());
+    Enlist failing = new Enlist(node, "session-1", 0, "no text", Optional.empty(), a.getRef(), "");
     nodes.enlist(failing);
     nodes.assign(List.of(OTHER), Map.of(), 1);
     nodes.enlist(failing); // a delayed message
@@ -212,8 +213,8 @@ class WorkerNodesTest {
   void a_search_whose_only_node_fails_has_its_reason_until_another_node_joins() {
     nodes.assign(List.of(SEARCH), Map.of(), 1);
     enlist("a", a, "session-1", 0);
-    NodeDescription node = new NodeDescription("a", "a:1", List.of("cpu"), false);
-    nodes.enlist(new Enlist(node, "session-1", 0, "no text", Optional.empty(), a.getRef()));
+    NodeDescription node = new NodeDescription("a", "a:1", List.of("cpu"), false, 0);
+    nodes.enlist(new Enlist(node, "session-1", 0, "no text", Optional.empty(), a.getRef(), ""));
 
     assertThat(nodes.trouble("session-1").orElseThrow()).endsWith("a: no text");
     enlist("b", b, "", 0);
@@ -223,8 +224,8 @@ class WorkerNodesTest {
   @Test
   void programs_are_allowed_while_one_node_allows_them() {
     enlist("a", a, "", 0);
-    NodeDescription node = new NodeDescription("b", "b:1", List.of("cpu"), true);
-    nodes.enlist(new Enlist(node, "", 0, "", Optional.empty(), b.getRef()));
+    NodeDescription node = new NodeDescription("b", "b:1", List.of("cpu"), true, 0);
+    nodes.enlist(new Enlist(node, "", 0, "", Optional.empty(), b.getRef(), ""));
 
     assertThat(nodes.allowPrograms()).isTrue();
     members.remove(2);
@@ -270,8 +271,8 @@ class WorkerNodesTest {
     nodes.onStatus("session-2", status(9));
     enlist("a", a, "session-1", 0);
     enlist("c", TestInbox.create(), "session-2", 0);
-    NodeDescription idle = new NodeDescription("b", "b:1", List.of("cpu", "cpu"), false);
-    nodes.enlist(new Enlist(idle, "session-1", 0, "", Optional.empty(), b.getRef()));
+    NodeDescription idle = new NodeDescription("b", "b:1", List.of("cpu", "cpu"), false, 0);
+    nodes.enlist(new Enlist(idle, "session-1", 0, "", Optional.empty(), b.getRef(), ""));
   }
 
   private void report(int second, int useful, WorkerStatus... workers) {

@@ -13,10 +13,12 @@ import java.util.random.RandomGenerator;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.deploy.command.SmallSearch.Ended;
 import org.actornas.search.SmallRuns;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A user's strategy that searches for a cell with shared weights. */
+@Tag("integration")
 public class OwnStrategyTest {
   @TempDir private Path folder;
 

@@ -245,7 +245,9 @@ class StoredRunsTest {
     int http = TestMachine.freePort();
     ClusterClient client =
         new ClusterClient(
-            URI.create("http://127.0.0.1:" + http), new Token(Optional.of(TOKEN), "test"));
+            URI.create("http://127.0.0.1:" + http),
+            new Token(Optional.of(TOKEN), "test"),
+            reason -> {});
 
     ClusterNode node = node(release, runs, http);
     try {

@@ -9,6 +9,7 @@ import org.actornas.protocol.buffer.MemorySchedule;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
 
@@ -27,7 +28,8 @@ public final class ProgramSearches {
             new SearchSettings.ControllerPhase(4, 1, 80, 0.95f, OptionalInt.empty(), 1),
             new Asynchrony(Schedule.ALTERNATING, 0, 0, 1),
             new MemorySchedule(1, 3, 5, 2, 2, 2),
-            new SearchSettings.Candidates(8, 4, 0));
+            new SearchSettings.Candidates(8, 4, 0),
+            Budget.NONE);
     SearchSpace space =
         new SearchSpace(List.of(new SearchSpace.Decision("width", List.of("8", "16"))));
     return new ProgramSearch(

@@ -33,18 +33,7 @@ public sealed interface HostProtocol extends WireMessage {
       Optional<NodeLoad> load,
       ActorRef<NodeProtocol> replyTo,
       String keeps)
-      implements HostProtocol {
-    /** The message of a node that keeps no trial. */
-    public Enlist(
-        NodeDescription node,
-        String session,
-        long tokens,
-        String failure,
-        Optional<NodeLoad> load,
-        ActorRef<NodeProtocol> replyTo) {
-      this(node, session, tokens, failure, load, replyTo, "");
-    }
-  }
+      implements HostProtocol {}
 
   /**
    * A user submits a search. Answered by {@link Answered} when the search is persisted.

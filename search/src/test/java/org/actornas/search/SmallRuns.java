@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.actornas.controller.recorder.RunStorage;
@@ -186,7 +187,8 @@ public final class SmallRuns {
                       settings.problem().load(),
                       System.nanoTime(),
                       config.akka(),
-                      new Unwatched()));
+                      new Unwatched(),
+                      Optional.empty()));
       if (stopsInFinals) {
         try {
           Awaitility.await()

@@ -56,10 +56,6 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
    */
   public record Meters(
       AtomicLong progress, BusyTime busy, LongUnaryOperator toTokens, boolean runsTrials) {
-    /** The counters of an engine that reads no tokens. */
-    public Meters(AtomicLong progress, BusyTime busy) {
-      this(progress, busy, any -> 0, false);
-    }
 
     long tokens() {
       return toTokens.applyAsLong(progress.get());

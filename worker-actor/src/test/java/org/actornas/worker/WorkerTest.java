@@ -100,7 +100,7 @@ class WorkerTest {
                     controller.ref(),
                     store.ref(),
                     new NativeCalls<>(() -> engine, nativeThread::add),
-                    new Worker.Meters(progress, busy),
+                    new Worker.Meters(progress, busy, any -> 0, false),
                     work -> EdgeBlocks.touchedBy(work.architectures()),
                     owner.ref(),
                     clock::get)));

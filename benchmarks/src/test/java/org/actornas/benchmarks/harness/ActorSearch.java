@@ -106,7 +106,7 @@ final class ActorSearch implements AutoCloseable {
                 store,
                 natives.open(
                     "engine-" + engines++, Device.CPU, () -> parts.engine(Device.CPU, progress)),
-                new Worker.Meters(progress, new BusyTime()),
+                new Worker.Meters(progress, new BusyTime(), any -> 0, false),
                 parts::blocksOf,
                 rejections.ref(),
                 System::nanoTime)));

@@ -72,13 +72,6 @@ public final class ClusterClient {
 
   /**
    * @param node the address of the node's web server, such as {@code http://127.0.0.1:8558}
-   * @param token the token to send with requests that change something
-   */
-  public ClusterClient(URI node, Token token) {
-    this(node, token, reason -> {});
-  }
-
-  /**
    * @param waits receives the reason why a command takes long, once for each command
    */
   public ClusterClient(URI node, Token token, Consumer<String> waits) {

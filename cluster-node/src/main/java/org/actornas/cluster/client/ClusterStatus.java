@@ -240,17 +240,9 @@ public record ClusterStatus(
   }
 
   /**
-   * Describes a cluster.
-   *
-   * @param run the search to describe in full; if empty, the first one in the queue
-   */
-  public static ClusterStatus of(Overview overview, String run) {
-    return of(overview, run, Optional.empty());
-  }
-
-  /**
    * Describes a cluster as a core node sees it.
    *
+   * @param run the search to describe in full; if empty, the first one in the queue
    * @param disk what is wrong with the disk of the runs
    */
   public static ClusterStatus of(Overview overview, String run, Optional<String> disk) {

@@ -100,7 +100,8 @@ class ClusterStatusTest {
                             "",
                             false)),
                     List.of(node)),
-                ""));
+                "",
+                Optional.empty()));
 
     ApiDescription.read().require("/status", 200, json);
     JsonMapper lenient = JsonMapper.builder().enable(JsonReadFeature.ALLOW_SINGLE_QUOTES).build();

@@ -17,6 +17,7 @@ import org.actornas.runs.plan.EntropyUse;
 import org.actornas.runs.plan.PolicySettings;
 import org.actornas.runs.plan.ReconstructionForm;
 import org.actornas.tensorflow.SessionSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -49,6 +50,7 @@ class LongSpaceTest {
     return samples.stream().map(SampledArchitecture::architecture).toList();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @EnumSource
   void the_gradient_is_that_of_the_formula(ReconstructionForm form) {

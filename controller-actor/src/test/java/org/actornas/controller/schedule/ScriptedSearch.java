@@ -27,6 +27,7 @@ import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.Schedule;
@@ -129,7 +130,8 @@ public final class ScriptedSearch {
         new SearchSettings.ControllerPhase(STEPS, CELLS, 80, 0.95f, OptionalInt.of(1), 12),
         asynchrony,
         MEMORY,
-        new SearchSettings.Candidates(CANDIDATES, 3, retrained));
+        new SearchSettings.Candidates(CANDIDATES, 3, retrained),
+        Budget.NONE);
   }
 
   static Outcome.Evaluated evaluated(double... perplexities) {

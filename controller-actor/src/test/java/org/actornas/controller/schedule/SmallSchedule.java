@@ -6,6 +6,7 @@ import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
 
@@ -29,7 +30,8 @@ public final class SmallSchedule {
         new SearchSettings.ControllerPhase(steps, cells, 80, 0.95f, OptionalInt.of(1), 12),
         new Asynchrony(Schedule.ALTERNATING, 0, 0, 2),
         new MemorySchedule(1, 5, 10, 5, 2, 4),
-        candidates);
+        candidates,
+        Budget.NONE);
   }
 
   /** Returns a result whose perplexities depend on the first decision of each cell. */

@@ -41,7 +41,7 @@ class ClusterSurvivalTest {
   @Tag("integration")
   @Test
   void a_killed_core_resumes_the_search() throws Exception {
-    NodeProcess core = cluster.start(2);
+    NodeProcess core = cluster.asShipped().start(2);
     cluster.submit(core, SEARCH);
     cluster.awaitEpoch(2);
 

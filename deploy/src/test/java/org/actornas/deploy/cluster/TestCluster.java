@@ -246,7 +246,7 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
   }
 
   static ClusterClient client(URI http, Optional<String> token) {
-    return new ClusterClient(http, new Token(token, "the test"));
+    return new ClusterClient(http, new Token(token, "the test"), reason -> {});
   }
 
   /** Returns the status from the first core node that answers. */

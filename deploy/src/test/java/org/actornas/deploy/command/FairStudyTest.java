@@ -14,10 +14,12 @@ import org.actornas.deploy.command.SmallSearch.Ended;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.Metric;
 import org.actornas.search.config.Runs;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real searches are what their names say, and are compared on equal terms. */
+@Tag("integration")
 public class FairStudyTest {
   @TempDir private Path folder;
 

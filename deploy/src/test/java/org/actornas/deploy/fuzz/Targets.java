@@ -65,6 +65,7 @@ import org.actornas.recurrent.model.RecurrentSupernet;
 import org.actornas.recurrent.training.model.FloatArray;
 import org.actornas.recurrent.training.model.WeightSet;
 import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.Schedule;
@@ -311,7 +312,8 @@ final class Targets {
                 new SearchSettings.ControllerPhase(1, 1, 80, 0.95f, OptionalInt.of(1), 12),
                 new Asynchrony(Schedule.ALTERNATING, 0, 0, 1),
                 new MemorySchedule(1, 3, 5, 2, 2, 2),
-                new SearchSettings.Candidates(1, 1, 0)),
+                new SearchSettings.Candidates(1, 1, 0),
+                Budget.NONE),
             true,
             0,
             new Subject(

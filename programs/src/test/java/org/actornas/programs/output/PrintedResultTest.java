@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.actornas.programs.trial.Scoring;
 import org.actornas.protocol.work.Report;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -148,6 +149,7 @@ class PrintedResultTest {
     assertThat(steps).containsExactly(1L, 2L);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"0.25, ", "\n  0.25,"})
   void a_long_result_is_read_up_to_the_limit_and_fails_beyond_it(String item) throws IOException {

@@ -20,10 +20,4 @@ public record NodeDescription(
   public NodeDescription {
     devices = List.copyOf(devices);
   }
-
-  /** Describes a node whose GPU memory is unknown. */
-  public NodeDescription(
-      String name, String address, List<String> devices, boolean allowsPrograms) {
-    this(name, address, devices, allowsPrograms, 0);
-  }
 }

@@ -46,7 +46,7 @@ final class SampleMessages {
   private static final Outcome.Trained TRAINED = new Outcome.Trained(4.25, 10, 1, CURSOR);
 
   private static final NodeDescription NODE =
-      new NodeDescription("gpu-box", "10.0.0.7:25520", List.of("gpu:0", "gpu:1"), true);
+      new NodeDescription("gpu-box", "10.0.0.7:25520", List.of("gpu:0", "gpu:1"), true, 0);
 
   private static final NodeLoad LOAD = new NodeLoad(List.of(0.75, 1.0), 4e6);
 
@@ -222,8 +222,8 @@ final class SampleMessages {
         new HostProtocol.GetStage("lstm-1", ref(refs, "node")),
         new HostProtocol.StageOfRun("lstm-1", SearchStage.STOPPED),
         new HostProtocol.Enlist(
-            NODE, "lstm-3", 1_000_000, "no corpus", Optional.empty(), ref(refs, "node")),
-        new HostProtocol.Enlist(NODE, "lstm-3", 0, "", Optional.of(LOAD), ref(refs, "node")),
+            NODE, "lstm-3", 1_000_000, "no corpus", Optional.empty(), ref(refs, "node"), ""),
+        new HostProtocol.Enlist(NODE, "lstm-3", 0, "", Optional.of(LOAD), ref(refs, "node"), ""),
         new HostProtocol.Submit("lstm", "nas.run.seed = 3", 2, 3, "ada", ref(refs, "terminal")),
         new HostProtocol.Pause("lstm", ref(refs, "terminal")),
         new HostProtocol.Continue("lstm", ref(refs, "terminal")),

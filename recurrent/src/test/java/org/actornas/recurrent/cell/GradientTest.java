@@ -22,6 +22,7 @@ import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.text.corpus.Minibatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -164,6 +165,7 @@ class GradientTest {
    * have too many weights to check one by one, so the test checks the slope in one random direction
    * for each block.
    */
+  @Tag("integration")
   @ParameterizedTest
   @EnumSource(Wired.class)
   void the_gradients_of_a_large_model_agree_with_plain_double_precision(Wired wired) {

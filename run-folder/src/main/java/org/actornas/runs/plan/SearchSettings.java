@@ -38,17 +38,6 @@ public record SearchSettings(
     }
   }
 
-  /** A schedule without a budget. */
-  public SearchSettings(
-      int epochs,
-      SharedPhase shared,
-      ControllerPhase controller,
-      Asynchrony asynchrony,
-      MemorySchedule memory,
-      Candidates candidates) {
-    this(epochs, shared, controller, asynchrony, memory, candidates, Budget.NONE);
-  }
-
   /**
    * The number of epochs after which the search ends, whatever is left of its budget. More time for
    * a finished search with shared weights always gives it one more.

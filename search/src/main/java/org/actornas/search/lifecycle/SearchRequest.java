@@ -25,16 +25,4 @@ public record SearchRequest(
     long started,
     Config akka,
     ProgressListener listener,
-    Optional<SearchParts.JavaParts> java) {
-
-  /** Creates a request for the {@code nas} command. */
-  public SearchRequest(
-      RunDirectory run,
-      SearchConfig settings,
-      Workload workload,
-      long started,
-      Config akka,
-      ProgressListener listener) {
-    this(run, settings, workload, started, akka, listener, Optional.empty());
-  }
-}
+    Optional<SearchParts.JavaParts> java) {}

@@ -29,6 +29,7 @@ import org.actornas.search.StoredRuns;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SearchParts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -118,6 +119,7 @@ class JournalImportTest {
     assertThat(Files.readAllLines(run.resolve("epochs.csv"))).hasSize(1 + 3);
   }
 
+  @Tag("integration")
   @Test
   void an_import_that_is_killed_at_any_change_of_a_file_can_be_repeated() throws Exception {
     Opened whole = open(copy("killed"));

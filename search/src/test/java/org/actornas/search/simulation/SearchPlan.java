@@ -28,6 +28,7 @@ import org.actornas.recurrent.model.InitialWeights;
 import org.actornas.recurrent.model.ModelSettings;
 import org.actornas.recurrent.model.RecurrentSupernet;
 import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.Schedule;
@@ -65,7 +66,8 @@ record SearchPlan(ControllerSettings settings) {
                 asynchrony(world),
                 new MemorySchedule(1, 3, 5, 2, 2, 2),
                 new SearchSettings.Candidates(
-                    1 + (int) world.below(5), 1 + (int) world.below(3), (int) world.below(3))),
+                    1 + (int) world.below(5), 1 + (int) world.below(3), (int) world.below(3)),
+                Budget.NONE),
             true,
             0,
             new Subject(

@@ -52,6 +52,7 @@ import org.actornas.protocol.work.Work;
 import org.actornas.protocol.work.WorkerDescription;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.Schedule;
@@ -81,7 +82,8 @@ final class StepwiseSearch implements AutoCloseable {
               new SearchSettings.ControllerPhase(1, 1, 80, 0.95f, OptionalInt.of(1), 12),
               new Asynchrony(Schedule.ALTERNATING, 0, 0, 1),
               new MemorySchedule(1, 2, 3, 1, 2, 2),
-              new SearchSettings.Candidates(2, 1, 1)),
+              new SearchSettings.Candidates(2, 1, 1),
+              Budget.NONE),
           true,
           0,
           new Subject(

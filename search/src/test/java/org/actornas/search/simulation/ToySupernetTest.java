@@ -55,6 +55,7 @@ import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.runs.plan.Asynchrony;
+import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.ResultRules;
 import org.actornas.runs.plan.Schedule;
@@ -261,7 +262,8 @@ class ToySupernetTest {
             new SearchSettings.ControllerPhase(1, 1, 80, 0.95f, OptionalInt.of(1), 12),
             new Asynchrony(Schedule.ALTERNATING, 0, 0, 1),
             new MemorySchedule(1, 3, 5, 2, 2, 2),
-            new SearchSettings.Candidates(1, 1, 0)),
+            new SearchSettings.Candidates(1, 1, 0),
+            Budget.NONE),
         false,
         0,
         new Subject(
