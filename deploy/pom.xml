@@ -229,6 +229,7 @@
                   <goal>run</goal>
                 </goals>
                 <configuration>
+                  <!-- overrides maven.antrun.skip of the profile after-verify -->
                   <skip>${maven.test.skip}</skip>
                   <target>
                     <taskdef resource="org/jacoco/ant/antlib.xml"/>

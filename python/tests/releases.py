@@ -1,9 +1,12 @@
 """Unpacks the runs that releases have stored."""
 
 import json
+import os
 import subprocess
 import zipfile
 from pathlib import Path
+
+from search_case import SearchCase
 
 ARCHIVES = Path(__file__).resolve().parents[2] / "deploy/src/test/stored"
 
@@ -28,3 +31,24 @@ def execute(*command, env=None):
 
 def history(run):
     return (run / "history.jsonl").read_bytes().splitlines()
+
+
+class ReleaseCase(SearchCase):
+    """Runs in the folder of the release that brought search_model."""
+
+    def setUp(self):
+        super().setUp()
+        os.chdir(unpacked("format-15-choices"))
+
+    def output(self, *command, **variables):
+        ended = execute(*command, env=os.environ | variables)
+        self.assertEqual(ended.returncode, 0, ended.stdout + ended.stderr)
+        return ended.stdout
+
+    def assert_finishes(self, run, *command):
+        kept = history(run)[:-2]  # the last lines of a killed run may be newer than its checkpoint
+        printed = self.output(*command)
+        self.assertTrue(json.loads((run / "run.json").read_bytes())["complete"])
+        self.assertEqual(history(run)[: len(kept)], kept)
+        self.assertNotIn(b"checkpoint-damaged", (run / "logs/local.jsonl").read_bytes())
+        return printed

@@ -1,10 +1,11 @@
-"""Repeats the calls of shrink() whose runs a release has stored."""
+"""Repeats further calls whose runs a release has stored."""
 
 import shutil
 import sys
 from pathlib import Path
 
-from releases import execute, history, unpacked
+from actornas._client.launcher import find
+from releases import ReleaseCase, execute, history, unpacked
 from search_case import SearchCase
 
 
@@ -26,3 +27,22 @@ class StoredShrinkTest(SearchCase):
         weights = "best/weights.safetensors"
         self.assertEqual((run / weights).read_bytes(), (stored / weights).read_bytes())
         self.assertNotIn(b"checkpoint-damaged", (run / "logs/local.jsonl").read_bytes())
+
+
+class OtherStoredCallsTest(ReleaseCase):
+    def test_a_named_call_returns_its_stored_model(self):
+        run = Path("stored/choices-finished")
+        weights = (run / "best/weights.safetensors").read_bytes()
+
+        self.assert_finishes(run, sys.executable, "choices.py", run.name)
+
+        self.assertEqual((run / "best/weights.safetensors").read_bytes(), weights)
+
+    def test_a_study_remembers_its_strategies_for_a_further_seed(self):
+        kept = history(Path("stored/study/climb.propose-1"))
+
+        options = "--config=tune.conf", "--evaluations=8", "--seeds=1,2,3", "--out=stored", "--run-id=study"
+        self.output(find(), "study", *options, NAS_PYTHON=sys.executable)
+
+        self.assertEqual(history(Path("stored/study/climb.propose-1")), kept)
+        self.assertEqual(len(history(Path("stored/study/climb.propose-3"))), 8)
