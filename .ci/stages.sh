@@ -4,7 +4,16 @@
 export LC_ALL=C.UTF-8
 exec </dev/null
 
-# Runs stages in turn, prints the time of each, and ends at the first failure.
+# Runs a stage with an empty folder in $scratch, and prints its time. Call it in a subshell.
+timed() {
+  printf '\n== %s\n' "$1"
+  SECONDS=0 stage=$1 outcome=failed scratch=$(mktemp -d)
+  trap 'rm -rf -- "$scratch"; echo "== $stage $outcome in $SECONDS s"' EXIT
+  "stage_$1"
+  outcome=passed
+}
+
+# Runs stages in turn, and ends at the first failure.
 stages() {
   local name known
   known=$(compgen -A function stage_ | sed 's/^stage_//')
@@ -15,13 +24,7 @@ stages() {
     fi
   done
   for name in "$@"; do
-    (
-      printf '\n== %s\n' "$name"
-      SECONDS=0 outcome=failed scratch=$(mktemp -d)
-      trap 'rm -rf -- "$scratch"; echo "== $name $outcome in $SECONDS s"' EXIT
-      "stage_$name"
-      outcome=passed
-    )
+    (timed "$name")
   done
 }
 
