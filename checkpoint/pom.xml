@@ -12,6 +12,10 @@
   <artifactId>checkpoint</artifactId>
   <description>Saved state: content-addressed files, manifests, and the fence of a run's leader</description>
 
+  <properties>
+    <coverage.phase>${integration.phase}</coverage.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -7,9 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("integration")
 class GitViewTest {
   private static void git(Path folder, String... arguments) throws Exception {
     List<String> command = Stream.concat(Stream.of("git"), Stream.of(arguments)).toList();

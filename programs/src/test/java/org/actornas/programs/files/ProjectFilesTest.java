@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.actornas.programs.Project;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +106,7 @@ class ProjectFilesTest {
     assertThat(new ProcessBuilder(command).directory(folder.toFile()).start().waitFor()).isZero();
   }
 
+  @Tag("integration")
   @Test
   void a_repository_gives_the_files_that_git_would() throws Exception {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/git")), "needs git");

@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.actornas.text.subword.AnyText;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -332,6 +333,7 @@ class RawTextTest {
         .isZero();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "GIT,.notes/tracked.md build/tracked.md clone/own.txt new.md tracked.txt",
