@@ -38,6 +38,11 @@ public final class FinalStage {
   /** Marks the settings of a search's identity that are fixed only during this stage. */
   public static final String SETTING = "the finals' ";
 
+  // The part of a budget of time for the epochs, by what follows them.
+  private static final int PERCENT_BEFORE_WINNER = 12;
+  private static final int PERCENT_BEFORE_FINALS = 25;
+  private static final int PERCENT_BEFORE_DERIVATION = 85;
+
   /** A yardstick is timed on one of this many parts of its training. */
   private static final int TIMED_PART = 100;
 
@@ -122,13 +127,14 @@ public final class FinalStage {
     FinalsRules rules = subject.finalsRules();
     if (rules.stage() instanceof WinnerRules winner) {
       schedule = new WinnerTraining(winner, budget);
-      terms = new Terms(12, List.of(winner.standard()), Optional.empty(), true);
+      terms = new Terms(PERCENT_BEFORE_WINNER, List.of(winner.standard()), Optional.empty(), true);
     } else {
       Variants variants = (Variants) rules.stage();
       boolean trains = subject.finals().isPresent() || budget.hasRetraining();
       schedule =
           new Finals(subject, new FinalsPace(budget, rules.limits(), variants, hasOwnYardstick()));
-      terms = new Terms(trains ? 25 : 85, List.of(), variants.selection().yardstick(), false);
+      int percent = trains ? PERCENT_BEFORE_FINALS : PERCENT_BEFORE_DERIVATION;
+      terms = new Terms(percent, List.of(), variants.selection().yardstick(), false);
     }
   }
 

@@ -42,6 +42,9 @@ final class ChoiceTables {
       FinalsResult finals, ChoicesFile choices, Optional<SmallerModelFiles.Latency> latency) {
     Map<String, Double> chosen = new LinkedHashMap<>(finals.winner());
     Map<String, Double> first = new HashMap<>(finals.yardstick());
+    for (Map<String, Double> numbers : List.of(chosen, first)) {
+      Optional.ofNullable(numbers.remove("latency_ms")).ifPresent(ms -> numbers.put(LATENCY, ms));
+    }
     latency.ifPresent(
         times -> {
           chosen.put(LATENCY, times.ms());

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class ModelTable {
   static final String FLOPS = "flops";
   static final String PARAMETERS = "parameters";
-  static final String LATENCY = "latency_ms";
+  static final String LATENCY = "latency, ms";
   private static final Map<String, String> COSTS =
-      Map.of(FLOPS, "FLOPs", PARAMETERS, PARAMETERS, LATENCY, "latency, ms");
+      Map.of(FLOPS, "FLOPs", PARAMETERS, PARAMETERS, LATENCY, LATENCY);
 
   private final List<String> columns;
   private final List<List<String>> rows = new ArrayList<>();

@@ -89,7 +89,6 @@ final class ShrinkTables {
   private static Map<String, Double> withCosts(
       Map<String, Double> numbers, double flops, double parameters, Optional<Double> ms) {
     Map<String, Double> all = new LinkedHashMap<>(numbers);
-    all.remove(ModelTable.LATENCY); // the measured one comes last
     all.put(FLOPS, flops);
     all.put(PARAMETERS, parameters);
     all.put(ModelTable.LATENCY, ms.orElse(Double.NaN));

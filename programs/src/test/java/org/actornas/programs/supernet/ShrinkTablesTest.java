@@ -65,6 +65,15 @@ class ShrinkTablesTest {
   }
 
   @Test
+  void a_latency_from_evaluate_stands_beside_the_measured_one() throws IOException {
+    for (String folder : List.of("best", "best/front-2")) {
+      write(folder + "/layers.json", layers(1e6, 900, 9).replace("test_loss", "latency_ms"));
+    }
+
+    assertThat(ShrinkTables.read(run).get(0).head()).contains("latency_ms", "latency, ms");
+  }
+
+  @Test
   void a_run_whose_files_have_only_the_groups_has_no_tables() throws IOException {
     write("best/layers.json", "{\"size\": 0.5, \"widths\": {\"0\": 12}, \"skipped\": []}");
 
