@@ -50,7 +50,8 @@ class FinalsModelsTest {
         cell.numbers(),
         lstm.numbers(),
         List.of(failed, cell, model("1", 500, 0.005f, 30), lstm),
-        List.of());
+        List.of(),
+        Map.of());
   }
 
   /** Shows some finals as those of cells without parts. */
@@ -113,7 +114,7 @@ class FinalsModelsTest {
   void finals_with_fixed_settings_have_no_table_and_name_no_folder() {
     FinalsResult fixed =
         new FinalsResult(
-            3, 4000, finals(23).winner(), finals(23).yardstick(), List.of(), List.of());
+            3, 4000, finals(23).winner(), finals(23).yardstick(), List.of(), List.of(), Map.of());
 
     assertThat(models(fixed).table()).isEmpty();
     assertThat(new LstmComparison(models(fixed)).sentence())

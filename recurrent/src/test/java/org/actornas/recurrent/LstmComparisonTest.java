@@ -42,7 +42,8 @@ class LstmComparisonTest {
       String verdict,
       String difference) {
     Diagnostic note =
-        comparison(new FinalsResult(8, 500, model(cell), model(100), List.of(), List.of()))
+        comparison(
+                new FinalsResult(8, 500, model(cell), model(100), List.of(), List.of(), Map.of()))
             .note(frequencies);
 
     assertThat(note.severity()).isEqualTo(kind);
@@ -52,7 +53,8 @@ class LstmComparisonTest {
   @Test
   void a_cell_does_not_win_against_an_lstm_that_diverged() {
     Diagnostic note =
-        comparison(new FinalsResult(8, 500, model(50), Map.of(), List.of(), List.of())).note(200);
+        comparison(new FinalsResult(8, 500, model(50), Map.of(), List.of(), List.of(), Map.of()))
+            .note(200);
 
     assertThat(note.severity()).isEqualTo(Diagnostic.Severity.NOTE);
     assertThat(note.text()).endsWith("so there is no comparison.");
@@ -76,7 +78,8 @@ class LstmComparisonTest {
                 Map.of("perplexity", 26.0, "test_perplexity", 26.2, "parameters", 236_624.0),
                 Map.of("test_perplexity", test, "parameters", parameters),
                 List.of(),
-                List.of()));
+                List.of(),
+                Map.of()));
 
     assertThat(comparison.sentence()).contains(verdict);
     assertThat(comparison.note(102))

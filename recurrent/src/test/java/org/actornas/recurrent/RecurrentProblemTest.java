@@ -260,7 +260,8 @@ class RecurrentProblemTest {
                               new FinalsResult.Model(
                                   model.text(), false, TOTAL, winner.numbersByName()),
                               new FinalsResult.Model("", true, TOTAL, lstm)),
-                          List.of())));
+                          List.of(),
+                          Map.of())));
       return new Summary(
           new Summary.Run("small", 1, true, run, Map.of()),
           result,

@@ -1,5 +1,6 @@
 package org.actornas.runs;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +20,8 @@ import org.actornas.runs.json.JsonText;
  * @param models the finalists and then the yardsticks, each best first; empty unless the finals
  *     have tried several settings
  * @param entrants the finalists of any other finals
+ * @param kept the minibatches of each trained model's best weights, by its folder; empty if that is
+ *     not recorded
  */
 public record FinalsResult(
     int finalists,
@@ -26,7 +29,8 @@ public record FinalsResult(
     Map<String, Double> winner,
     Map<String, Double> yardstick,
     List<Model> models,
-    List<Entrant> entrants) {
+    List<Entrant> entrants,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> kept) {
   /**
    * A finalist as it left the finals.
    *
@@ -63,6 +67,7 @@ public record FinalsResult(
   public FinalsResult {
     Objects.requireNonNull(winner, "it has no winner");
     Objects.requireNonNull(yardstick, "it has no yardstick");
+    kept = Objects.requireNonNullElse(kept, Map.of());
   }
 
   /** Reads the file of a run; empty if it has none. */

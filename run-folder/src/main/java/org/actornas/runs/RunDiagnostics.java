@@ -57,7 +57,7 @@ public final class RunDiagnostics {
                         ? Diagnostic.warning("constraints-missed", text)
                         : Diagnostic.note("constraints", text)));
     if (record.plan().strategy().hasPolicy()
-        && hasChoice(record)
+        && !record.problem().space().hasFewArchitectures()
         && measured(record).size() > 1
         && EpochStatistics.hasCollapsed(record.latest(Metric.MEAN_ENTROPY))) {
       notes.add(
@@ -154,7 +154,7 @@ public final class RunDiagnostics {
         (record.presentation().program().isPresent() || !record.problem().space().isUnconditional())
             && samples.distinct() > 1;
     Doubts.repetition(samples.scored(), samples.distinct(), noun)
-        .filter(any -> hasChoice(record))
+        .filter(any -> isUsual || !record.problem().space().hasFewArchitectures())
         .ifPresent(
             text ->
                 notes.add(

@@ -89,7 +89,7 @@ public final class Doubts {
   private static Optional<String> duplicates(RunEvidence run) {
     return repetition(
             run.trials(Phase.DERIVATION).size(), run.candidates().size(), run.terms().noun())
-        .filter(any -> run.terms().space().maxEntropy() > 0)
+        .filter(any -> !run.terms().space().hasFewArchitectures())
         // a few copies are usual, and change no verdict
         .filter(any -> run.candidates().size() < 0.8 * run.trials(Phase.DERIVATION).size());
   }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Finalist;
@@ -19,6 +20,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.FinalStageRules;
 import org.actornas.runs.plan.FinalsPlan;
@@ -51,6 +53,12 @@ public final class FinalStage {
 
   /** The last lease is planned for all that time. */
   private static final double LAST_DEADLINE = 1.25;
+
+  /** A shorter training goes on even if it seems to overfit, because its best may be luck. */
+  private static final int LEAST_BEFORE_OVERFITTING = 1000;
+
+  /** A training that ends early gets longer by one of this many parts. */
+  private static final int COOLING_PART = 4;
 
   private final Subject subject;
   private final Objectives objectives;
@@ -226,6 +234,7 @@ public final class FinalStage {
     if (round.index() >= round.plan().halvings() && after.done() == 0) {
       letSecondGoFirst(after);
     }
+    shortenIfOverfitted();
     List<Trial> lines = new ArrayList<>();
     if (!after.yardstick() && after.done() < round.plan().total()) {
       lines.add(stopped(trial));
@@ -289,6 +298,36 @@ public final class FinalStage {
     round = schedule.next(new StageRound(plan.unplanned(plan.finalists()), round.all(), -1));
   }
 
+  /**
+   * Saves the time of a round whose candidates all overfit. Winners and their yardstick get a last
+   * short round, in which the learning rate falls to 0.
+   */
+  private void shortenIfOverfitted() {
+    long reached =
+        LongStream.concat(
+                round.all().stream().mapToLong(Finalist::done),
+                open.values().stream().mapToLong(Task.ModelTraining::until))
+            .max()
+            .orElseThrow();
+    boolean overfits =
+        round.field().stream()
+            .allMatch(one -> one.kept().filter(KeptWeights::overfits).isPresent());
+    FinalsPlan plan = round.plan();
+    long end = reached + reached / COOLING_PART;
+    if (overfits
+        && budget.hasTime()
+        && round.endsPlan()
+        && reached >= LEAST_BEFORE_OVERFITTING
+        && reached > plan.goal(round.index() - 1)
+        && end < plan.total()) {
+      plan = plan.shortenedTo(reached);
+      if (round.index() >= plan.halvings()) {
+        plan = plan.plus(new FinalsPlan.Stretch(end, end), plan.plannedAt());
+      }
+      round = new StageRound(plan, round.all(), round.index());
+    }
+  }
+
   /** Whether a lease that has come so far should end now, because the time would not suffice. */
   public boolean isOverdue(Task.ModelTraining task, long minibatches) {
     return mayEndRoundAt(minibatches)
@@ -331,14 +370,7 @@ public final class FinalStage {
             ? earlier.numbers().stream().filter(one -> !one.name().equals(objectives.main().name()))
             : tradeOffs(earlier).filter(any -> !before.yardstick());
     lasting.filter(one -> !report.numbersByName().containsKey(one.name())).forEach(numbers::add);
-    return new Report(
-        report.reward(),
-        numbers,
-        report.failure(),
-        report.stopped(),
-        report.promotions(),
-        report.course(),
-        report.cause());
+    return report.withNumbers(numbers);
   }
 
   /** The numbers of a report that count besides the main objective. */
@@ -349,7 +381,7 @@ public final class FinalStage {
 
   /** A cell's line has only the objectives and constraints, as for the other stages. */
   private Trial line(Trial trial) {
-    Report all = trial.result();
+    Report all = KeptWeights.removedFrom(trial.result());
     Report only = objectives.main().report(objectives.of(trial), all.reward());
     List<Report.NamedNumber> numbers =
         objectives.main().ofPaper()
@@ -409,7 +441,7 @@ public final class FinalStage {
         .min(
             Comparator.comparing(Finalist::yardstick)
                 .thenComparing(Finalist::trial, objectives.bestFirst()))
-        .map(Finalist::trial);
+        .map(one -> one.trial().with(KeptWeights.removedFrom(one.trial().result())));
   }
 
   /** The planned minibatches. */

@@ -3,10 +3,12 @@ package org.actornas.controller.finals;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.task.Finalist;
 import org.actornas.controller.task.StartingPoint;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.work.KeptWeights;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.plan.FinalsPlan;
 
@@ -47,17 +49,22 @@ public record TrainedModels(
 
   /** A reward is not among the numbers of its report. */
   private static Map<String, Double> withMain(Finalist one, Objective main) {
-    Map<String, Double> numbers = one.trial().result().numbersByName();
+    Map<String, Double> numbers = KeptWeights.removedFrom(one.trial().result()).numbersByName();
     numbers.putIfAbsent(main.name(), main.of(one.trial().result()));
     return numbers;
   }
 
   public FinalsResult numbers(Objective main, List<StartingPoint> starts) {
     Finalist winner = winner();
+    Map<String, Long> kept = new TreeMap<>();
+    winners.forEach(one -> one.kept().ifPresent(own -> kept.put(folder(one), own.minibatches())));
+    yardstick
+        .flatMap(Finalist::kept)
+        .ifPresent(own -> kept.put(RunFile.YARDSTICK.toString(), own.minibatches()));
     return new FinalsResult(
         plan.contenders(0),
         winner.done(),
-        winner.trial().result().numbersByName(),
+        KeptWeights.removedFrom(winner.trial().result()).numbersByName(),
         yardstick.map(one -> withMain(one, main)).orElse(Map.of()),
         all.stream()
             .filter(one -> one.variant().isPresent() && (one.done() > 0 || one.restarts() > 0))
@@ -72,6 +79,7 @@ public record TrainedModels(
         all.stream()
             .filter(one -> one.variant().isEmpty() && !one.yardstick())
             .map(one -> entrant(one, main, starts))
-            .toList());
+            .toList(),
+        kept);
   }
 }

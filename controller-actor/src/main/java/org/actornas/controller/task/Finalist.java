@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.Variant;
@@ -74,6 +75,11 @@ public record Finalist(
   /** NaN unless it has just been {@link #timed}. */
   public double secondsPerStep() {
     return trial.result().number(SECONDS_PER_STEP);
+  }
+
+  /** Empty unless its latest result says which weights it is about. */
+  public Optional<KeptWeights> kept() {
+    return KeptWeights.in(trial.result()).filter(any -> done > 0);
   }
 
   /** Whether both are the same model, at any point of its training. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.actornas.controller.schedule.SmallSchedule;
 import org.actornas.controller.task.Finalist;
@@ -18,6 +19,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.Budget;
@@ -40,6 +42,19 @@ class SlowYardstickTest {
   })
   void finals_end_near_the_time_even_if_resumed_after_each_lease(
       double slowness, int finalists, int workers) {
+    assertThat(seconds(slowness, finalists, workers, task -> false)).isBetween(585.0, 605.0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,4,1", "1,4,4", "3,1,1", "1,1,2"})
+  void finals_end_early_only_if_their_candidates_overfit(
+      double slowness, int finalists, int workers) {
+    assertThat(seconds(slowness, finalists, workers, one -> !one.yardstick())).isLessThan(300);
+    assertThat(seconds(slowness, finalists, workers, Finalist::yardstick)).isBetween(585.0, 605.0);
+  }
+
+  private static double seconds(
+      double slowness, int finalists, int workers, Predicate<Finalist> overfits) {
     SearchSettings plain = SmallSchedule.of(1, 1, 1, 1, new SearchSettings.Candidates(9, 1, 0));
     StageBudget budget =
         new StageBudget(
@@ -76,7 +91,8 @@ class SlowYardstickTest {
       now = first.getValue();
       ends.remove(task);
       spend(budget, now, workers);
-      Outcome outcome = Outcome.Evaluated.of(List.of(Report.of(1, List.of())));
+      KeptWeights kept = new KeptWeights(1, overfits.test(task.finalist()));
+      Outcome outcome = Outcome.Evaluated.of(List.of(kept.addedTo(Report.of(1, List.of()))));
       next +=
           finals
               .finish((SearchEvent.ModelTrained) SearchEvent.ofResult(task, "w", outcome), next)
@@ -87,9 +103,10 @@ class SlowYardstickTest {
       finals.restore(saved);
     }
 
-    assertThat(150 + now).isBetween(585.0, 605.0);
     TrainedModels result = finals.result().orElseThrow();
     assertThat(result.yardstick().map(Finalist::done)).contains(result.winner().done());
+    assertThat(result.winner().done()).isEqualTo(result.plan().total());
+    return 150 + now;
   }
 
   private static void spend(StageBudget budget, double seconds, int workers) {

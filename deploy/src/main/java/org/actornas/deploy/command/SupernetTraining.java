@@ -93,7 +93,7 @@ record SupernetTraining(PrintStream out, PrintStream err, boolean json, boolean 
               .line());
     } else if (!quiet && work.until() < work.total()) {
       SupernetResult reached =
-          new SupernetResult(work.until(), SupernetResult.numbers(report, main));
+          new SupernetResult(work.until(), SupernetResult.numbers(report, main), report);
       out.println(
           json
               ? JsonText.write(reached)

@@ -95,7 +95,7 @@ final class RunInterfaces {
     // record
     inventory.addKeys(
         "json nas train supernet",
-        JSON.readTree(JsonText.write(new SupernetResult(1, Map.of("my_loss", 0.5)))));
+        JSON.readTree(JsonText.write(new SupernetResult(1, Map.of("my_loss", 0.5), 1))));
     inventory.addKeys("file program history.jsonl", doubtfulLine());
     addLines(inventory, "json nas validate", SmallSearch.plain("validate", "--json"));
     // the exit code depends on the machine

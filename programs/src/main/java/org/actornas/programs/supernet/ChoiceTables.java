@@ -59,7 +59,8 @@ final class ChoiceTables {
     return table.named(
         "found-model",
         "Chosen model",
-        String.format(Locale.ROOT, "Trained for %,d minibatch%s. ", steps, steps == 1 ? "" : "es"),
+        String.format(Locale.ROOT, "Trained for %,d minibatch%s. ", steps, steps == 1 ? "" : "es")
+            + SupernetWinner.keptWeights(finals),
         Optional.of(choices.latencyRows()).filter(any -> chosen.containsKey(LATENCY)));
   }
 

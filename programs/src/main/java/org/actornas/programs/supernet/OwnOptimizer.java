@@ -14,7 +14,7 @@ import org.actornas.protocol.work.Work;
  * each cursor, so that the result does not depend on which worker gets a task.
  */
 final class OwnOptimizer {
-  private static final String PREFIX = "optimizer:";
+  static final String PREFIX = "optimizer:";
   private static final String OF_CURSOR = "nas:cursor-";
 
   /** Leaves room for the cursor in the 255 characters of a name. */

@@ -32,8 +32,15 @@ import org.slf4j.LoggerFactory;
 /** The model inside a user's program. This class sends the requests, and checks the answers. */
 final class ProgramModel {
 
-  /** One step of training. The choices are JSON. */
-  record Step(long number, double rate, String choices) {}
+  /**
+   * One step of training. The choices are JSON.
+   *
+   * @param progress the share that is done of a model's own training; NaN for shared weights
+   */
+  record Step(long number, double rate, double progress, String choices) {}
+
+  /** The training that weights have had alone, and the factor on its highest learning rate. */
+  record OwnTraining(long minibatches, double rate) {}
 
   /** The mean loss of some steps, and how many of them the program skipped. */
   record Losses(double mean, int dropped) {}
@@ -46,6 +53,7 @@ final class ProgramModel {
   }
 
   private static final int MOST_DOUBTS = 12;
+  private static final ValidationSteps UNKNOWN_DATA = new ValidationSteps(20, 100);
 
   private final SupernetChannel program;
   private final long seed;
@@ -57,6 +65,7 @@ final class ProgramModel {
   private final Map<BlockName, WeakReference<float[]>> held = new HashMap<>();
 
   private final Set<String> doubts = new LinkedHashSet<>();
+  private ValidationSteps validations = UNKNOWN_DATA;
   private @Nullable ModelDescription description;
   private Optional<ModelDescription> expected = Optional.empty();
 
@@ -68,6 +77,10 @@ final class ProgramModel {
   /** Sets the description that the program must give. */
   void expect(ModelDescription ofSearch) {
     expected = Optional.of(ofSearch);
+  }
+
+  ValidationSteps validations() {
+    return validations;
   }
 
   ModelDescription description() {
@@ -85,6 +98,10 @@ final class ProgramModel {
       held.clear();
       JsonNode answer = ask(SupernetChannel.message("reset").put("seed", seed));
       description = valid(() -> ModelDescription.of(answer));
+      validations =
+          new ValidationSteps(
+              answer.path("validation_cost").asDouble(UNKNOWN_DATA.cost()),
+              answer.path("pass").asDouble(UNKNOWN_DATA.pass()));
     }
     Optional<String> difference = expected.flatMap(description()::differenceFrom);
     if (difference.isPresent()) {
@@ -129,7 +146,10 @@ final class ProgramModel {
     ObjectNode request = SupernetChannel.message("train");
     ArrayNode list = request.putArray("steps");
     for (Step step : steps) {
-      with(list.addObject().put("step", step.number()).put("rate", step.rate()), step.choices());
+      ObjectNode one = list.addObject().put("step", step.number()).put("rate", step.rate());
+      with(
+          Double.isNaN(step.progress()) ? one : one.put("progress", step.progress()),
+          step.choices());
     }
     JsonNode done = ask(request, changed);
     int dropped = done.path("dropped").asInt();
@@ -144,10 +164,9 @@ final class ProgramModel {
    *
    * @param batch empty for all validation data
    */
-  Map<String, Double> evaluate(String choices, Optional<Long> batch) {
+  Map<String, Double> evaluate(String choices, Optional<Long> batch, Optional<OwnTraining> own) {
     return numbers(
-        ask(with(SupernetChannel.message("evaluate"), choices).put("batch", batch.orElse(null))),
-        "numbers");
+        ask(request("evaluate", choices, own).put("batch", batch.orElse(null))), "numbers");
   }
 
   /**
@@ -155,9 +174,9 @@ final class ProgramModel {
    *
    * @param validated the numbers before the export. Those of the saved model replace them
    */
-  Map<String, Double> export(String choices, Path folder, Map<String, Double> validated) {
-    JsonNode done =
-        ask(with(SupernetChannel.message("export"), choices).put("folder", folder.toString()));
+  Map<String, Double> export(
+      String choices, Optional<OwnTraining> own, Path folder, Map<String, Double> validated) {
+    JsonNode done = ask(request("export", choices, own).put("folder", folder.toString()));
     if (!Files.isRegularFile(folder.resolve("weights.safetensors"))) {
       throw program.failure("The program wrote no weights.safetensors into " + folder);
     }
@@ -172,6 +191,12 @@ final class ProgramModel {
     Report signed = program.signed(report);
     Remarks remarks = Remarks.of(List.copyOf(doubts), Map.of(), Map.of(), Map.of());
     return doubts.isEmpty() ? signed : signed.with(Course.untimed(signed.code()).with(remarks));
+  }
+
+  private static ObjectNode request(String type, String choices, Optional<OwnTraining> own) {
+    ObjectNode request = with(SupernetChannel.message(type), choices);
+    own.ifPresent(one -> request.put("trained", one.minibatches()).put("rate", one.rate()));
+    return request;
   }
 
   private static ObjectNode with(ObjectNode message, String choices) {

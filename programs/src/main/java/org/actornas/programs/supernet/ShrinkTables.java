@@ -30,11 +30,12 @@ final class ShrinkTables {
     if (models.isEmpty()) {
       return List.of();
     }
-    ResultTable dropped =
-        dropped(FinalsResult.read(run).orElseThrow(), models.get(0).layers().bounds());
+    FinalsResult finals = FinalsResult.read(run).orElseThrow();
+    ResultTable numbers = numbers(models, SupernetWinner.keptWeights(finals));
+    ResultTable dropped = dropped(finals, models.get(0).layers().bounds());
     return dropped.rows().isEmpty()
-        ? List.of(numbers(models), widths(models))
-        : List.of(numbers(models), widths(models), dropped);
+        ? List.of(numbers, widths(models))
+        : List.of(numbers, widths(models), dropped);
   }
 
   private static ResultTable dropped(FinalsResult finals, List<Double> bounds) {
@@ -61,7 +62,7 @@ final class ShrinkTables {
             .toList());
   }
 
-  private static ResultTable numbers(List<Model> models) {
+  private static ResultTable numbers(List<Model> models, String note) {
     Optional<Latency> timed = models.get(0).latency();
     Map<String, Double> given = models.get(0).layers().original().numbers();
     Map<String, Double> original =
@@ -83,7 +84,7 @@ final class ShrinkTables {
               model.latency().map(Latency::ms)),
           entrant.folder() + "/");
     }
-    return table.named("smaller-models", "Smaller models", "", timed.map(Latency::rows));
+    return table.named("smaller-models", "Smaller models", note, timed.map(Latency::rows));
   }
 
   private static Map<String, Double> withCosts(

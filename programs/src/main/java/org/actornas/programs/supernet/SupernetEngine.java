@@ -34,17 +34,13 @@ public final class SupernetEngine implements Engine {
    * What the engine knows of the search.
    *
    * @param json writes the choices that the program gets
-   * @param retrainingSteps the minibatches of a candidate that is trained outside the finals
-   * @param ownOptimizers whether each lease of a round has an {@link OwnOptimizer}
    * @param shelf keeps the states of finalists
    * @param progress shows the worker that the lease advances
    */
   public record Settings(
-      long seed,
+      SupernetProblem.Training training,
       Objectives objectives,
       Function<Architecture, String> json,
-      long retrainingSteps,
-      boolean ownOptimizers,
       FolderShelf shelf,
       Runnable progress) {
 
@@ -73,9 +69,9 @@ public final class SupernetEngine implements Engine {
 
   public SupernetEngine(SupernetChannel program, Settings settings) {
     this.program = program;
-    this.model = new ProgramModel(program, settings.seed());
+    this.model = new ProgramModel(program, settings.training().seed());
     this.settings = settings;
-    this.optimizer = new OwnOptimizer(settings.ownOptimizers());
+    this.optimizer = new OwnOptimizer(settings.training().ownOptimizers());
   }
 
   @Override
@@ -156,9 +152,10 @@ public final class SupernetEngine implements Engine {
     double rate = Double.parseDouble(Float.toString(work.learningRate()));
     List<ProgramModel.Step> steps = new ArrayList<>();
     for (Architecture architecture : work.architectures()) {
+      long number = work.firstStep() + steps.size();
+      double own = rate * settings.training().rules().rateAfter(number);
       steps.add(
-          new ProgramModel.Step(
-              work.firstStep() + steps.size(), rate, settings.json().apply(architecture)));
+          new ProgramModel.Step(number, own, Double.NaN, settings.json().apply(architecture)));
     }
     return steps;
   }
@@ -181,7 +178,9 @@ public final class SupernetEngine implements Engine {
       reports.add(
           known.computeIfAbsent(
               architecture,
-              one -> settings.report(model.evaluate(settings.json().apply(one), batch))));
+              one ->
+                  settings.report(
+                      model.evaluate(settings.json().apply(one), batch, Optional.empty()))));
     }
     return new Outcome.Evaluated(reports.stream().map(model::signed).toList(), 0, weightsVersion);
   }
@@ -191,7 +190,10 @@ public final class SupernetEngine implements Engine {
     program.sendOutput();
     TrainableSubnet subnet =
         new TrainableSubnet(
-            model, settings, work.withRetrainingLength(settings.retrainingSteps()), listener);
+            model,
+            settings,
+            work.withRetrainingLength(settings.training().retrainMinibatches()),
+            listener);
     ResumableTraining training =
         new ResumableTraining(settings.shelf(), program.folder(), settings.progress());
     return Outcome.Evaluated.of(List.of(model.signed(training.run(work, subnet))))

@@ -216,11 +216,12 @@ public final class SupernetModels {
     return new ResultTable(
         "comparison",
         "",
-        verdict()
-            .orElse(
-                wishes.yardstick().isEmpty()
-                    ? "To compare it with a baseline model, name one by the key yardstick."
-                    : ""),
+        SupernetWinner.keptWeights(finals)
+            + verdict()
+                .orElse(
+                    wishes.yardstick().isEmpty()
+                        ? "To compare it with a baseline model, name one by the key yardstick."
+                        : ""),
         head,
         rows);
   }

@@ -138,7 +138,8 @@ public final class SupernetPresentation implements Presentation {
   }
 
   private String result(SupernetWinner winner, RunSnapshot run) {
-    return winner.sentence(words)
+    return (winner.sentence(words) + " " + run.finals().map(SupernetWinner::keptWeights).orElse(""))
+            .strip()
         + models(run)
             .filter(any -> caller == Caller.NONE)
             .flatMap(SupernetModels::verdict)

@@ -51,7 +51,12 @@ public record SupernetProblem(
    * @param retrainMinibatches the length of a training from scratch in a study
    * @param ownOptimizers whether each lease of a round has an optimizer's state of its own
    */
-  public record Training(long seed, int retrainMinibatches, boolean ownOptimizers, Caller caller) {}
+  public record Training(
+      long seed,
+      int retrainMinibatches,
+      boolean ownOptimizers,
+      TrainingRules rules,
+      Caller caller) {}
 
   private static final Objectives LOSS =
       new Objectives(new Objective("loss", Objective.Goal.MIN, -1), Objectives.Span.STAGE);
@@ -112,13 +117,7 @@ public record SupernetProblem(
     return new SupernetEngine(
         program,
         new SupernetEngine.Settings(
-            training.seed(),
-            objectives(),
-            this::json,
-            training.retrainMinibatches(),
-            training.ownOptimizers(),
-            seat.shelf(),
-            seat.progress()::incrementAndGet));
+            training, objectives(), this::json, seat.shelf(), seat.progress()::incrementAndGet));
   }
 
   @Override

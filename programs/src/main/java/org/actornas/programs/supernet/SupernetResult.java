@@ -1,26 +1,41 @@
 package org.actornas.programs.supernet;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.trial.Objective;
+import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.json.JsonText;
 
-/** {@code best/result.json}: all that the program has measured after a training from scratch. */
-public record SupernetResult(long minibatches, Map<String, Double> numbers) {
+/**
+ * {@code best/result.json}: all that the program has measured after a training from scratch.
+ *
+ * @param kept the minibatches of the best weights, which the numbers are about; 0 if the training
+ *     has kept its last ones
+ */
+public record SupernetResult(
+    long minibatches,
+    Map<String, Double> numbers,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) long kept) {
   public SupernetResult {
     if (numbers == null || numbers.values().stream().anyMatch(Objects::isNull)) {
       throw new IllegalArgumentException("it should have an object of 'numbers'");
     }
   }
 
+  public SupernetResult(long minibatches, Map<String, Double> numbers, Report validated) {
+    this(minibatches, numbers, KeptWeights.in(validated).map(KeptWeights::minibatches).orElse(0L));
+  }
+
   /** The numbers of a report, with its main objective even if that is the reward. */
   public static Map<String, Double> numbers(Report report, Objective main) {
-    Map<String, Double> numbers = report.numbersByName();
+    Map<String, Double> numbers = KeptWeights.removedFrom(report).numbersByName();
     numbers.put(main.name(), main.of(report));
     return numbers;
   }
@@ -32,6 +47,9 @@ public record SupernetResult(long minibatches, Map<String, Double> numbers) {
 
   /** Lists the numbers for people. */
   public String text() {
-    return SupernetWinner.list(Report.NamedNumber.all(numbers));
+    return SupernetWinner.list(Report.NamedNumber.all(numbers))
+        + (kept == 0 || kept == minibatches
+            ? ""
+            : String.format(Locale.ROOT, ", with the weights of minibatch %,d", kept));
   }
 }

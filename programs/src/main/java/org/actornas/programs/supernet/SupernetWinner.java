@@ -74,6 +74,19 @@ record SupernetWinner(int finalists, long minibatches, List<Report.NamedNumber> 
         list(numbers));
   }
 
+  /** Names the models whose best weights were not their last ones. It ends in a blank, if any. */
+  static String keptWeights(FinalsResult finals) {
+    List<String> earlier =
+        finals.kept().entrySet().stream()
+            .filter(one -> one.getValue() < finals.minibatches())
+            .map(one -> String.format(Locale.ROOT, "%,d in %s/", one.getValue(), one.getKey()))
+            .toList();
+    return earlier.isEmpty()
+        ? ""
+        : "The best validated weights were kept: of minibatch %s. "
+            .formatted(String.join(", and ", earlier));
+  }
+
   static String list(List<Report.NamedNumber> numbers) {
     return numbers.stream()
         .map(one -> one.name() + " " + NumberText.fourDigits(one.value()))

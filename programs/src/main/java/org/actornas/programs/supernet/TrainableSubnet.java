@@ -13,6 +13,7 @@ import java.util.stream.LongStream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.work.DataParallel;
+import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.Engine;
@@ -32,6 +33,10 @@ final class TrainableSubnet implements Trainable {
   private final Engine.Listener worker;
   private final String choices;
   private final Work.TrainModel work;
+  private final TrainingRules rules;
+
+  /** Empty if the last weights count, or if another worker validates the model. */
+  private final Optional<BestWeights> best;
 
   /** At least the blocks that differ from the untrained model's. */
   private final Map<BlockName, float[]> blocks = new TreeMap<>();
@@ -51,11 +56,19 @@ final class TrainableSubnet implements Trainable {
     this.settings = settings;
     this.choices = settings.json().apply(work.architectures().get(0));
     this.work = work;
+    this.rules = settings.training().rules();
+    this.best =
+        Optional.of(new BestWeights(settings.objectives(), settings.progress()))
+            .filter(any -> rules.keepsBest() && !work.assists() && !work.isRetraining());
   }
 
   @Override
   public void load(Path state) throws IOException {
-    blocks.putAll(BlockFile.read(state.resolve(BLOCKS), settings.progress()));
+    Map<BlockName, float[]> saved = BlockFile.read(state.resolve(BLOCKS), settings.progress());
+    if (best.isPresent()) {
+      best.get().load(state, saved);
+    }
+    blocks.putAll(saved);
     from = work.from();
   }
 
@@ -68,10 +81,14 @@ final class TrainableSubnet implements Trainable {
     Optional<JointWeights> joint = team.map(any -> join());
     long dropped = 0;
     long taken = 0;
+    double loss = Double.NaN;
     worker.stepsBegin();
     while (taken < steps && untrained == 0) {
       long first = taken;
-      long end = Math.min(steps, first + period);
+      long due =
+          best.isEmpty() ? work.until() : model.validations().after(minibatchesAfter(first, steps));
+      // the workers of a team have common weights only when they have met
+      long end = Math.min(Math.min(steps, first + period), team.isEmpty() ? due - from : steps);
       List<ProgramModel.Step> list =
           LongStream.range(first, end).mapToObj(step -> step(step, steps)).toList();
       Map<BlockName, float[]> changed = new HashMap<>();
@@ -96,17 +113,37 @@ final class TrainableSubnet implements Trainable {
       }
       dropped += losses.dropped();
       taken = end;
+      loss = losses.mean();
       long done = minibatchesAfter(end, steps);
       untrained = worker.endsEarly() && done > work.from() ? work.until() - done : 0;
-      worker.stepped(
-          new StepMeter.Steps(done, list.size(), 0, losses.mean(), Double.NaN, end == steps));
+      worker.stepped(new StepMeter.Steps(done, list.size(), 0, loss, Double.NaN, end == steps));
+      if (done >= due && end < steps && untrained == 0) {
+        validate(done, loss);
+        worker.stepsBegin();
+      }
     }
     if (10 * dropped > taken) {
       return Report.failed("The program skipped %d of %d steps".formatted(dropped, taken));
     }
-    return work.assists()
-        ? Report.of(0, List.of())
-        : settings.report(model.evaluate(choices, Optional.empty()));
+    if (work.assists()) {
+      return Report.of(0, List.of());
+    }
+    Report last = validate(work.until() - untrained, loss);
+    return best.isEmpty() || last.hasFailed()
+        ? last
+        : best.get().report(model.validations().pass());
+  }
+
+  private Report validate(long done, double loss) {
+    Report report =
+        settings.report(
+            model.evaluate(choices, Optional.empty(), best.map(any -> ownTraining(done))));
+    best.ifPresent(own -> own.offer(done, report, loss, blocks));
+    return report;
+  }
+
+  private ProgramModel.OwnTraining ownTraining(long minibatches) {
+    return new ProgramModel.OwnTraining(minibatches, work.rateFactor() * rules.rateFactor());
   }
 
   @Override
@@ -130,19 +167,26 @@ final class TrainableSubnet implements Trainable {
     long number =
         work.team().map(own -> (from + index) * own.workers() + own.rank()).orElse(from + index);
     long done = minibatchesAfter(index, steps);
-    return new ProgramModel.Step(number, work.rateFactor() * work.cooling(done), choices);
+    double rate = work.rateFactor() * work.cooling(done) * rules.rateAfter(done);
+    return new ProgramModel.Step(number, rate, (double) done / work.total(), choices);
   }
 
   @Override
   public void save(Path state) throws IOException {
     BlockFile.write(state.resolve(BLOCKS), blocks, settings.progress());
+    if (best.isPresent()) {
+      best.get().save(state);
+    }
   }
 
   @Override
   public Report export(Report validated, Path folder) throws IOException {
+    Optional<KeptWeights> kept = KeptWeights.in(validated);
+    best.filter(own -> !own.areLatest()).ifPresent(own -> model.hold(own.blocks()));
     Map<String, Double> numbers =
         model.export(
             choices,
+            kept.map(one -> ownTraining(one.minibatches())),
             Files.createDirectories(RunFile.BEST.in(folder)),
             SupernetResult.numbers(validated, settings.objectives().main()));
     Report report = settings.report(numbers);
@@ -154,8 +198,8 @@ final class TrainableSubnet implements Trainable {
         RunFile.TRAINING_RESULT.in(folder),
         new JsonMapper()
                 .writerWithDefaultPrettyPrinter()
-                .writeValueAsString(new SupernetResult(work.total(), numbers))
+                .writeValueAsString(new SupernetResult(work.total(), numbers, validated))
             + "\n");
-    return report;
+    return kept.map(one -> one.addedTo(report)).orElse(report);
   }
 }

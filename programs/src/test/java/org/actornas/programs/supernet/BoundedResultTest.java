@@ -68,7 +68,9 @@ class BoundedResultTest {
                 trial(Phase.CONTROLLER, flopsOfTrial),
                 trial(Phase.DERIVATION, 4),
                 trial(Phase.FINALS, 4)))
-        .with(Optional.of(new FinalsResult(1, 400, WINNER, Map.of(), List.of(), List.of())));
+        .with(
+            Optional.of(
+                new FinalsResult(1, 400, WINNER, Map.of(), List.of(), List.of(), Map.of())));
   }
 
   @Test

@@ -71,7 +71,7 @@ final class CountingProgram {
         blocks.put("a", new byte[24]);
         blocks.put("b", new byte[4_000_000]);
         say(
-            "{'type':'done','weights':{'a':%s,'b':[1000000]},'facts':{'data':'%s'}}"
+            "{'type':'done','validation_cost':1,'pass':10,'weights':{'a':%s,'b':[1000000]},'facts':{'data':'%s'}}"
                 .formatted(
                     has("transposed") ? "[3,2]" : has("negative") ? "[-1]" : "[2,3]",
                     has("data") ? "new" : "old"));
@@ -89,11 +89,17 @@ final class CountingProgram {
                       has("name") ? "acc" : "accuracy",
                       has("null")
                           ? "null"
-                          : String.valueOf(block(request.at("/choices/use").asText()).getFloat(0)),
+                          : has("overfits")
+                              ? String.valueOf(-Math.abs(block("state").limit() - 22))
+                              : String.valueOf(
+                                  block(request.at("/choices/use").asText()).getFloat(0)),
                       block("state").limit(),
                       request.path("batch")));
       default -> {
         Files.writeString(Path.of(request.path("folder").asText(), "weights.safetensors"), "model");
+        Files.writeString(
+            Path.of(request.path("folder").asText(), "steps"),
+            block("state").limit() + " " + request.path("trained"));
         say("{'type':'done','numbers':{'test_accuracy':7}}");
       }
     }
@@ -127,7 +133,7 @@ final class CountingProgram {
             .formatted(
                 has("adam")
                     ? String.valueOf(block("optimizer:a").limit())
-                    : steps.at("/0/step").toString(),
+                    : steps.at(has("overfits") ? "/0/rate" : "/0/step").toString(),
                 has("skips") ? 1 : 0));
   }
 

@@ -24,6 +24,7 @@ import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.work.DataParallel;
+import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.Engine;
@@ -43,6 +44,7 @@ class SupernetEngineTest {
       new SearchSpace(List.of(new SearchSpace.Decision("use", List.of("a", "b"))));
 
   @TempDir private Path folder;
+  private TrainingRules rules = new TrainingRules(false, 1, 0);
   private Duration timeout = Duration.ofMinutes(1);
 
   @Test
@@ -276,6 +278,39 @@ class SupernetEngineTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"15", "20", "150"})
+  void a_finalist_ends_with_its_best_weights_wherever_a_lease_ends(int pause) throws IOException {
+    rules = new TrainingRules(true, 1, 0);
+    try (Engine engine = engine("overfits")) {
+      Report last = Report.failed("no lease");
+      for (int from : List.of(0, pause)) {
+        Work.TrainModel work =
+            new Work.TrainModel(
+                List.of(A), "finals-0", false, 0, from, from == 0 ? pause : 400, 400);
+        last = engine.trainModel(work, () -> {}).reports().get(0);
+      }
+      FolderShelf.in(folder).load("finals-0-400", folder.resolve("winner"), () -> {});
+
+      assertThat(KeptWeights.in(last)).contains(new KeptWeights(20, true));
+      assertThat(SupernetResult.read(folder.resolve("winner")).orElseThrow().text())
+          .endsWith("minibatch 20")
+          .doesNotContain("nas.");
+      assertThat(folder.resolve("winner/best/steps")).hasContent("20 20");
+    }
+  }
+
+  @Test
+  void shared_weights_and_finalists_warm_up_to_the_factor_on_the_rate() throws IOException {
+    rules = new TrainingRules(false, 64, 63);
+    try (Engine engine = engine("")) {
+      train(engine, engine.initialValues(), false);
+
+      assertThat(evaluate(engine).reward()).isEqualTo(0.5 * (41 + 42 + 43));
+      assertThat(leg(engine, 0, 0, 4).reward()).isEqualTo(1 + 2 * 0.75 + 3 * 0.5 + 4 * 0.25);
+    }
+  }
+
   private static Report leg(Engine engine, int restarts, long from, long until) {
     return engine
         .trainModel(
@@ -321,12 +356,10 @@ class SupernetEngineTest {
                 program, Map.of("CLASSPATH", System.getProperty("java.class.path")), () -> {}),
             folder),
         new SupernetEngine.Settings(
-            1,
+            new SupernetProblem.Training(1, 4, true, rules, Caller.NONE),
             new Objectives(
                 new Objective("accuracy", Objective.Goal.MAX, -1), Objectives.Span.STAGE),
             SPACE::json,
-            4,
-            true,
             FolderShelf.in(folder),
             () -> {}));
   }

@@ -73,13 +73,8 @@ class SupernetModelsTest {
                 new FinalsResult.Entrant(
                     "0", "mine", 0, "", 100, Map.of("loss", 0.9, "size", 8.0), 0.8),
                 new FinalsResult.Entrant(
-                    "0",
-                    "",
-                    1,
-                    RunFile.frontModel(2),
-                    400,
-                    Map.of("loss", 0.7, "size", 8.0),
-                    0.7))),
+                    "0", "", 1, RunFile.frontModel(2), 400, Map.of("loss", 0.7, "size", 8.0), 0.7)),
+            Map.of()),
         new SupernetModels.Wishes(Optional.of(Architecture.of(0)), List.of(bound), List.of()));
   }
 

@@ -336,6 +336,11 @@ public record SearchSpace(List<Decision> decisions) {
     return architecture(values);
   }
 
+  /** Whether it has so few architectures that a policy may rightly settle on one. */
+  public boolean hasFewArchitectures() {
+    return maxEntropy() < Math.log(8.5);
+  }
+
   /**
    * The entropy of the architectures, in nats, if each decision is drawn uniformly. A decision
    * counts with the probability that it is active.

@@ -57,6 +57,11 @@ public record Objective(String name, Goal goal, int decimals, boolean ofPaper) {
     return goal == Goal.MIN ? value : -value;
   }
 
+  /** False if either value is NaN. */
+  public boolean isBetter(double value, double other) {
+    return cost(value) < cost(other);
+  }
+
   /** A value as people see it. */
   public String text(double value) {
     return decimals < 0 ? NumberText.fourDigits(value) : NumberText.decimal(value, decimals);

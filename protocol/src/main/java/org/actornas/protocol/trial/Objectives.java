@@ -113,6 +113,16 @@ public record Objectives(
     return report.isComplete() && violation(report) == 0;
   }
 
+  /**
+   * Whether a training keeps its earlier weights. They must be better in the main objective and
+   * worse in nothing, so that a noisy time cannot choose an untrained model.
+   */
+  public boolean keepsEarlier(Report earlier, Report later) {
+    return main.isBetter(main.of(earlier), main.of(later))
+        && dominates(costs(earlier), costs(later))
+        && violation(earlier) <= violation(later);
+  }
+
   /** Whether some costs are nowhere higher than others, and somewhere lower. */
   public static boolean dominates(double[] one, double[] other) {
     boolean isLower = false;

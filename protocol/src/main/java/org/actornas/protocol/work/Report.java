@@ -79,6 +79,10 @@ public record Report(
     return new Report(other, numbers, failure, stopped, promotions, course, cause);
   }
 
+  public Report withNumbers(List<NamedNumber> others) {
+    return new Report(reward, others, failure, stopped, promotions, course, cause);
+  }
+
   public Report with(Course taken) {
     return new Report(reward, numbers, failure, stopped, promotions, Optional.of(taken), cause);
   }

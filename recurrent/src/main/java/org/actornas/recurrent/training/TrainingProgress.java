@@ -1,6 +1,7 @@
 package org.actornas.recurrent.training;
 
 import java.util.Optional;
+import org.actornas.protocol.trial.Objective;
 
 /**
  * An immutable snapshot of a training run's progress. This class also decides how the learning rate
@@ -105,7 +106,7 @@ public record TrainingProgress(
 
   /** Whether a validation perplexity is the lowest so far. */
   boolean improves(double perplexity) {
-    return perplexity < best.perplexity();
+    return Objective.PERPLEXITY.isBetter(perplexity, best.perplexity());
   }
 
   /**

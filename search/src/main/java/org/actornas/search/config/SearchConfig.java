@@ -17,6 +17,7 @@ import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.task.StartingPoint;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.supernet.Caller;
+import org.actornas.programs.supernet.TrainingRules;
 import org.actornas.programs.trial.TrialSettings;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -67,6 +68,7 @@ public record SearchConfig(
     PrecisionChoice precision,
     Log log,
     Shipping shipping,
+    TrainingRules supernet,
     Caller caller,
     ClusterConfig cluster,
     Map<String, String> values) {

@@ -26,6 +26,7 @@ import java.util.Set;
 import org.actornas.controller.core.ControllerSettings;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.supernet.Caller;
+import org.actornas.programs.supernet.TrainingRules;
 import org.actornas.programs.trial.TrialSettings;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.architecture.SearchSpace.Decision;
@@ -393,6 +394,11 @@ final class SearchKeys {
               Key.text("run.text", "a text", any -> true),
               size("evaluation.max-files", 0),
               Key.wholeOr("all", "evaluation.keep-files", 1, 1_000_000_000)),
+          record(
+              TrainingRules.class,
+              flag("supernet.keep-best"),
+              real("supernet.rate-factor", Range.POSITIVE),
+              whole("supernet.warm-up", 0, 1_000_000_000)),
           choice("run.caller", List.of(Caller.values()), Caller::function),
           ClusterKeys.ALL,
           reader -> Optional.of(reader.texts())); // must be last: it collects the keys read above

@@ -275,6 +275,8 @@ final class SearchRules {
         (Boolean pretrained) -> !pretrained,
         onlySupernet);
     unlessRead(keys, Keys.SUPERNET, "finals.front", (Integer models) -> models == 1, onlySupernet);
+    unlessRead(keys, Keys.SUPERNET, "supernet.rate-factor", (Float one) -> one == 1, onlySupernet);
+    unlessRead(keys, Keys.SUPERNET, "supernet.warm-up", (Integer one) -> one == 0, onlySupernet);
     unlessRead(
         keys,
         Keys.SUPERNET,

@@ -257,7 +257,7 @@ public record RunDirectory(String id, Path path) {
     SearchSettings schedule = config.problem().schedule();
     Budget budget = schedule.budget();
     if (!budget.parts().isEmpty() && isComplete(path)) {
-      requireBudget(config, schedule);
+      requireBudget(stored, config, schedule);
     } else if (!budget.parts().isEmpty() && !schedule.usesSharedWeights()) {
       requireBudgetAfterFailures(stored, budget);
     }
@@ -272,7 +272,7 @@ public record RunDirectory(String id, Path path) {
         : "";
   }
 
-  private void requireBudget(SearchConfig config, SearchSettings schedule)
+  private void requireBudget(SearchConfig stored, SearchConfig config, SearchSettings schedule)
       throws SearchFailedException {
     double seconds =
         facts(path).seconds().entrySet().stream()
@@ -281,6 +281,10 @@ public record RunDirectory(String id, Path path) {
             .sum();
     try {
       RunSnapshot run = Runs.at(path).read();
+      if (run.finals().filter(finals -> !finals.kept().isEmpty()).isPresent()) {
+        // finals that overfit have had no use for the rest of their time
+        seconds = Math.max(seconds, (double) stored.search().budget().time().toSeconds());
+      }
       Optional<Trial> best =
           run.ranksAllTrials()
               ? run.best()

@@ -178,6 +178,7 @@ public final class ProblemKinds {
               config.run().seed(),
               config.study().retrainMinibatches(),
               config.weights().ownOptimizers(),
+              config.supernet(),
               config.caller() == Caller.NONE ? Caller.implied(config.command()) : config.caller()),
           config.finals(),
           config

@@ -1,0 +1,98 @@
+package org.actornas.programs.supernet;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.work.KeptWeights;
+import org.actornas.protocol.work.Report;
+
+/** The weights that had the best validation of one training. */
+final class BestWeights {
+  private static final String VALIDATION = "best.json";
+  private static final String BLOCKS = "best.bin";
+  private static final JsonMapper JSON = new JsonMapper();
+
+  // A model overfits if it has trained for some passes and several times as long as its best
+  // weights, while its training loss has fallen by this share. On a plateau, that loss stays.
+  private static final int PASSES = 20;
+  private static final int PATIENCE = 4;
+  private static final double FALL = 0.2;
+
+  /**
+   * The best validation.
+   *
+   * @param laterLoss the training loss before the next validation; NaN until then
+   */
+  record Validation(long minibatches, Report report, double laterLoss) {}
+
+  private final Objectives objectives;
+  private final Runnable progress;
+  private Validation best = new Validation(0, Report.failed("no validation"), Double.NaN);
+  private Map<BlockName, float[]> blocks = Map.of();
+  private long latest;
+  private double latestLoss;
+
+  BestWeights(Objectives objectives, Runnable progress) {
+    this.objectives = objectives;
+    this.progress = progress;
+  }
+
+  /**
+   * Keeps validated weights, unless the earlier ones beat them.
+   *
+   * @param loss the recent training loss
+   * @param current their arrays must not change
+   */
+  void offer(long minibatches, Report report, double loss, Map<BlockName, float[]> current) {
+    latest = minibatches;
+    latestLoss = loss;
+    if (!report.hasFailed() && !objectives.keepsEarlier(best.report, report)) {
+      best = new Validation(minibatches, report, Double.NaN);
+      keep(current);
+    } else if (Double.isNaN(best.laterLoss)) {
+      best = new Validation(best.minibatches, best.report, loss);
+    }
+  }
+
+  private void keep(Map<BlockName, float[]> all) {
+    blocks = new TreeMap<>(all);
+    blocks.keySet().removeIf(name -> name.text().startsWith(OwnOptimizer.PREFIX));
+  }
+
+  boolean areLatest() {
+    return best.minibatches == latest;
+  }
+
+  Map<BlockName, float[]> blocks() {
+    return blocks;
+  }
+
+  /** Returns their numbers, with {@link KeptWeights}. A pass has so many minibatches. */
+  Report report(double pass) {
+    boolean overfits =
+        latest >= Math.max(PASSES * pass, PATIENCE * (double) best.minibatches)
+            && latestLoss < best.laterLoss - FALL * Math.abs(best.laterLoss);
+    return new KeptWeights(best.minibatches, overfits).addedTo(best.report);
+  }
+
+  void save(Path state) throws IOException {
+    JSON.writeValue(state.resolve(VALIDATION).toFile(), best);
+    if (!areLatest()) {
+      BlockFile.write(state.resolve(BLOCKS), blocks, progress);
+    }
+  }
+
+  /** Reads a state whose latest weights are known. It may be of a training that kept none. */
+  void load(Path state, Map<BlockName, float[]> current) throws IOException {
+    Path earlier = state.resolve(BLOCKS);
+    if (Files.exists(state.resolve(VALIDATION))) {
+      keep(Files.exists(earlier) ? BlockFile.read(earlier, progress) : current);
+      best = JSON.readValue(state.resolve(VALIDATION).toFile(), Validation.class);
+    }
+  }
+}

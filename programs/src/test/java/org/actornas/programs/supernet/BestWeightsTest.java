@@ -1,0 +1,44 @@
+package org.actornas.programs.supernet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.work.KeptWeights;
+import org.actornas.protocol.work.Report;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BestWeightsTest {
+  @ParameterizedTest
+  @CsvSource({
+    "overfitting, 400, 0.5, 0.1, 100, true",
+    "a plateau, 400, 0.5, 0.9, 100, false",
+    "too soon to tell, 399, 0.5, 0.1, 100, false",
+    "a tie, 400, 0.8, 0.1, 400, false",
+    "no number, 300, NaN, 0.1, 100, false"
+  })
+  void the_best_weights_stay(
+      String name, long step, double reward, double loss, long kept, boolean overfits) {
+    BestWeights best = new BestWeights(Objectives.REWARD, () -> {});
+    best.offer(100, Report.of(0.8, List.of()), 2, Map.of());
+    best.offer(120, Report.of(0.7, List.of()), 1, Map.of());
+
+    best.offer(step, Report.of(reward, List.of()), loss, Map.of());
+
+    assertThat(KeptWeights.in(best.report(10))).as(name).contains(new KeptWeights(kept, overfits));
+    assertThat(best.report(10).reward()).isEqualTo(0.8);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.5, 5, 5", "16, 900, 160", "30, 3, 30"})
+  void validations_begin_early_and_take_a_small_share(double cost, double pass, long first) {
+    ValidationSteps steps = new ValidationSteps(cost, pass);
+
+    assertThat(steps.after(0)).isEqualTo(first);
+    assertThat(cost * LongStream.iterate(first, step -> step < 10_000, steps::after).count())
+        .isLessThan(1000);
+  }
+}
