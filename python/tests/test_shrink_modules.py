@@ -9,7 +9,7 @@ import actornas
 import shrink_models
 import torch
 import transformers
-from actornas._shrink.channel_sorting import outputs
+from actornas._job.outputs import outputs
 from actornas._shrink.network import Network
 from shrink_case import Custom, custom, prepare
 from shrink_models import classify

@@ -99,10 +99,10 @@ class SupernetTest(unittest.TestCase):
         self.assertEqual([message["type"] for message in program.messages], ["progress", "progress", "done"])
 
     def test_facts_notice_other_data_but_not_rounding_or_other_code(self):
-        description = worker().description
-        self.assertEqual(worker(train=DATA * (1 + 1e-7), batch_size=2, step=max).description, description)
+        facts = worker().description["facts"]
+        self.assertEqual(worker(train=DATA * (1 + 1e-7), batch_size=2, step=max).description["facts"], facts)
         for change in {"train": DATA[::-1]}, {"valid": -DATA}, {"valid": DATA[1:]}:
-            self.assertNotEqual(worker(**change).description, description)
+            self.assertNotEqual(worker(**change).description["facts"], facts)
 
     def test_export_writes_the_arrays_and_measures_the_test_data(self):
         with tempfile.TemporaryDirectory() as folder:

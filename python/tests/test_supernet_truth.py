@@ -243,7 +243,7 @@ class DataTest(unittest.TestCase):
         self.assertEqual(len({one[2] for one in there} - {os.getpid()}), 2)
 
     def test_another_batch_size_is_the_same_data(self):
-        first, second = (honest(train=DataLoader(Noisy(), size)).description for size in (4, 8))
+        first, second = (honest(train=DataLoader(Noisy(), size)).description["facts"] for size in (4, 8))
         self.assertEqual(first, second)
 
     def test_a_validation_loader_counts_each_of_its_rows_once(self):

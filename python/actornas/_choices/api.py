@@ -10,12 +10,13 @@ from datetime import timedelta
 from time import monotonic
 from typing import Any
 
+from .._client import configuration
 from .._client.launcher import ConfigurationError, find
 from .._client.status_line import step
 from .._job import arguments
+from .._supernet.recipe import check_schedule
 from .results import FoundModel
 
-_LEARNING_RATE = 3e-3
 _UNITS = {"flops": "FLOPs per row, as in 2e6", "parameters": "parameters, as in 50_000", "latency_ms": "milliseconds"}
 
 
@@ -30,12 +31,14 @@ def search_model(
     latency_ms: float | None = None,
     time: str | float | timedelta | None = None,
     evaluate: Callable[[Any, Any], Mapping[str, Any]] | None = None,
+    objectives: Mapping[str, str] | None = None,
     test: Any = None,
     batch_size: int = 64,
     collate: Callable[[list[Any]], Any] | None = None,
     latency_batch_size: int | None = None,
     learning_rate: float | None = None,
     optimizer: Callable[[Any], Any] | None = None,
+    schedule: Callable[[float], float] | None = None,
     max_gradient_norm: float | None = None,
     minibatches: int = 1000,
     baseline: bool = True,
@@ -51,20 +54,23 @@ def search_model(
 
     Args:
         model: A torch.nn.Module with choices of actornas.nn. All training begins at its weights, which stay unchanged.
-        loss: (model, batch) -> the tensor to minimize. It also ranks the architectures.
-        train: A DataLoader, a Dataset, a tensor, or a tuple, dict or dataclass of tensors.
-        valid: The data that ranks architectures.
+        loss: (model, batch) -> the tensor to minimize.
+        train: A DataLoader, a Dataset, a tensor, or a tuple, dict or dataclass of tensors, arrays or DataFrames.
+        valid: The data that ranks architectures, and chooses the best weights of a training.
         flops: The most FLOPs for one row. A multiplication with its addition is two.
         parameters: The most parameters.
         latency_ms: The most milliseconds for one batch on a worker.
         time: The time for everything, in seconds or as in `"10m"`.
-        evaluate: (model, batch) -> named numbers for the table, each a mean over the batch.
+        evaluate: (model, batch) -> named numbers for the table, such as accuracy or F1.
+        objectives: The one number that counts, as in `{"f1": "max"}`. The default is `{"loss": "min"}`.
         test: The data for the numbers `test_*`.
         batch_size: The rows of a minibatch. A DataLoader has its own, and its own collate function.
         collate: Turns a list of rows into a batch.
         latency_batch_size: The rows with which latency is measured. The default is a minibatch.
-        learning_rate: The first rate of AdamW, by default 0.003.
+        learning_rate: The first rate of AdamW. By default, short trainings find a rate, which is warmed up.
         optimizer: (parameters) -> a torch.optim.Optimizer that replaces AdamW.
+        schedule: (progress from 0 to 1) -> the factor on the learning rate of a model that trains alone. It replaces
+            the warm-up and the linear fall to 0.
         max_gradient_norm: Scales larger gradients down to this norm.
         minibatches: The training of the chosen model, unless `time` is given.
         baseline: Whether a baseline model with the first choices trains as long as the chosen model. Otherwise the
@@ -90,7 +96,13 @@ def search_model(
             "optimizer must be a function that sets its own rate, without learning_rate, "
             "as in optimizer=lambda parameters: torch.optim.SGD(parameters, 0.1)"
         )
+    try:
+        check_schedule(schedule)
+    except ValueError as error:
+        raise ConfigurationError(str(error)) from error.__cause__
+    objective, goal = _objective({"loss": "min"} if objectives is None else objectives)
     keys: dict[str, Any] = {} if deadline else {"finals.minibatches": minibatches}
+    keys["objectives"] = configuration.goals({objective: goal})
     keys |= arguments.keys(workers, strategy, seed, name, settings)
     find()
     arguments.require_pytorch("search_model")
@@ -98,6 +110,7 @@ def search_model(
     from .._job import task
     from .._job.copies import own_generators, unwrapped
     from .job import Job
+    from .learning_rate import USUAL
     from .preparation import device_of, guarded
     from .search import ModelSearch
     from .space import ModelSpace
@@ -107,14 +120,16 @@ def search_model(
         ModelSpace(model).copy_on("cpu"),
         task.Task(loss, evaluate, None),
         task.Data({"train": train, "valid": valid, **({} if test is None else {"test": test})}, batch_size, collate),
-        optimizer or functools.partial(task.optimizer, rate=learning_rate or _LEARNING_RATE),
+        optimizer or functools.partial(task.optimizer, rate=learning_rate or USUAL),
         max_gradient_norm,
         latency_batch_size,
+        objective=objective,
+        schedule=schedule,
     )
     with own_generators():
         with guarded(model), step("trying the choices", quiet):
             search = ModelSearch(job, device, bounds, cluster is None and "workers.devices" not in keys, quiet)
-        found = search.run(keys, baseline, deadline, cluster)
+        found = search.run(keys, baseline, deadline, cluster, optimizer is None and learning_rate is None)
     if not quiet:
         print(found._text(warnings=()), flush=True)  # they have just been raised
     return found
@@ -130,6 +145,13 @@ def freeze(model: Any, choices: Mapping[str, Any] | None = None) -> Any:
     from . import files
 
     return files.frozen(model, dict(choices or {}))
+
+
+def _objective(given: Any) -> tuple[str, str]:
+    if not (isinstance(given, Mapping) and [*given.values()] in (["min"], ["max"])):
+        raise ConfigurationError(f'objectives is {given!r:.80}. It must give one number "min" or "max", as in {{"f1": "max"}}.')
+    [(name, goal)] = given.items()
+    return name, goal
 
 
 def _bounds(given: Mapping[str, Any]) -> dict[str, float]:

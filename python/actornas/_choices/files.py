@@ -14,27 +14,39 @@ import torch
 from .._client.launcher import ConfigurationError
 from .._job import graph_file
 from .._job.calls import Call
-from .._job.copies import copy_of
-from .._job.folder import CHOICES, CONSTANTS, GRAPH
+from .._job.copies import copy_of, on_cpu
+from .._job.folder import CHOICES, CONSTANTS, GRAPH, INFERENCE
 from .._supernet.recipe import Choices
 from .._supernet.torch_saved import read_tensors
 from .._supernet.torch_tensors import bytes_of
 from .._supernet.weights_file import FILE, write_weights
+from . import configs
 from .space import ModelSpace
 
+# The arguments from which a model of transformers computes its loss.
+_TARGETS = {"labels", "start_positions", "end_positions", "next_sentence_label"}
 
-def write(folder: Path, space: ModelSpace, choices: Choices, call: Call | None, latency_rows: int) -> None:
+
+def write(folder: Path, space: ModelSpace, choices: Choices, call: Call | None, latency_rows: int, rate: float = 1) -> None:
+    """`rate` is the factor on the learning rate with which the model has trained."""
     architecture = space.architecture(choices)
     module = copy_of(space.plain(architecture), torch.Tensor.cpu)
+    configs.update(module)
     write_weights(str(folder / FILE), module.state_dict(), bytes_of)
     if constants := constants_of(module):
         write_weights(str(folder / CONSTANTS), constants, bytes_of)
+    is_moved = not next(space.model.parameters()).is_cpu
+    call = call and call.each(lambda one: one.cpu().clone())
     description = {
         "choices": choices,
         "places": space.places(architecture),
         "latency_rows": latency_rows,
-        "export_failure": _export(module, call, folder / GRAPH) if call else "loss does not call model(...)",
+        "rate_factor": rate,
+        "reload_failure": configs.failure(module, call),
+        "export_failure": _export(module, call, folder / GRAPH, is_moved) if call else "loss does not call model(...)",
     }
+    if call and (inputs := {key: one for key, one in call.kwargs.items() if key not in _TARGETS}).keys() < call.kwargs.keys():
+        _export(module, Call(call.args, inputs), folder / INFERENCE, is_moved)
     (folder / CHOICES).write_text(json.dumps(description, indent=2) + "\n", encoding="utf-8")
 
 
@@ -50,9 +62,9 @@ def constants_of(model: Any) -> dict[str, Any]:
     }
 
 
-def _export(module: Any, call: Call, file: Path) -> str:
+def _export(module: Any, call: Call, file: Path, is_moved: bool) -> str:
     """Writes the file that loads without the user's code. Returns why it cannot, or an empty text."""
-    example = call.each(lambda one: one.cpu().clone())
+    module, example = on_cpu(copy_of(module)) if is_moved else copy_of(module), call.each(torch.clone)
     shapes: Any = torch.export.ShapesCollection()  # type: ignore[no-untyped-call]
     for tensor in example.tensors():
         sizes = tensor.shape[: 1 if tensor.dim() > 3 else None]  # tracing images of any size takes far longer
@@ -89,6 +101,8 @@ def read(folder: Path, model: Any, device: Any) -> Any:
 def frozen(model: Any, choices: Choices) -> Any:
     space = ModelSpace(model)
     try:
-        return space.plain(space.architecture(choices))
+        module = space.plain(space.architecture(choices))
+        configs.update(module)
+        return module
     finally:
         space.select(space.architecture({}))

@@ -12,6 +12,8 @@ from typing import Any
 import torch
 
 from .._job.calls import calls_of
+from .._job.scoring import Scorer
+from .._job.server import JobServer
 from .._job.task import Data, Task
 from .._runtime.channel import Channel
 from .._runtime.randomness import rows, seed_all
@@ -19,11 +21,14 @@ from .._supernet.recipe import Choices, Recipe
 from .._supernet.server import Server
 from .._supernet.split import Split
 from .._supernet.torch_tensors import bytes_of, to_device, worker_device
+from .._supernet.totals import Numbers
 from . import files
 from .costs import Estimate, Meter
 from .space import Branch, ModelSpace
 
 TRIALS_PER_EPOCH = 20
+METRIC_BATCHES = 4
+"""The batches of a trial if the objective is a number of evaluate, which is coarser than the loss."""
 # Batches for the statistics of batch normalization: few in a trial, and more where the numbers are reported.
 _IN_TRIALS, _IN_RESULTS = 1, 8
 
@@ -37,6 +42,7 @@ class Job:
         latency_rows: the rows of the batch with which costs are measured. None stands for a minibatch.
         costs: those that each result has. A trial takes the estimate if there is one. All others are measured.
         device: replaces the worker's device.
+        objective: the number that ranks architectures.
     """
 
     model: Any
@@ -47,6 +53,8 @@ class Job:
     latency_rows: int | None
     costs: Mapping[str, Estimate | None] = dataclasses.field(default_factory=dict)
     device: Any = None
+    objective: str = "loss"
+    schedule: Callable[[float], float] | None = None
 
     def fixed_tensors(self) -> str:
         """Returns a digest of the tensors that no training changes. A continued search must have the same ones."""
@@ -63,9 +71,12 @@ class Job:
 class Supernet:
     """Turns a job into the arguments of a supernet. They select the choices, which the user's functions do not get."""
 
-    def __init__(self, job: Job, device: Any, splits: Mapping[str, Split]) -> None:
+    def __init__(
+        self, job: Job, device: Any, splits: Mapping[str, Split], progress: Callable[[], None] = lambda: None
+    ) -> None:
         self._job, self._device, self._train = job, device, splits["train"]
-        self.task = job.task
+        self.task, self.scorer = job.task, Scorer(job.task, progress)
+        self.rate_factor = 1.0
         self.has_gradient = False
         self.rows = job.latency_rows or len(self._train.rows_of(0, 0, job.data.batch_size))
         self.space = ModelSpace(job.model)
@@ -75,16 +86,17 @@ class Supernet:
             optimizer=job.optimizer,
             loss=self._loss,
             step=None,
-            evaluate=lambda model, choices, batch: self.task.numbers(self._with(model, choices), batch),
+            evaluate=lambda model, choices, batch: self.scorer.of_batch(self._with(model, choices), batch),
             extract=None,
             batch_size=job.data.batch_size,
             eval_batch_size=2 * job.data.batch_size,
             calibration_batches=_IN_RESULTS,
             max_gradient_norm=job.max_gradient_norm,
-            evaluate_saved=job.task.numbers,
+            evaluate_saved=self.scorer.of_batch,
             save=self._save,
             device=device,
             used=lambda choices: [module for branch in self.select(choices) for module in branch.modules],
+            schedule=job.schedule,
         )
 
     def build(self) -> ModelSpace:
@@ -136,17 +148,18 @@ class Supernet:
     def _save(self, model: Any, choices: Choices, folder: str) -> Any:
         # torch.export fixes each size that is 1.
         _, call = self._example(self._with(model, choices), max(3, self.rows))
-        files.write(Path(folder), self.space, choices, call, self.rows)
+        files.write(Path(folder), self.space, choices, call, self.rows, self.rate_factor)
         return files.read(Path(folder), self._job.model, self._device)
 
 
-class _Server(Server):
+class _Server(JobServer):
     """Adds the costs to each result. The trials of an epoch read the same batch, so that they compare better."""
 
     def __init__(self, channel: Channel, job: Job) -> None:
         splits = job.data.splits()
         self._job = job
-        self._net = Supernet(job, job.device or worker_device(), splits)
+        self._net = Supernet(job, job.device or worker_device(), splits, self._progress)
+        self._scorer, self._fingerprints = self._net.scorer, job.data.fingerprints
         self._costs: dict[str, float] = {}
         super().__init__(channel, self._net.recipe, splits)
         self._facts["frozen tensors"] = job.fixed_tensors()
@@ -156,17 +169,30 @@ class _Server(Server):
 
     def _evaluate(self, choices: Choices, batch: int | None) -> dict[str, Any]:
         job, net, is_trial = self._job, self._net, batch is not None
-        net.task = dataclasses.replace(job.task, evaluate=None)  # a second pass through the model would cost time
         with self._evaluating(choices, is_trial):
-            net.task = net.task if is_trial else job.task
             evaluate = functools.partial(self._learner.evaluate, choices)
             numbers = self._measure(evaluate, "valid", batch and batch // TRIALS_PER_EPOCH)
             measures = job.costs if is_trial else dict.fromkeys(job.costs)
             for measure, estimate in measures.items():
                 known = estimate and round(estimate.of(net.space.architecture(choices)))
                 numbers[measure] = known or self._cost(measure, choices)
-        net.task = job.task
         return {"numbers": numbers}
+
+    def _measure(self, evaluate: Callable[[Any], Any], data: str, batch: int | None) -> Numbers:
+        split, size, objective = self._splits[data], self._recipe.eval_batch_size, self._job.objective
+        if batch is None or (objective != "loss" and split.batches_per_pass(size) <= METRIC_BATCHES):
+            return super()._measure(evaluate, data, None)
+        if objective == "loss":  # a second pass through the model would cost time
+            return self._scorer.numbers(evaluate, split, split.jobs(self._seed, size, [batch]), only_loss=True)
+        jobs = split.jobs(self._seed, size, range(METRIC_BATCHES * batch, METRIC_BATCHES * (batch + 1)))
+        return self._scorer.sample(evaluate, split, jobs, size, objective)
+
+    def _validated_batches(self) -> float:
+        return super()._validated_batches() * (2 if self._job.task.evaluate else 1)
+
+    def _export(self, choices: Choices, folder: str) -> dict[str, Any]:
+        self._net.rate_factor = self._request.get("rate", 1)
+        return super()._export(choices, folder)
 
     def _cost(self, measure: str, choices: Choices) -> float:
         key = repr((measure, choices))

@@ -21,8 +21,9 @@ from .._job.timing import seconds_of
 from .._supernet.torch_gradients import NO_GRADIENT
 from .._supernet.torch_learner import TorchLearner
 from .._supernet.torch_tensors import to_device
+from .._supernet.totals import Numbers
 from ..nn import _Choice
-from . import files
+from . import files, learning_rate
 from .costs import FLOPS, LATENCY, PARAMETERS, Estimate, Probe
 from .job import Job, Supernet
 from .space import Architecture, ModelSpace, holds
@@ -30,6 +31,7 @@ from .space import Architecture, ModelSpace, holds
 _LEAST_PROBES, _MOST_PROBES = 12, 150
 _PROBING_SECONDS = 5
 _DESCENTS = 10
+_DRAWS_FOR_RATE = 4
 _TIMED_STEPS = 3
 _LATENCY_ROUNDS = 9
 
@@ -90,12 +92,16 @@ class Preparation:
         self._measures = [FLOPS, PARAMETERS, *[LATENCY] * (LATENCY in bounds)]
         self._check_functions()
         self.estimates = self._estimate()
-        self._time(self.space.choices(self._within_bounds()))
+        self._usual = self._within_bounds()
+        self._time(self.space.choices(self._usual))
 
     @torch.no_grad()
-    def _numbers(self, model: Any, split: str = "valid") -> dict[str, float]:
-        [batch] = self.splits[split].minibatches(0, [0], self._job.data.batch_size)
-        return self._job.task.numbers(model.eval(), to_device(batch, self._device))
+    def _numbers(self, model: Any, split: str = "valid") -> Numbers:
+        scorer, rows, size = self._net.scorer, self.splits[split], self._job.data.batch_size
+        model.eval()
+        return scorer.sample(
+            lambda batch: scorer.of_batch(model, to_device(batch, self._device)), rows, rows.jobs(0, size, [0]), size, ""
+        )
 
     def _check_functions(self) -> None:
         try:
@@ -105,10 +111,14 @@ class Preparation:
         except Exception as error:
             raise ConfigurationError(
                 f"loss or evaluate fails with the first choices: {error!r:.300}. "
-                "Each receives the model and one batch of the data, as in loss(model, batch)."
+                + (checks.hint_on_types(error) or "Each receives the model and one batch, as in loss(model, batch).")
             ) from error
         if taken := numbers.keys() & {FLOPS, PARAMETERS, LATENCY}:
             raise ConfigurationError(f"evaluate returns {min(taken)!r}, which the search measures. Use another name.")
+        if self._job.objective not in numbers:
+            raise ConfigurationError(
+                f"The objective is {self._job.objective!r}, but the numbers are {list(numbers)}. Return it from evaluate."
+            )
         checks.warn_of_own_draws(functools.partial(self._numbers, self.space.model), self.splits)
         try:
             self._numbers(self.space.plain(self.space.architecture({})))
@@ -213,6 +223,7 @@ class Preparation:
             self.step_seconds, self.baseline_seconds = seconds_of(steps, self._device, _TIMED_STEPS)
         except Exception as error:
             hint = " Use sparse=False, or pass your own optimizer." * ("sparse gradients" in str(error))
+            hint += f" {checks.hint_on_types(error)}".rstrip()
             raise ConfigurationError(f"A step of training fails: {str(error).rstrip('.')}.{hint}") from error
         if not self._net.has_gradient:
             raise ConfigurationError(NO_GRADIENT)
@@ -221,6 +232,13 @@ class Preparation:
         with torch.no_grad():
             [seconds] = seconds_of([lambda: learner.evaluate(choices, next(rows))], self._device, 1)
         self.validation_seconds = seconds * valid.size / len(valid.rows_of(0, 0, size))
+        self.validation_seconds *= 2 if self._job.task.evaluate else 1
+
+    def learning_rate(self, steps: int) -> float:
+        """Tries rates for some steps each. A large architecture within the bounds does that, as it diverges first."""
+        drawn = (self._descend(self.space.draw(self._source), 1) for _ in range(_DRAWS_FOR_RATE))
+        largest = max([self._usual, *drawn], key=self.estimates[FLOPS].of)
+        return learning_rate.found(self._net, self.splits, self.space.choices(largest), steps)
 
     @torch.no_grad()
     def milliseconds(self, folders: list[Path]) -> list[float]:

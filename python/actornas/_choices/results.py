@@ -10,7 +10,7 @@ from typing import Any
 from .._client.launcher import ConfigurationError
 from .._client.wording import counted
 from .._job import screen, table
-from .._job.folder import CHOICES
+from .._job.folder import CHOICES, INFERENCE
 
 _LEAST_PLACES = 6
 _LONGEST_PLACE = 57
@@ -24,11 +24,15 @@ class FoundModel:
         numbers: its `loss` and the numbers of `evaluate`, also as `test_*`, and its `flops` per row, `parameters` and
             `latency_ms`, each with its share of the baseline model's, as in `flops_share`.
         minibatches: the length of its training.
+        kept: the minibatch after which it had these weights, which are the best validated ones.
+        learning_rate: the rate that the call has found. None if you gave a rate or an optimizer.
         path: the file for `torch.export.load`, or that of the weights if PyTorch cannot export the model.
         folder: the run.
         baseline: the baseline model, which has the first choices and as much training. None if there is none.
     """
 
+    learning_rate: float | None = None
+    _objective = "loss"
     _is_baseline = False
     _warnings: Sequence[str] = ()
     _cluster: str | None = None
@@ -40,9 +44,15 @@ class FoundModel:
         self.choices: dict[str, Any] = self._description["choices"]
         self.numbers = numbers
         self.minibatches = minibatches
+        self.kept = minibatches
         self.path = path
         self.folder = folder
         self.baseline: FoundModel | None = None
+
+    @property
+    def inference_path(self) -> Path:
+        """The graph without the argument `labels`, if `loss` passes that. Otherwise it is `path`."""
+        return own if (own := self.path.with_name(INFERENCE)).exists() else self.path
 
     def load(self, device: Any = "cpu") -> Any:
         """Returns a new module of the model's class, in evaluation mode. It has no part of this package."""
@@ -56,6 +66,9 @@ class FoundModel:
         # The model has all candidates, and its class may have no name to pickle.
         return {**vars(self), "_model": None}
 
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        vars(self).update({"kept": state["minibatches"], **state})
+
     def __repr__(self) -> str:
         return self._text(self._warnings)
 
@@ -63,20 +76,24 @@ class FoundModel:
         places = [one for one in self._description["places"] if one["chosen"]]
         named = [("baseline model", self.baseline), ("baseline model" if self._is_baseline else "chosen model", self)]
         failure, rows = self._description["export_failure"], self._description["latency_rows"]
+        rate = f" at the rate {self.learning_rate:g}" if self.learning_rate else ""
+        kept = [f"{one.kept:,} for the {name}" for name, one in named[::-1] if one and one.kept < one.minibatches]
         notes = [
-            f"Trained for {counted(self.minibatches, 'minibatch')}. FLOPs are per row. Latency is for a batch of {rows}.",
+            f"Trained for {counted(self.minibatches, 'minibatch')}{rate}. FLOPs are per row. Latency is for a batch of {rows}.",
+            *[f"The best weights were kept: of minibatch {', and '.join(kept)}."] * bool(kept),
             *self._notes,
             *[f"There is no model.pt2, because {failure}"] * bool(failure),
         ]
         lines = [
             "",
-            *table.of_models([""], [([name], one.numbers) for name, one in named if one]),
+            *table.of_models([""], [([name], one.numbers) for name, one in named if one], self._objective),
             *(line for note in notes for line in screen.wrapped(note)),
         ]
         result = "result.baseline" if self._is_baseline else "result"
+        graph = "path" if self.inference_path == self.path else "inference_path"
         steps = [
             "",
-            f"Load the model:   {result}.load()" + f", or torch.export.load({result}.path)" * (not failure),
+            f"Load the model:   {result}.load()" + f", or torch.export.load({result}.{graph})" * (not failure),
             f"See all choices:  {screen.show_command(self.folder, self._cluster)}",
         ]
         room = screen.HEIGHT - len(lines) - len(steps)

@@ -14,15 +14,17 @@ from typing import Any
 from .._client import configuration
 from .._client.diagnostics import warn
 from .._client.fingerprint import fingerprint
+from .._client.launcher import ConfigurationError
 from .._client.results import Trials
 from .._client.status_line import step
 from .._client.wording import counted
 from .._job.folder import GRAPH, write_latency
-from .._job.launch import Kind, Launch, trained
+from .._job.launch import Kind, Launch
 from .._job.table import with_shares
 from .._supernet.weights_file import FILE
 from .costs import LATENCY
-from .job import TRIALS_PER_EPOCH, Job
+from .job import METRIC_BATCHES, TRIALS_PER_EPOCH, Job
+from .learning_rate import USUAL
 from .preparation import Preparation, listed
 from .results import FoundModel
 
@@ -39,6 +41,8 @@ _MOST_EPOCHS = 50
 _LAST_RATE = 0.3
 _CLOSING_SECONDS = 3
 _SLOW_BASELINE = 2.5
+# The training at each of about four learning rates: its share of all steps, and its limits.
+_PROBE_SHARE, _SHORTEST_PROBE, _LONGEST_PROBE = 0.02, 8, 200
 
 
 class ModelSearch:
@@ -52,7 +56,9 @@ class ModelSearch:
         self._job = dataclasses.replace(job, costs=costs)
         self._launch = Launch(_KIND, self._job, device, quiet)
 
-    def run(self, given: Mapping[str, Any], baseline: bool, deadline: float | None, cluster: str | None) -> FoundModel:
+    def run(
+        self, given: Mapping[str, Any], baseline: bool, deadline: float | None, cluster: str | None, finds_rate: bool
+    ) -> FoundModel:
         keys = self._keys(baseline) | dict(given)
         if keys.get("run.strategy", "enas-memory") == "enas-memory":
             # A short search may have one epoch, and more samples would take longer than a small model's trial.
@@ -60,13 +66,18 @@ class ModelSearch:
             keys = configuration.flat({"memory-buffer": buffer}) | keys
         stem = self._stem(keys, cluster)
         keys["constraints"] = [*map(self._constraint, self._bounds), *keys.get("constraints", ())]
+        if finds_rate:
+            left = deadline and (deadline - monotonic()) / self._prepared.step_seconds
+            self._launch.fitted = self._rate(2 * keys["finals.minibatches"] if left is None else left)
+        else:  # an earlier call with this name may have found one
+            keys.setdefault("supernet.rate-factor", 1.0)
         if deadline is None:
-            self._launch.fitted = self._epochs(1.5 * keys["finals.minibatches"])
+            self._launch.fitted |= self._epochs(1.5 * keys["finals.minibatches"])
         else:
             seconds = max(1, round(deadline - monotonic() - _CLOSING_SECONDS))
             keys["budget.time"] = timedelta(seconds=seconds)
             workers = count if isinstance(count := keys.get("workers.count"), int) else 1
-            self._launch.fitted = self._fitted(seconds * workers)
+            self._launch.fitted |= self._fitted(seconds * workers)
             if baseline and (ratio := self._prepared.baseline_seconds / self._prepared.step_seconds) > _SLOW_BASELINE:
                 warn(
                     f"The baseline model trains {ratio:.0f} times as slowly as a model within the bounds, so it will take "
@@ -74,14 +85,24 @@ class ModelSearch:
                 )
         count = len(self._space.options)
         scope = f"with {counted(count, 'decision')}" + f" and at most {listed(self._bounds)}" * bool(self._bounds)
-        return self._result(self._launch.search(keys, stem, cluster, scope))
+        found = self._result(self._launch.search(keys, stem, cluster, scope), finds_rate)
+        if found.baseline:
+            self._compare(found, found.baseline, {"name": self._job.objective, "goal": "max"} in keys["objectives"])
+        return found
+
+    def _rate(self, steps: float) -> dict[str, Any]:
+        """Returns the keys for the learning rate of a call that has time for so many steps."""
+        probe, rate = max(0, min(_LONGEST_PROBE, round(_PROBE_SHARE * steps))), USUAL
+        if probe >= _SHORTEST_PROBE:
+            with step("choosing the learning rate", self._quiet):
+                rate = self._prepared.learning_rate(probe)
+        return {"supernet.rate-factor": round(rate / USUAL, 6), "supernet.warm-up": 0 if self._job.schedule else probe // 2}
 
     def _keys(self, baseline: bool) -> dict[str, Any]:
         first = self._space.choices(self._space.architecture({}))
         return {
             "evaluation.kind": "supernet",
             "search-space.decisions": self._space.decisions(),
-            "objectives": configuration.goals({"loss": "min"}),
             **({"yardstick": first} if baseline else {}),
             "start-with": [first],
             "search.controller-steps": TRIALS_PER_EPOCH,
@@ -105,7 +126,7 @@ class ModelSearch:
 
     def _epochs(self, steps: float) -> dict[str, Any]:
         """Divides the time of some training steps into epochs of shared training and trials."""
-        trials = TRIALS_PER_EPOCH * _STEPS_PER_TRIAL
+        trials = TRIALS_PER_EPOCH * (_STEPS_PER_TRIAL + METRIC_BATCHES * (self._job.objective != "loss"))
         training = _STEPS_PER_OPTION * min(_MOST_OPTIONS, max(map(len, self._space.options.values())))
         epochs = max(2, min(_MOST_EPOCHS, round(steps / (training + trials))))
         return {
@@ -118,19 +139,24 @@ class ModelSearch:
     def _stem(self, keys: Mapping[str, Any], cluster: str | None) -> str:
         """Returns the beginning of the names of this call's runs. Trainable weights may differ at each start."""
         job = self._job
+        further = filter(None, [job.schedule, job.objective != "loss" and job.task.evaluate])
         call = (
             configuration.hocon({key: value for key, value in keys.items() if not key.startswith("workers.")}),
             re.sub(r" at 0x\w+", "", repr(job.model)),
             [list(one.shape) for one in job.model.parameters()],
-            [fingerprint(one) for one in (job.task.loss, job.optimizer)],
+            [fingerprint(one) for one in (job.task.loss, job.optimizer, *further)],
             [split.fingerprint() for split in self._prepared.splits.values()],
             (dict(self._bounds), job.data.batch_size, job.latency_rows, job.max_gradient_norm, job.fixed_tensors(), cluster),
         )
         return f"model-{hashlib.sha256(repr(call).encode()).hexdigest()[:8]}-"
 
-    def _result(self, trials: Trials) -> FoundModel:
-        best, finals = trained(trials)
+    def _result(self, trials: Trials, shows_rate: bool) -> FoundModel:
+        best, finals = self._launch.trained(trials)
         first = finals["yardstick"]
+        if self._job.objective == "reward":  # nas keeps a number of that name apart
+            finals["winner"]["reward"] = next(one for one in finals["entrants"] if one["folder"] == "best")["numbers"]["reward"]
+        if self._job.objective not in finals["winner"]:
+            raise ConfigurationError(f"The run {trials.folder.name} has another objective. Give this call another name.")
         if LATENCY not in self._bounds:
             with step("measuring the chosen model", self._quiet):
                 times = self._prepared.milliseconds([best, *[best / "yardstick"] * bool(first)])
@@ -142,6 +168,10 @@ class ModelSearch:
             shares = with_shares(numbers, first or numbers)
             result = FoundModel(trials.folder, path, shares, finals["minibatches"], self._job.model)
             result._cluster, result._is_baseline = trials._cluster, folder != best
+            result._objective = self._job.objective
+            result.kept = finals.get("kept", {}).get("best" if folder == best else "best/yardstick", result.minibatches)
+            if shows_rate:
+                result.learning_rate = float(f"{USUAL * result._description.get('rate_factor', 1):.3g}")
             return result
 
         found = model(best, finals["winner"])
@@ -151,20 +181,27 @@ class ModelSearch:
             write_latency(best, rows, (first or found.numbers)[LATENCY], found.numbers[LATENCY])
         if first:
             found.baseline = model(best / "yardstick", first)
-            self._compare(found, found.baseline)
+        if change := found._description.get("reload_failure"):
+            _warn(found, f"After save_pretrained and from_pretrained, the model {change}. Use actornas.restore or torch.save.")
         return found
 
-    def _compare(self, found: FoundModel, baseline: FoundModel) -> None:
+    def _compare(self, found: FoundModel, baseline: FoundModel, maximizes: bool) -> None:
+        name = self._job.objective
+        own, other = found.numbers[name], baseline.numbers[name]
         note = "The baseline model has the first option of each choice."
         if found.choices == baseline.choices:
             note += " The search has found nothing better."
         elif any(baseline.numbers[measure] > bound for measure, bound in self._bounds.items()):
             note += " It is beyond the bounds."
-        elif baseline.numbers["loss"] < found.numbers["loss"]:
-            warning = (
-                f"The baseline model has a lower loss than the chosen model: {baseline.numbers['loss']:#.4g} against "
-                f"{found.numbers['loss']:#.4g}. Use the result's baseline.load(), or search for longer."
+        elif other > own if maximizes else other < own:
+            _warn(
+                found,
+                f"The baseline model has a {'higher' if maximizes else 'lower'} {name} than the chosen model: {other:#.4g} "
+                f"against {own:#.4g}. Use the result's baseline.load(), or search for longer.",
             )
-            found._warnings = [warning, *found._warnings]
-            warn(warning)
         found._notes.append(note)
+
+
+def _warn(found: FoundModel, text: str) -> None:
+    found._warnings = [text, *found._warnings]
+    warn(text)

@@ -16,11 +16,11 @@ _MOST_TRACEBACKS = 5
 
 
 def warn(text: str) -> None:
-    """Raises a warning at the user's line that called this package."""
-    frames = (frame for frame, _ in traceback.walk_stack(sys._getframe()))
-    outside = (level for level, frame in enumerate(frames, 1) if not _is_ours(frame))
+    """Raises a warning at the user's line that called this package. Python would show it only once for a loop."""
+    stack = list(traceback.walk_stack(sys._getframe()))
+    frame, line = next((one for one in stack if not _is_ours(one[0])), stack[0])
     erase()
-    warnings.warn(text, stacklevel=next(outside, 1))
+    warnings.warn_explicit(text, UserWarning, frame.f_code.co_filename, line, frame.f_globals.get("__name__", ""))
 
 
 def _is_ours(frame: FrameType) -> bool:

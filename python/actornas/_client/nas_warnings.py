@@ -12,7 +12,7 @@ from pathlib import Path
 from .diagnostics import warn
 
 # The doubts at the end of the search say these in one sentence.
-_SUMMARIZED = ("evaluation-failed", "evaluation-repeated", "result-poor")
+_SUMMARIZED = ("evaluation-failed", "evaluation-repeated", "result-poor", "policy-collapsed")
 # The caller has already seen the traceback of such a trial.
 _HAS_TRACEBACK = "The function raised an exception"
 # The names of the other events say enough.
@@ -20,7 +20,6 @@ _TITLES = {
     "winner-missing": "The search has no chosen model",
     "training-unstable": "Many minibatches were skipped, because their loss or gradient was not finite",
     "step-dropped": "A worker has skipped minibatches whose loss or gradient was not finite",
-    "policy-collapsed": "The controller proposes nearly the same architecture each time",
 }
 _COMMON_KEYS = {"time", "level", "event", "message", "logger", "thread", "role", "node", "run", "actor"}
 _LOGGED = re.compile(r"\d\d:\d\d:\d\d warn (\S+)")

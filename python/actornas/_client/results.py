@@ -152,11 +152,9 @@ def with_last_failure(message: str, run: str | os.PathLike[str], cluster: str | 
 
 
 def warn_of_stored(place: str) -> None:
-    """Warns the caller of search(), from a function that search() calls."""
-    warnings.warn(
+    warn(
         f"Nothing was evaluated: these are the stored trials of the complete search {place}. "
-        "If your code or data have changed, give the search another name.",
-        stacklevel=4,
+        "If your code or data have changed, give the search another name."
     )
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import re
 from collections.abc import Callable, Container
 from typing import Any
 
@@ -10,6 +11,8 @@ import torch
 
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
+from .._supernet import totals
+from .._supernet.totals import Numbers
 
 _ROUNDING = 1e-4
 _READINGS = 3
@@ -23,17 +26,25 @@ def only_device(model: Any) -> Any:
 
 
 @torch.no_grad()
-def warn_of_own_draws(measure: Callable[[str], dict[str, float]], splits: Container[str]) -> None:
+def warn_of_own_draws(measure: Callable[[str], Numbers], splits: Container[str]) -> None:
     """Each batch seeds the global generators, so only another one can change the numbers of a split's first batch."""
     for name in ("valid", "test") if "test" in splits else ("valid",):
         first, *others = (measure(name) for _ in range(_READINGS))
-        if changed := [key for key in first if any(differ(first[key], one[key]) for one in others)]:
+        if changed := [key for key in first if any(totals.differ(first[key], one[key], _ROUNDING) for one in others)]:
             warn(
                 f"The same model gives different values of {changed[0]} on the same batch of {name}, so noise "
                 "affects the comparison of the models. If loss, evaluate or the data draw random numbers, take "
                 "them from the global generators of torch, numpy.random or random, which the search seeds."
             )
             return
+
+
+def hint_on_types(error: Exception) -> str:
+    """Returns advice if PyTorch has rejected the type of a tensor, and otherwise an empty text."""
+    is_about_types = isinstance(error, RuntimeError) and re.search(r"(?i)\b(double|float64|long)\b", str(error))
+    return bool(is_about_types) * (
+        "Inputs need the model's type, and classes int64. Convert the data, as in x.astype('float32') or x.float()."
+    )
 
 
 def differ(one: float, other: float, share: float = _ROUNDING) -> bool:

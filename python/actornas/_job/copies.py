@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import copy
+import functools
 import random
 import sys
 from collections.abc import Callable, Collection, Iterator
@@ -70,6 +71,7 @@ def on_cpu(model: Any) -> Any:
 def _within(model: Any, context: Callable[[], Any]) -> Any:
     inner = model.forward
 
+    @functools.wraps(inner)  # torch.export reads the signature
     def forward(*args: Any, **kwargs: Any) -> Any:
         with context():
             return inner(*args, **kwargs)

@@ -7,6 +7,7 @@ import json
 from pathlib import Path
 
 GRAPH, CONSTANTS, CHOICES, LAYERS = "model.pt2", "constants.safetensors", "choices.json", "layers.json"
+DATA, INFERENCE = "data.json", "inference.pt2"
 
 
 def write_latency(folder: Path, rows: int, original_ms: float, ms: float) -> None:

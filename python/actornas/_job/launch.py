@@ -12,12 +12,14 @@ from typing import Any, NamedTuple
 
 from .. import _search
 from .._client import submitting
+from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError, SearchError
 from .._client.nas_warnings import NasWarnings
 from .._client.results import Trials, load
 from .._client.wording import relative
 from .._function import pickling
 from .._function.server import COMMAND
+from .folder import DATA
 from .worker import Job, JobCalls
 
 
@@ -46,6 +48,8 @@ class Launch:
 
     def search(self, keys: dict[str, Any], stem: str, cluster: str | None, recipe: str) -> Trials:
         """Returns when the search has ended. The names of all runs of the same call begin with the stem."""
+        data = self._job.data
+        data.fingerprints = {name: split.fingerprint() for name, split in data.splits().items()}
         try:
             if cluster is None:
                 trials = self._search_here(keys, stem, recipe)
@@ -66,11 +70,15 @@ class Launch:
         if keys["workers.count"] != 1 and self._device.type != "cpu":
             self._require_fresh_processes()
         runs = Path(keys.get("run.directory", "runs")).absolute()
+        is_named = bool(keys.get("run.id"))
         folder = runs / str(keys.pop("run.id", None) or _search.next_name(stem, runs))
         self.say(f"Searching in {relative(folder)}, {recipe}.")
         calls = functools.partial(JobCalls, job)
         if not (folder / "config.conf").exists():
             keys = {"run.caller": f"actornas.{self._kind.function}"} | self.fitted | keys
+        elif is_named and not (folder / "best/finals.json").exists():
+            warn(f"This call continues the search in {folder}. If your code or data have changed, use another name.")
+        self._require_same_data(folder / "best", folder.name)
         try:
             self._raised = _search.run(calls, keys, runs, folder, quiet=True, shows_status=not self._quiet)
         except KeyboardInterrupt:
@@ -113,10 +121,19 @@ class Launch:
         file.unlink()
         return trials
 
+    def trained(self, trials: Trials) -> tuple[Path, dict[str, Any]]:
+        """Returns the folder `best` on this machine, and its finals.json."""
+        best = trials.files()
+        if not (best / "finals.json").exists():
+            raise SearchError(f"The search in {trials.folder} has no trained model. {' '.join(trials.doubts)}")
+        self._require_same_data(best, trials.folder.name)
+        return best, json.loads((best / "finals.json").read_text(encoding="utf-8"))
 
-def trained(trials: Trials) -> tuple[Path, dict[str, Any]]:
-    """Returns the folder `best` on this machine, and its finals.json."""
-    best = trials.files()
-    if not (best / "finals.json").exists():
-        raise SearchError(f"The search in {trials.folder} has no trained model. {' '.join(trials.doubts)}")
-    return best, json.loads((best / "finals.json").read_text(encoding="utf-8"))
+    def _require_same_data(self, best: Path, run: str) -> None:
+        own = self._job.data.fingerprints
+        stored = json.loads((best / DATA).read_text(encoding="utf-8")) if (best / DATA).exists() else own
+        if names := [name for name in own if own[name] != stored.get(name)]:
+            raise ConfigurationError(
+                f"The run {run} has a model for other data: {names[0]} has {own[names[0]]} here, but had "
+                f"{stored.get(names[0], 'no rows')}. Give this call another name, or load that model with actornas.restore."
+            )

@@ -15,9 +15,10 @@ def with_shares(numbers: Mapping[str, float], original: Mapping[str, float]) -> 
     return {**numbers, **{share: numbers[name] / (original[name] or 1) for name, share in _COSTS.items()}}
 
 
-def of_models(head: list[str], models: Sequence[tuple[list[str], Mapping[str, float]]]) -> list[str]:
+def of_models(head: list[str], models: Sequence[tuple[list[str], Mapping[str, float]]], objective: str = "loss") -> list[str]:
     """Returns a table that fits the screen. Each model has its first cells, and its numbers with their shares."""
-    quality = [name for name in models[0][1] if name.removesuffix("_share") not in (*_COSTS, "latency")]
+    names = dict.fromkeys([objective, *(name for _, numbers in models for name in numbers)])
+    quality = [name for name in names if name.removesuffix("_share") not in (*_COSTS, "latency")]
 
     def lines(shown: list[str], only_shares: bool) -> list[str]:
         rows = [[*head, *(cut(one, _LONGEST_HEADING) for one in shown), "FLOPs", "parameters", "latency, ms"]]
@@ -29,14 +30,14 @@ def of_models(head: list[str], models: Sequence[tuple[list[str], Mapping[str, fl
         return aligned(rows)
 
     # A number and its value on the test data are left out together, the last ones first.
-    kept = list(dict.fromkeys(["loss", *(one.removeprefix("test_") for one in quality)]))
+    kept = list(dict.fromkeys([objective, "loss", *(one.removeprefix("test_") for one in quality)]))
     shown, table = quality, lines(quality, only_shares=False)
     while kept and max(map(len, table)) > WIDTH:
         shown = [one for one in quality if one.removeprefix("test_") in kept]
         table = lines(shown, only_shares=True)
         kept.pop()
-    rest = len(quality) - len(shown)
-    return table + [f"... and {counted(rest, 'more column')}"] * bool(rest)
+    rest = [one for one in quality if one not in shown]
+    return table + [cut(f"... and {counted(len(rest), 'more column')}: {', '.join(rest)}", WIDTH)] * bool(rest)
 
 
 def aligned(rows: Sequence[Sequence[str]]) -> list[str]:

@@ -8,9 +8,10 @@ from typing import Any
 
 import torch
 
-from .._supernet.recipe import as_number, as_numbers
+from .._supernet.recipe import as_number
 from .._supernet.server import split_of
 from .._supernet.split import Split
+from .._supernet.totals import Numbers, Totals
 
 
 @dataclasses.dataclass
@@ -21,9 +22,9 @@ class Task:
     evaluate: Callable[[Any, Any], Mapping[str, Any]] | None
     distill: str | None
 
-    def numbers(self, model: Any, batch: Any) -> dict[str, float]:
+    def numbers(self, model: Any, batch: Any) -> Numbers:
         numbers = {"loss": as_number(self.loss(model, batch), "The result of loss")}
-        others = as_numbers(self.evaluate(model, batch)) if self.evaluate else {}
+        others = Totals().add(self.evaluate(model, batch)).numbers() if self.evaluate else {}
         return {**numbers, **others, **numbers}
 
 
@@ -34,6 +35,8 @@ class Data:
     parts: dict[str, Any]
     batch_size: int
     collate: Callable[[list[Any]], Any] | None
+    fingerprints: dict[str, str] | None = None
+    """Those of the caller's process, which a later call can compare with its own."""
 
     def splits(self) -> dict[str, Split]:
         return {name: split_of(name, rows, self.collate) for name, rows in self.parts.items()}

@@ -24,6 +24,7 @@ class Job(Protocol):
     """A supernet with its data and its loss, which can be pickled."""
 
     task: Any
+    data: Any
     device: Any
     """Replaces the worker's device, unless it is None."""
 

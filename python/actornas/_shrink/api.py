@@ -55,7 +55,7 @@ def shrink(
         parameters: The bounds as shares of its parameters instead.
         latency: The bounds as shares of its measured latency instead.
         time: The time for everything, in seconds or as in `"10m"`.
-        evaluate: (model, batch) -> named numbers for the table, each a mean over the batch.
+        evaluate: (model, batch) -> named numbers for the table, such as accuracy or F1.
         test: The data for the numbers `test_*`.
         batch_size: The rows of a minibatch. A DataLoader has its own, and its own collate function.
         collate: Turns a list of rows into a batch.

@@ -6,18 +6,15 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
 import torch
-from torch.utils import _pytree as pytree
 
 from .._client.launcher import ConfigurationError
 from .._job.calls import Call
-from .._job.copies import without_fast_path
+from .._job.outputs import agree, outputs
 from .distillation import Part
 from .elastic import Elastic, Shape
 from .network import Network
 from .tracing import Program
 
-# An output may differ by this share of its largest value, because sums have another order.
-_ROUNDING = 1e-3
 _SIZES = "Its code must take sizes from tensor.shape or tensor.size(), and not from len(tensor) or a constant."
 
 
@@ -82,13 +79,6 @@ def failing(groups: list[str], works: Callable[[list[str]], bool]) -> list[str]:
     return groups if len(groups) == 1 else failing(groups[::2], works) + failing(groups[1::2], works)
 
 
-@torch.no_grad()
-def outputs(model: Any, call: Call) -> list[Any]:
-    """Returns the tensors of a module's result."""
-    with without_fast_path():
-        return [leaf for leaf in pytree.tree_leaves(model(*call.args, **call.kwargs)) if torch.is_tensor(leaf)]
-
-
 def _importance(
     elastic: Elastic, loss: Callable[[Any, Any], Any], batches: Iterable[Any], device: Any
 ) -> dict[str, Any]:
@@ -115,16 +105,3 @@ def _importance(
 def _run(elastic: Elastic, program: Program, shape: Shape, call: Call) -> list[Any]:
     network = Network(program).eval().to(call.tensors()[0].device)
     return [leaf for leaf in network.run(elastic.variant(shape), call) if torch.is_tensor(leaf)]
-
-
-def agree(found: list[Any], expected: list[Any]) -> bool:
-    def agrees(one: Any, other: Any) -> bool:
-        if not other.is_floating_point() or not other.numel():
-            return True  # a near tie may change an index
-        scale = float(other.nan_to_num(0, 0, 0).abs().max())
-        # A GPU computes convolutions with ten bits.
-        share = _ROUNDING if other.is_cpu else 10 * _ROUNDING
-        return bool(torch.allclose(one, other, rtol=0, atol=share * scale + 1e-6, equal_nan=True))
-
-    pairs = zip(found, expected)
-    return len(found) == len(expected) and all(one.shape == other.shape and agrees(one, other) for one, other in pairs)

@@ -21,12 +21,14 @@ import torch
 from torch import nn
 from torch.utils import _pytree as pytree
 
+from .._job import reloading
 from .._job.calls import Call
 from .._job.copies import copy_of
+from .._job.outputs import agree, outputs
 from .._supernet.flop_counter import flops
-from . import blueprints, reloading
+from . import blueprints
 from .blueprints import Blueprint, Slot
-from .channel_sorting import agree, failing, outputs
+from .channel_sorting import failing
 from .elastic import Shape
 from .layers import untraced
 from .network import Network
@@ -36,7 +38,6 @@ from .rebuilding import (
     ZERO,
     correct_sizes,
     explicit,
-    is_pretrained,
     member,
     rebuild,
 )
@@ -167,7 +168,7 @@ class _Experiments:
 
     def choose_way(self) -> str | None:
         """Prefers a model that its config describes. Returns what is wrong if not even a plain copy works."""
-        if is_pretrained(self._subject.model) and not self._fault(self._elastic.full(), by_config=True):
+        if reloading.is_pretrained(self._subject.model) and not self._fault(self._elastic.full(), by_config=True):
             self.blueprint["by_config"] = True
             return None
         return self._fault(self._elastic.full())

@@ -12,6 +12,8 @@ from typing import Any
 
 from .._job.calls import Call
 from .._job.folder import CONSTANTS, GRAPH, LAYERS
+from .._job.scoring import Scorer
+from .._job.server import JobServer
 from .._job.task import Data, Task
 from .._job.worker import serve_file
 from .._runtime.channel import Channel
@@ -102,7 +104,7 @@ class Job:
         return _Server(channel, self)
 
 
-class _Server(Server):
+class _Server(JobServer):
     """Adds the cost to each result. The weights are fixed, so all trials read the same batch and compare better."""
 
     def __init__(self, channel: Channel, job: Job) -> None:
@@ -112,18 +114,19 @@ class _Server(Server):
         self._teacher = Teacher(self._elastic.program, job.task, self._device)
         self._latest: tuple[Choices, Shape, Variant] | None = None
         self._shares: dict[str, float] = {}
+        self._scorer, self._fingerprints = Scorer(job.task, self._progress), job.data.fingerprints
         recipe = Recipe(
             model=lambda: Network(self._elastic.program),
             optimizer=lambda parameters: distillation.optimizer(parameters, job.learning_rate),
             loss=None,
             step=self._step,
-            evaluate=lambda model, choices, batch: job.task.numbers(self._part(model, choices), batch),
+            evaluate=lambda model, choices, batch: self._scorer.of_batch(self._part(model, choices), batch),
             extract=None,
             batch_size=job.data.batch_size,
             eval_batch_size=2 * job.data.batch_size,
-            calibration_batches=_IN_TRIALS,
+            calibration_batches=_IN_RESULTS,
             max_gradient_norm=None,
-            evaluate_saved=job.task.numbers,
+            evaluate_saved=self._scorer.of_batch,
             save=self._save,
             device=self._device,
         )

@@ -15,7 +15,7 @@ from typing import Any
 import torch
 
 from .._client.launcher import ConfigurationError
-from .._job import checks, packing
+from .._job import checks, packing, reloading
 from .._job.calls import Call, calls_of
 from .._job.copies import (
     copy_of,
@@ -26,6 +26,9 @@ from .._job.copies import (
     working_copy,
 )
 from .._job.folder import GRAPH
+from .._job.outputs import outputs
+from .._job.rates import best_rate
+from .._job.scoring import Scorer
 from .._job.task import Data, Task
 from .._supernet.recipe import Choices
 from .._supernet.torch_tensors import to_device
@@ -38,10 +41,8 @@ from . import (
     expressible,
     layers,
     modes,
-    reloading,
 )
 from .blueprints import Blueprint
-from .channel_sorting import outputs
 from .distillation import Part, Teacher
 from .elastic import Elastic, Shape
 from .expressible import Subject
@@ -57,7 +58,6 @@ SIZES = [float(f"{0.88**power:.2g}") for power in range(40, 0, -1)]
 _IMPORTANCE_BATCHES = 12
 _SAMPLES = 4
 _PROBE_STEPS = 25
-_RATES = [1e-5, 3e-5, 1e-4, 3e-4, 1e-3, 3e-3, 1e-2, 3e-2]
 # Measured times vary, so a yardstick aims below its bound.
 _LATENCY_MARGIN = 0.93
 # A space suits a bound if its smallest model has at most this share of it. Otherwise hardly a layer would be left.
@@ -180,18 +180,21 @@ class Preparation:
         began = monotonic()
         numbers: dict[str, float] = {}
         samples: dict[str, Call] = {}
+        scorer = Scorer(self._task)
+
+        def score(name: str, own: dict[str, Call], rows: Any) -> Any:
+            with calls_of(self.original) as calls:
+                loss = scorer.of_batch(self.original, to_device(rows, self.device))
+            own[f"{name} with the sizes {[list(one.shape) for one in calls[0].tensors()]}"] = calls[0]
+            if len(own) > _SAMPLES:
+                del own[list(own)[-2]]  # the last batch stays, because it may have a single row
+            return loss
+
         for name in ("valid", "test") if "test" in self.splits else ("valid",):
-            split, own = self.splits[name], {}
-            for rows, count in split.whole(self._seed, 2 * self._data.batch_size):
-                batch = to_device(rows, self.device)
-                with calls_of(self.original) as calls:
-                    measured = self._task.numbers(self.original, batch)
-                for key, value in measured.items():
-                    column = key if name == "valid" else f"test_{key}"
-                    numbers[column] = numbers.get(column, 0.0) + value * count / split.size
-                own[f"{name} with the sizes {[list(one.shape) for one in calls[0].tensors()]}"] = calls[0]
-                if len(own) > _SAMPLES:
-                    del own[list(own)[-2]]  # the last batch stays, because it may have a single row
+            own: dict[str, Call] = {}
+            jobs = self.splits[name].jobs(self._seed, 2 * self._data.batch_size)
+            for key, value in scorer.numbers(functools.partial(score, name, own), self.splits[name], jobs).items():
+                numbers[key if name == "valid" else f"test_{key}"] = math.nan if value is None else value
             samples |= own
         self.measuring_seconds = monotonic() - began
         return numbers, samples
@@ -383,29 +386,18 @@ class Preparation:
         )
 
     def learning_rate(self, choices: Choices) -> float:
-        """Returns the rate that suits a short training. It climbs from a usual one."""
+        """Returns the rate that suits a short training."""
         program, shape = self._space.elastic.program, self._space.shape(choices)
         teacher = Teacher(program, self._task, self.device)
 
-        @functools.cache
-        def result(place: int) -> float:
-            if not 0 <= place < len(_RATES):
-                return math.inf
+        def loss_at(rate: float) -> float:
             network = Network(program).to(self.device)
-            optimizer = distillation.optimizer(network.parameters(), _RATES[place])
+            optimizer = distillation.optimizer(network.parameters(), rate)
             variant = self._space.elastic.variant(shape)
             for step, batch in enumerate(self._batches("train", range(_PROBE_STEPS))):
-                optimizer.param_groups[0]["lr"] = _RATES[place] * (1 - step / _PROBE_STEPS)
+                optimizer.param_groups[0]["lr"] = rate * (1 - step / _PROBE_STEPS)
                 optimizer.zero_grad()
                 teacher.step(Part(network, variant), batch, optimizer)
             return self._loss(network, shape, 4)
 
-        place = _RATES.index(1e-3)
-        direction = 1 if result(place + 1) < result(place) else -1
-        while result(place + direction) < result(place):
-            place += direction
-        below, best, above = (result(place + offset) for offset in (-1, 0, 1))
-        curvature = below - 2 * best + above
-        # The lowest point of a parabola through the three results lies between two of the rates.
-        offset = (below - above) / curvature / 2 if 0 < curvature < math.inf else 0
-        return float(f"{_RATES[place] * 10 ** (offset / 2):.2g}")
+        return best_rate(loss_at, 1e-3)

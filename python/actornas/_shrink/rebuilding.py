@@ -111,11 +111,6 @@ def _replace(model: Any, replaced: Mapping[str, str]) -> list[tuple[int, list[in
     return depths
 
 
-def is_pretrained(model: Any) -> bool:
-    """Whether a module is a model of transformers."""
-    return hasattr(model, "save_pretrained") and getattr(model, "config_class", None) is not None
-
-
 def explicit(config: Any) -> Any:
     """Returns a config in which no size follows from `hidden_size`, as far as it has fields for them."""
     made = copy.deepcopy(config)

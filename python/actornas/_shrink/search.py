@@ -19,18 +19,18 @@ from .._client.launcher import SearchError
 from .._client.results import Trials, load
 from .._client.status_line import step
 from .._client.wording import counted
-from .._job import screen
+from .._job import reloading, screen
 from .._job.folder import GRAPH, LAYERS, write_latency
-from .._job.launch import Kind, Launch, trained
+from .._job.launch import Kind, Launch
+from .._job.outputs import agree, outputs
+from .._job.reloading import is_pretrained
 from .._job.table import with_shares
 from .._supernet.flop_counter import flops
 from .._supernet.torch_tensors import bytes_of
-from . import blueprints, export, reloading
-from .channel_sorting import agree, outputs
+from . import blueprints, export
 from .elastic import Shape
 from .job import BOUND
 from .preparation import SIZES, Preparation
-from .rebuilding import is_pretrained
 from .restoring import read_module
 from .results import SmallerModel, SmallerModels
 from .results import winner as winner_of
@@ -168,7 +168,7 @@ class Shrinking:
 
     def _models(self, trials: Trials) -> SmallerModels:
         prepared, program = self._prepared, self._elastic.program
-        best, finals = trained(trials)
+        best, finals = self._launch.trained(trials)
         entrants = finals["entrants"]
         read = functools.partial(export.load, output_form=program.output_form, attributes=program.attributes)
         winners = [winner_of(entrants, self._bounds, bound) for bound in self._bounds]
@@ -201,6 +201,8 @@ class Shrinking:
             for doubt in self._doubts(models[-1], winner["leader"]):
                 concerned.setdefault(doubt, []).append(f"{bound:g}")
             notes += _changes(models[-1])
+            if (kept := finals.get("kept", {}).get(winner["folder"])) and kept < finals["minibatches"]:
+                notes.append(f"It has the best validated weights, those of minibatch {kept:,} of {finals['minibatches']:,}.")
             rivals += (
                 f"Within {bound:g}, {one['name']} was dropped after {counted(one['minibatches'], 'minibatch')}: "
                 f"loss {one['numbers']['loss']:#.4g} against {one['leader']:#.4g}."

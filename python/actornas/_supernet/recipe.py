@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any
@@ -30,6 +31,7 @@ class Recipe:
     """Replaces the worker's device."""
     used: Callable[[Choices], list[Any]] | None = None
     """Returns the modules that an architecture runs. The others do not train, and need no guard against changes."""
+    schedule: Callable[[float], float] | None = None
 
     def __post_init__(self) -> None:
         for name, example in {
@@ -48,6 +50,7 @@ class Recipe:
                 raise TypeError(
                     f"{name} is an instance of {type(value).__name__}. It must be a function, as in {name}={example}"
                 )
+        check_schedule(self.schedule)
         if (self.loss is None) == (self.step is None):
             raise TypeError("supernet() needs either loss or step, and not both.")
         for name, least in {"batch_size": 1, "eval_batch_size": 1, "calibration_batches": 0}.items():
@@ -56,6 +59,19 @@ class Recipe:
                 raise ValueError(f"{name} is {value!r}. It must be an integer of at least {least}.")
         if self.max_gradient_norm is not None and not self.max_gradient_norm > 0:
             raise ValueError(f"max_gradient_norm is {self.max_gradient_norm}. It must be above 0, or None.")
+
+
+def check_schedule(schedule: Any) -> None:
+    if schedule is None:
+        return
+    right = "It must turn the progress from 0 to 1 into a factor of at least 0, as in schedule=lambda done: 1 - done"
+    for progress in (percent / 100 for percent in range(100)):
+        try:
+            factor = float(schedule(progress))
+        except Exception as error:
+            raise ValueError(f"schedule({progress}) fails with {error!r:.200}. {right}") from error
+        if not 0 <= factor < math.inf:
+            raise ValueError(f"schedule({progress}) is {factor}. {right}")
 
 
 def as_number(value: Any, what: str) -> float:
@@ -68,10 +84,3 @@ def as_number(value: Any, what: str) -> float:
         hint = " Is a return statement missing?" if value is None else ""
         raise TypeError(f"{what} is {value!r:.80}. It must be a number.{hint}")
     return float(number)
-
-
-def as_numbers(result: Any) -> dict[str, float]:
-    """Converts the result of `evaluate`."""
-    if not isinstance(result, Mapping) or not result:
-        raise TypeError(f"evaluate returned {result!r:.80}. It must return named numbers, as in {{'accuracy': 0.9}}.")
-    return {str(name): as_number(value, f"{name!r} in the result of evaluate") for name, value in result.items()}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import gc
 import hashlib
@@ -19,15 +20,19 @@ from .._runtime.channel import Channel
 from .._runtime.randomness import seed_all
 from . import leakage
 from .learner import Learner, UnmeasurableError
-from .recipe import Choices, Recipe, as_numbers
-from .split import Split
+from .recipe import Choices, Recipe
+from .split import Job, Split
+from .totals import Numbers, Totals, differ, mean
 
 _PROGRESS_SECONDS = 0.2
 # A saved model may differ from the supernet by this share, because its sums have another order.
 _ROUNDING = 0.01
 _CHECK_EXTRACT = "Check extract, or pass evaluate_saved if evaluate does more with the model than call it"
-
-Numbers = dict[str, "float | None"]
+# The batches that show whether a number is a mean, and the share by which it may then depend on their size.
+_HALVED_BATCHES, _BY_SIZE = 16, 0.02
+_EVALUATIONS_PER_STEP = 3
+# Weights that have trained alone get one batch for their statistics for so many steps, up to a limit.
+_IN_VALIDATION, _IN_EXPORT = (32, 64), (4, 256)
 
 
 def supernet(
@@ -47,12 +52,14 @@ def supernet(
     calibration_batches: int = 4,
     extract: Callable[[Any, Choices], Any] | None = None,
     evaluate_saved: Callable[[Any, Any], Mapping[str, Any]] | None = None,
+    schedule: Callable[[float], float] | None = None,
 ) -> None:
     """Trains and evaluates a model with shared weights for the worker that started this program.
 
     Args:
         model: builds a new torch.nn.Module, or a dict of NumPy arrays, with the weights of all architectures.
-        evaluate: (model, choices, batch) -> named numbers, each a mean over the batch.
+        evaluate: (model, choices, batch) -> named numbers, each a mean over the batch. For any other number, such as
+            F1, give a function and its columns, as in `{"f1": (f1_score, y, predicted)}`.
         train: a DataLoader, a Dataset, a tensor, or a tuple, dict or dataclass of tensors.
         valid: the data that ranks architectures.
         test: the data for the chosen model's numbers `test_*`.
@@ -67,6 +74,8 @@ def supernet(
         calibration_batches: the training minibatches that give an architecture its batch-norm statistics.
         extract: (model, choices) -> the stand-alone model that is saved instead of the whole supernet.
         evaluate_saved: (saved, batch) -> named numbers of that model, if `evaluate` cannot measure it.
+        schedule: (progress from 0 to 1) -> the factor on the learning rate of a model that trains alone. The default
+            falls linearly to 0.
     """
     if not os.environ.get("NAS_CHANNEL"):
         raise SystemExit(
@@ -86,6 +95,7 @@ def supernet(
             calibration_batches,
             max_gradient_norm,
             evaluate_saved,
+            schedule=schedule,
         )
         data = {"train": train, "valid": valid, **({} if test is None else {"test": test})}
         server = Server(channel, recipe, {name: split_of(name, rows, collate) for name, rows in data.items()})
@@ -120,6 +130,9 @@ class Server:
         self._is_export_tried = recipe.extract is None
         self._last_progress = time.monotonic()
         self._seed = 0
+        self._request: Mapping[str, Any] = {}
+        self._averaged: set[str] = set()
+        self._pass = splits["train"].batches_per_pass(recipe.batch_size)
         self._layout: dict[str, str] = {}
         self._digests: dict[str, bytes] = {}
         self._learner = self._build()
@@ -129,7 +142,7 @@ class Server:
     def handle(self, message: Mapping[str, Any]) -> None:
         """Takes a block, or answers a request."""
         kind = message["type"]
-        self.choices = message.get("choices")
+        self._request, self.choices = message, message.get("choices")
         answer: dict[str, Any] = {}
         if kind == "block":
             self._receive(message["name"], message["bytes"])
@@ -183,7 +196,15 @@ class Server:
                 **learner.facts,
                 "parameters and buffers": f"{len(self._layout)} tensors, types and shapes {layout}",
             },
+            "pass": self._pass,
+            "validation_cost": self._validated_batches() / _EVALUATIONS_PER_STEP,
         }
+
+    def _validated_batches(self) -> float:
+        """Returns the work of a validation, in batches of the training's size."""
+        has_statistics = any(name.endswith("running_var") for name in self._layout)
+        calibration = min(self._pass, self._recipe.calibration_batches) * has_statistics
+        return self._splits["valid"].size / self._splits["train"].size * self._pass + calibration
 
     def _replace_model(self) -> None:
         """Builds an untrained model, even if training has changed pretrained tensors that it uses without a copy."""
@@ -217,13 +238,19 @@ class Server:
         batches = self._splits["train"].minibatches(self._seed, [one["step"] for one in steps], self._recipe.batch_size)
         for step, batch in zip(steps, batches):
             self.choices = step["choices"]
-            loss = self._learner.train(step["choices"], batch, step["rate"])
+            loss = self._learner.train(step["choices"], batch, self._rate(step))
             if math.isfinite(loss):
                 losses.append(loss)
             self._progress()
         self._check_layout()
         self._send_changes()
-        return {"loss": _mean(losses, [1] * len(losses)), "dropped": len(steps) - len(losses)}
+        return {"loss": mean(losses, [1] * len(losses)), "dropped": len(steps) - len(losses)}
+
+    def _rate(self, step: Mapping[str, Any]) -> float:
+        """The user's schedule replaces the linear fall, which the rate includes."""
+        if self._recipe.schedule is None or "progress" not in step:
+            return float(step["rate"])
+        return float(step["rate"] / (1 - step["progress"]) * self._recipe.schedule(step["progress"]))
 
     def _evaluate(self, choices: Choices, batch: int | None) -> dict[str, Any]:
         with self._evaluating(choices, is_trial=batch is not None):
@@ -239,9 +266,29 @@ class Server:
     def _export(self, choices: Choices, folder: str) -> dict[str, Any]:
         with self._evaluating(choices, is_trial=False):
             evaluate, saved = self._saved(choices, folder, None)
+            averaged = self._averaged
             numbers = self._measure(evaluate, "test", None) if "test" in self._splits else {}
+            if names := averaged | self._averaged:
+                self._doubt_means(evaluate, "valid" if averaged else "test", names)
+        tested = {f"test_{name}": value for name, value in numbers.items()}
+        if lacking := [name for name, value in (saved | tested).items() if value is None]:
+            self._doubts[f"The result of a model omits {', '.join(lacking)}, because the value is NaN or infinite"] = None
         self._check_layout()
-        return {"numbers": {f"test_{name}": value for name, value in numbers.items()}, "saved": saved}
+        return {"numbers": tested, "saved": saved}
+
+    def _doubt_means(self, evaluate: Callable[[Any], Any], data: str, averaged: set[str]) -> None:
+        """Names the averaged numbers that change if the batches are halved. A time changes in any case."""
+        jobs = self._splits[data].jobs(self._seed, self._recipe.eval_batch_size)[:_HALVED_BATCHES]
+        halves = [(seed, step, half) for seed, step, rows in jobs for half in (rows[::2], rows[1::2]) if half]
+        with contextlib.suppress(Exception):  # evaluate need not accept another size
+            usual, halved = (self._numbers(evaluate, data, one) for one in (jobs, halves))
+            names = [name for name in sorted(averaged) if differ(usual[name], halved[name], _BY_SIZE)]
+            again = self._numbers(evaluate, data, jobs) if names else usual
+            if names := [name for name in names if usual[name] == again[name]]:
+                self._doubts[
+                    f"The result has the mean over batches of {', '.join(names)}, which depends on their size. For the value "
+                    'of all rows, let evaluate return a function and its columns, as in {"f1": (f1_score, y, predicted)}'
+                ] = None
 
     def _saved(self, choices: Choices, folder: str, batch: int | None) -> tuple[Callable[[Any], Any], Numbers]:
         """Exports a model. Returns the function that measures it, and its validation numbers if it has any."""
@@ -258,7 +305,7 @@ class Server:
             return shared, {}
         # A time differs between two calls of the same model, and so it proves nothing.
         steady = [name for name in expected if name in found and expected[name] == again[name]]
-        if names := [name for name in steady if _differ(expected[name], found[name])]:
+        if names := [name for name in steady if differ(expected[name], found[name], _ROUNDING)]:
             cause = _CHECK_EXTRACT if self._recipe.extract else "Keep all state in parameters and buffers"
             self._doubts[
                 f"The saved model differs from the supernet in {names[0]}. "
@@ -267,32 +314,33 @@ class Server:
         return evaluate, found if batch == 0 else self._measure(evaluate, "valid", None)
 
     def _evaluating(self, choices: Choices, is_trial: bool) -> AbstractContextManager[None]:
-        steps = range(self._calibration_batches(choices, is_trial))
+        steps = list(range(self._calibration_batches(choices, is_trial)))
+        if steps and not is_trial and (trained := self._request.get("trained")):
+            per_batch, most = _IN_EXPORT if self._request["type"] == "export" else _IN_VALIDATION
+            count = min(self._pass, max(len(steps), min(most, trained // per_batch)))
+            steps = [self._pass * one // count for one in range(count)]  # the data may be sorted
         return self._learner.evaluating(choices, lambda: self._calibration(steps))
 
     def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
         return self._recipe.calibration_batches
 
-    def _calibration(self, steps: range) -> Iterator[Any]:
+    def _calibration(self, steps: list[int]) -> Iterator[Any]:
         for batch in self._splits["train"].minibatches(self._seed, steps, self._recipe.batch_size):
             yield batch
             self._progress()
 
     def _measure(self, evaluate: Callable[[Any], Any], data: str, batch: int | None) -> Numbers:
         split, size = self._splits[data], self._recipe.eval_batch_size
-        batches = (
-            split.whole(self._seed, size) if batch is None else zip(split.minibatches(self._seed, [batch], size), [1])
-        )
-        results, counts = [], []
-        for rows, count in batches:
-            results.append(as_numbers(evaluate(rows)))
-            counts.append(count)
-            if results[-1].keys() != results[0].keys():
-                raise ValueError(
-                    f"evaluate returned {list(results[0])} and then {list(results[-1])}. The names must stay the same."
-                )
+        return self._numbers(evaluate, data, split.jobs(self._seed, size, None if batch is None else [batch]))
+
+    def _numbers(self, evaluate: Callable[[Any], Any], data: str, jobs: list[Job]) -> Numbers:
+        """Also notes in `_averaged` the numbers that are means over several batches."""
+        totals = Totals()
+        for batch, count in self._splits[data].counted(jobs):
+            totals.add(evaluate(batch), count)
             self._progress()
-        return {name: _mean([result[name] for result in results], counts) for name in results[0]}
+        self._averaged = totals.averaged().keys() - {"loss"} if jobs[1:] else set()
+        return totals.numbers()
 
     def _check_layout(self) -> None:
         layout = self._learner.layout()
@@ -319,19 +367,5 @@ def _common_blocks(first: Learner, second: Learner) -> dict[str, bytearray]:
     return {name: bytearray(second.read(name)) for name, _ in first.addresses().items() & second.addresses().items()}
 
 
-def _differ(one: float | None, other: float | None) -> bool:
-    return one != other and (
-        one is None or other is None or not math.isclose(one, other, rel_tol=_ROUNDING, abs_tol=1e-6)
-    )
-
-
 def _digest(data: bytes | bytearray | memoryview) -> bytes:
     return hashlib.sha1(data, usedforsecurity=False).digest()
-
-
-def _mean(values: list[float], counts: list[int]) -> float | None:
-    if not values:
-        return None
-    # Differences from the first value keep a constant exact, such as the number of parameters.
-    mean = values[0] + sum((value - values[0]) * count for value, count in zip(values, counts)) / sum(counts)
-    return mean if math.isfinite(mean) else None

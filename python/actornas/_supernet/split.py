@@ -26,6 +26,7 @@ class Split:
     def __init__(self, name: str, data: Any, collate: Callable[[list[Any]], Any] | None) -> None:
         if type(data).__name__ == "TensorDataset" and collate is None:
             data = tuple(data.tensors)
+        data = _without_frames(name, data)
         parts = parts_of(data)
         if parts is not None:
             if not parts or not all(map(is_array, parts)):
@@ -62,12 +63,20 @@ class Split:
 
     def minibatches(self, seed: int, steps: Iterable[int], batch_size: int) -> Iterator[Any]:
         """Yields these minibatches. Before each, it seeds all generators, which a Dataset may use too."""
-        return self._read([(seed, step, self.rows_of(seed, step, batch_size)) for step in steps])
+        return self._read(self.jobs(seed, batch_size, steps))
 
-    def whole(self, seed: int, batch_size: int) -> Iterator[tuple[Any, int]]:
-        """Yields all rows, as batches with their sizes."""
-        groups = self._all_rows(batch_size)
-        return zip(self._read([(seed, step, chosen) for step, chosen in enumerate(groups)]), map(len, groups))
+    def jobs(self, seed: int, batch_size: int, steps: Iterable[int] | None = None) -> list[Job]:
+        """Describes these minibatches, or else batches that have each row once."""
+        if steps is None:
+            return [(seed, step, chosen) for step, chosen in enumerate(self._all_rows(batch_size))]
+        return [(seed, step, self.rows_of(seed, step, batch_size)) for step in steps]
+
+    def counted(self, jobs: list[Job]) -> Iterator[tuple[Any, int]]:
+        """Yields batches with their sizes."""
+        return zip(self._read(jobs), (len(chosen) for _, _, chosen in jobs))
+
+    def batches_per_pass(self, batch_size: int) -> int:
+        return max(1, self.size // batch_size)
 
     def rows_of(self, seed: int, step: int, batch_size: int) -> list[Any]:
         return rows(seed, step, self.size, batch_size)
@@ -95,6 +104,26 @@ class Split:
         return f"{self.size} rows, sample {hashlib.sha256(repr(stable).encode()).hexdigest()[:12]}"
 
 
+def _without_frames(name: str, data: Any) -> Any:
+    """Turns each DataFrame or Series among the parts into an array: of int64 if it has only integers, or else float32."""
+
+    def array(part: Any) -> Any:
+        if not hasattr(part, "iloc"):
+            return part
+        types = dict(part.dtypes) if part.ndim == 2 else {part.name: part.dtype}
+        for column, own in types.items():
+            if own.kind not in "biuf":
+                raise TypeError(f"The column {column!r} of {name} has the type {own}. Encode it as numbers.")
+        if missing := int(part.isna().to_numpy().sum()):
+            raise ValueError(f"{name} lacks {missing} of its values. Use fillna or dropna.")
+        return part.to_numpy("int64" if all(own.kind in "iu" for own in types.values()) else "float32")
+
+    parts = parts_of(data) or []
+    if not any(hasattr(part, "iloc") for part in parts):
+        return data
+    return tuple(map(array, parts)) if isinstance(data, tuple) else like(data, map(array, parts))
+
+
 def require_rows(name: str, data: Any) -> None:
     """Rejects data whose rows cannot be chosen by number."""
     kinds = {kind.__name__ for kind in type(data).__mro__}
@@ -106,6 +135,7 @@ def require_rows(name: str, data: Any) -> None:
         raise TypeError(
             f"{name} is a {type(data).__name__}. It must be a tuple or a dict of tensors, "
             "a Dataset with a length and numbered rows, or a DataLoader of one."
+            + " Pass its inputs and targets as a tuple, as in (frame[columns], frame['target'])." * ("DataFrame" in kinds)
         )
 
 

@@ -177,7 +177,11 @@ class _Rehearsal(_Tracking):
 
 
 class _Calibration(_Tracking):
-    """Lets F.batch_norm average the statistics of its inputs into the live buffers."""
+    """Lets F.batch_norm average the statistics of its inputs into the live buffers.
+
+    A channel's variance is the mean of the batches in which it varies, so a rare value gets the scale that it has in
+    training. If it varies in none, the variance is at least 1, because 0 would multiply a later value by 300.
+    """
 
     def __init__(self, buffers: dict[str, Any], live: set[str], batch_size: int) -> None:
         super().__init__(buffers)
@@ -185,6 +189,7 @@ class _Calibration(_Tracking):
         self._batch_size = batch_size
         self._other_means: list[Any] = []
         self._in_batch: dict[str, int] = {}
+        self._varied: dict[tuple[Any, int], tuple[Any, Any]] = {}
         self.calls: dict[tuple[Any, int], int] = {}
         self.others: set[str | None] = set()
 
@@ -207,10 +212,16 @@ class _Calibration(_Tracking):
             key = name, self._in_batch[name]
         self.calls[key] = self.calls.get(key, 0) + 1
         if self.calls[key] == 1:
+            self._varied[key] = torch.zeros_like(variance), variance.clamp(min=1)
             mean.zero_()
             variance.fill_(1)
+        varied, otherwise = self._varied[key]
+        variance.mul_(varied / max(1, self.calls[key] - 1))
         options.update(training=True, momentum=1 / self.calls[key])
         result = torch.nn.functional.batch_norm(inputs, mean, variance, **options)
+        others = [0, *range(2, inputs.dim())]
+        varied += inputs.amax(others) != inputs.amin(others)
+        variance.copy_(torch.where(varied > 0, variance / (varied / self.calls[key]), otherwise))
         self._write_back(mean)
         self._write_back(variance)
         return result

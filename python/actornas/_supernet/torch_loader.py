@@ -64,6 +64,9 @@ class LoaderSplit(Split):
         batches = self._sampled(seed, epoch)
         return batches[position % len(batches)]
 
+    def batches_per_pass(self, batch_size: int) -> int:
+        return len(self._batches)
+
     def _all_rows(self, batch_size: int) -> list[list[Any]]:
         return self._batches
 

@@ -12,9 +12,14 @@ from typing import Any
 
 import torch
 
-from .._job.calls import Call
-from .._job.copies import copy_of
-from .channel_sorting import agree, outputs
+from .calls import Call
+from .copies import copy_of
+from .outputs import agree, outputs
+
+
+def is_pretrained(model: Any) -> bool:
+    """Whether a module is a model of transformers."""
+    return hasattr(model, "save_pretrained") and getattr(model, "config_class", None) is not None
 
 
 def unsaved(model: Any) -> set[str]:
@@ -29,7 +34,7 @@ def unsaved(model: Any) -> set[str]:
 def difference(module: Any, call: Call, as_traced: Callable[[Any], Any]) -> str | None:
     """Saves and loads a module on the CPU. Returns what has changed, if anything."""
     try:
-        with tempfile.TemporaryDirectory(prefix="actornas-") as folder, _silence():
+        with tempfile.TemporaryDirectory(prefix="actornas-") as folder, silence():
             copy_of(module).save_pretrained(folder)  # it changes the config
             loaded = type(module).from_pretrained(folder, attn_implementation=module.config._attn_implementation)
             if agree(outputs(as_traced(loaded), call), outputs(as_traced(module), call)):
@@ -46,7 +51,7 @@ def _tensors(module: Any) -> dict[str, Any]:
 
 
 @contextlib.contextmanager
-def _silence() -> Iterator[None]:
+def silence() -> Iterator[None]:
     """Hides the progress bars and the log of transformers."""
     logger = logging.getLogger("transformers")
     level = logger.level

@@ -1,0 +1,41 @@
+"""Finds the learning rate of a call that gives none."""
+
+from __future__ import annotations
+
+import functools
+import math
+from collections.abc import Mapping
+
+from .._job.rates import best_rate
+from .._supernet.recipe import Choices
+from .._supernet.split import Split
+from .._supernet.torch_learner import TorchLearner
+from .job import Supernet
+
+USUAL = 3e-3
+"""The rate of the job's optimizer. The run stores a factor on it, so a continued call keeps its rate."""
+_VALIDATIONS, _BATCHES = 4, 4
+_WARMING_SHARE = 0.1
+# A long training does better with a share of a short one's rate, the more so if it repeats little data.
+_MOST_SHARE, _LEAST_SHARE = 0.5, 0.1
+
+
+def found(net: Supernet, splits: Mapping[str, Split], choices: Choices, steps: int) -> float:
+    train, valid, recipe = splits["train"], splits["valid"], net.recipe
+    jobs = valid.jobs(0, recipe.eval_batch_size)[:_BATCHES]
+
+    def loss_at(rate: float) -> float:
+        learner, losses = TorchLearner(recipe, net.build().model, lambda doubt: None), []
+        for part in range(_VALIDATIONS):
+            own = range(part * steps // _VALIDATIONS, (part + 1) * steps // _VALIDATIONS)
+            for step, batch in zip(own, train.minibatches(0, own, recipe.batch_size)):
+                factor = min(1, (step + 1) / (_WARMING_SHARE * steps)) * (1 - step / steps)
+                learner.train(choices, batch, factor * rate / USUAL)
+            with learner.evaluating(choices, lambda: train.minibatches(0, range(2), recipe.batch_size)):
+                score = functools.partial(learner.evaluate, choices)
+                losses.append(net.scorer.numbers(score, valid, jobs, only_loss=True)["loss"])
+        return min((one for one in losses if one is not None), default=math.inf)
+
+    passes = max(1, steps / train.batches_per_pass(recipe.batch_size))
+    share = max(_LEAST_SHARE, _MOST_SHARE / math.sqrt(passes))
+    return float(f"{share * best_rate(loss_at, USUAL):.2g}")

@@ -1,0 +1,130 @@
+"""Calls the user's `evaluate` on many batches at once, although no module sees more than one batch."""
+
+from __future__ import annotations
+
+import contextlib
+import copy
+import functools
+import threading
+from collections.abc import Callable, Iterator, MutableMapping, Sequence
+from typing import Any
+
+import torch
+
+from .._supernet.split import is_array, like, parts_of
+
+# The bytes over all batches of one column, and of all columns.
+_LARGEST_COLUMN, _MOST_BYTES = 2**28, 2**30
+
+
+class Replay:
+    """Records batches with the outputs of modules. It then joins both, and the outputs answer the calls.
+
+    A column that is too large, or whose shapes differ, has only a shape. Any use of its values raises an exception.
+    """
+
+    def __init__(self, evaluate: Callable[[Any, Any], Any], counts: list[int]) -> None:
+        self._evaluate, self._counts = evaluate, counts
+        self._records: list[dict[int, Any]] = []
+        self._room = 0
+        self._model: Any = None
+
+    def record(self, model: Any, batch: Any) -> Any:
+        """Returns the result of `evaluate` on the next batch."""
+        self._model, self._room = model, _MOST_BYTES
+        record = {0: self._copied(batch)}
+        self._records.append(record)
+
+        def call(forward: Callable[[], Any]) -> Any:
+            output = forward()
+            record[len(record)] = self._copied(output)
+            return output
+
+        with _calls_through(call):
+            return self._evaluate(model, batch)
+
+    def result(self, batches: Sequence[int]) -> Any:
+        """Returns the result of `evaluate` on the rows of these batches."""
+        records = [self._records[one] for one in batches]
+        if len(records[0]) == 1 or len({*map(len, records)}) > 1:
+            raise ValueError("evaluate must call a module equally often for each batch.")
+        device = next(self._model.parameters()).device
+        join = functools.partial(_joined, [self._counts[one] for one in batches], device)
+        batch, *outputs = _zipped(join, records).values()
+        with _calls_through(lambda forward: outputs.pop(0)):
+            return self._evaluate(self._model, batch)
+
+    def _copied(self, tree: Any) -> Any:
+        def leaf(values: Sequence[Any]) -> Any:
+            [value] = values
+            if not torch.is_tensor(value):  # any other object, such as a cache, may hold much memory
+                return value if _is_plain(value) or _is_column(value) else ...
+            size = value.numel() * value.element_size() * len(self._counts)
+            fits = size <= min(self._room, _LARGEST_COLUMN)
+            self._room -= size * fits
+            return value.detach().to("cpu" if fits else "meta", copy=True)
+
+        try:
+            return _zipped(leaf, [tree])
+        except Exception:  # noqa: BLE001 - a container of the user's may allow no copy
+            return ...
+
+
+def _is_plain(value: Any) -> bool:
+    return value is None or isinstance(value, (int, float, str))
+
+
+def _is_column(value: Any) -> bool:
+    return is_array(value) or (isinstance(value, (list, tuple)) and all(map(_is_plain, value)))
+
+
+def _zipped(leaf: Callable[[Sequence[Any]], Any], trees: Sequence[Any]) -> Any:
+    """Returns a tree like the given ones, in which a function has combined their leaves."""
+    first = trees[0]
+    if isinstance(first, MutableMapping):
+        made = copy.copy(first)
+        for key in first:
+            made[key] = _zipped(leaf, [one[key] for one in trees])
+        return made
+    if _is_column(first) or not (isinstance(first, list) or parts_of(first)):
+        return leaf(trees)
+    parts = [_zipped(leaf, column) for column in zip(*(parts_of(one) or one for one in trees))]
+    return getattr(first, "_make", type(first))(parts) if isinstance(first, (list, tuple)) else like(first, parts)
+
+
+def _joined(counts: list[int], device: Any, values: Sequence[Any]) -> Any:
+    """Returns `...` for values that are neither constant nor one for each row."""
+    first = values[0]
+    if not _is_column(first):
+        return first if all(one == first for one in values) else ...
+    if getattr(first, "ndim", 1) == 0:  # such as the loss that a model of transformers returns
+        return sum(one * count for one, count in zip(values, counts)) / sum(counts)
+    if [*map(len, values)] != counts:
+        return ...
+    if not torch.is_tensor(first):
+        return [row for one in values for row in one]
+    if any(one.is_meta or one.shape[1:] != first.shape[1:] for one in values):
+        return first.new_empty((sum(counts), *first.shape[1:]), device="meta")
+    return torch.cat(list(values)).to(device)
+
+
+@contextlib.contextmanager
+def _calls_through(answer: Callable[[Callable[[], Any]], Any]) -> Iterator[None]:
+    """Lets a function answer each outermost call of a module with parameters. A hook could not skip the call."""
+    kind: Any = torch.nn.Module
+    usual, thread = kind.__call__, threading.get_ident()
+
+    def call(module: Any, /, *args: Any, **kwargs: Any) -> Any:
+        if threading.get_ident() != thread or next(module.parameters(), None) is None:
+            return usual(module, *args, **kwargs)
+        kind.__call__ = usual
+        try:
+            return answer(lambda: usual(module, *args, **kwargs))
+        finally:
+            kind.__call__ = call
+
+    kind.__call__ = call
+    try:
+        yield
+    finally:
+        kind.__call__ = usual
