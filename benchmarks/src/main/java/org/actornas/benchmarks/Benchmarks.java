@@ -23,6 +23,7 @@ import org.actornas.benchmarks.harness.Result;
 import org.actornas.benchmarks.harness.SupernetJobs;
 import org.actornas.benchmarks.supernet.LayerChoices;
 import org.actornas.benchmarks.supernet.Shrinking;
+import org.actornas.benchmarks.supernet.SmallTables;
 import org.actornas.benchmarks.supernet.SupernetMemory;
 import org.actornas.benchmarks.supernet.SupernetOptuna;
 import org.actornas.benchmarks.supernet.SupernetOverhead;
@@ -51,7 +52,7 @@ public final class Benchmarks implements Callable<Integer> {
       description =
           "Parts to measure: step, mixture, profile, checkpoint, scaling, slow_worker, stopped, ranking, demo, writing; one_stage, which needs 7z and zpaq;"
               + " optuna, conditions and held_out, which need Optuna; pytorch, inference, worth, supernet_overhead, supernet_memory,"
-              + " supernet_optuna, choices and shrink, which need PyTorch. Default: those that need nothing.")
+              + " supernet_optuna, choices, small_tables and shrink, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
       EnumSet.of(
           Part.STEP,
@@ -204,6 +205,7 @@ public final class Benchmarks implements Callable<Integer> {
       case SUPERNET_MEMORY -> SupernetMemory.measure(jobs, shown);
 
       case CHOICES -> LayerChoices.measure(jobs, shown);
+      case SMALL_TABLES -> SmallTables.measure(jobs, shown);
       case SHRINK -> Shrinking.measure(jobs, shown);
       case SUPERNET_OPTUNA -> SupernetOptuna.measure(jobs, shown);
       default -> throw new IllegalArgumentException(part + " measures no supernet");

@@ -46,6 +46,7 @@ enum Part {
   SUPERNET_MEMORY,
   SHRINK,
   CHOICES,
+  SMALL_TABLES,
   SUPERNET_OPTUNA;
 
   /** A mixture and a profile take up to a minute a round, so they have fewer rounds. */
@@ -67,6 +68,7 @@ enum Part {
           SUPERNET_MEMORY,
           SHRINK,
           CHOICES,
+          SMALL_TABLES,
           SUPERNET_OPTUNA ->
           List.of();
     };

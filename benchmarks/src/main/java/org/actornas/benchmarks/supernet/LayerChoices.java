@@ -57,7 +57,7 @@ public final class LayerChoices {
     }
   }
 
-  private static JsonNode read(SupernetJobs jobs, String job) throws IOException {
+  static JsonNode read(SupernetJobs jobs, String job) throws IOException {
     List<String> lines = Files.readAllLines(jobs.output(job));
     return new JsonMapper().readTree(lines.get(lines.size() - 1));
   }
