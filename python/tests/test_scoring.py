@@ -35,6 +35,11 @@ def metrics(model, batch):
     return {"f1": f1_score(batch[1], score > 0), "auc": roc_auc_score(batch[1], score)}
 
 
+def in_place(model, x):
+    model(x)
+    return torch.zeros(()).add_(x.max())
+
+
 def scored(evaluate, data=(X, Y), collate=None):
     scorer, split = Scorer(Task(lambda *_: 0, evaluate, None)), Split("valid", data, collate)
     return scorer.numbers(functools.partial(scorer.of_batch, Small()), split, split.jobs(1, 32)), scorer.averaged
@@ -56,6 +61,17 @@ class ScorerTest(unittest.TestCase):
             return pad_sequence([x[: 1 + 5 * y] for x, y in rows], batch_first=True), torch.stack([y for _, y in rows])
 
         self.assert_exact(metrics, (X, Y), collate)
+        numbers, averaged = scored(lambda model, batch: {"sum": in_place(model, batch[0])}, (X.abs() + 1, Y), collate)
+        self.assertGreater(numbers["sum"], 1)
+        self.assertEqual(averaged, {"sum"})
+
+    def test_pairs_of_rows_and_a_scalar_of_the_model_remain_means(self):
+        def pairs(model, batch):
+            score = model(batch[0])["score"]
+            return {"own": (score[:, None] > score).float().mean()}
+
+        for evaluate in pairs, lambda model, batch: {"own": model(batch[0])["mean"], **metrics(model, batch)}:
+            self.assertEqual(scored(evaluate)[1], {"own"})
 
     def test_a_metric_may_reject_a_batch_that_lacks_a_class(self):
         def recall(model, batch):

@@ -123,6 +123,7 @@ def search_model(
         optimizer or functools.partial(task.optimizer, rate=learning_rate or USUAL),
         max_gradient_norm,
         latency_batch_size,
+        rate=0 if optimizer else learning_rate or USUAL,
         objective=objective,
         schedule=schedule,
     )

@@ -11,7 +11,7 @@ import torch
 
 from .._job import reloading
 from .._job.calls import Call, calls_of
-from .._job.copies import on_cpu, working_copy
+from .._job.copies import OnCpu, on_cpu, working_copy
 
 
 def update(model: Any) -> None:
@@ -39,7 +39,7 @@ def failure(model: Any, call: Call | None) -> str:
                 others = _sizes(module).items() ^ _built(module, module.config).items()
             if others:
                 return f"differs in {min(others)[0]}, which its config cannot describe"
-            with calls_of(module) as calls:
+            with calls_of(module) as calls, OnCpu():
                 if call:
                     model(*call.args, **call.kwargs)
         except Exception as error:  # noqa: BLE001 - the model's own class may raise anything

@@ -27,8 +27,8 @@ from .space import ModelSpace
 _TARGETS = {"labels", "start_positions", "end_positions", "next_sentence_label"}
 
 
-def write(folder: Path, space: ModelSpace, choices: Choices, call: Call | None, latency_rows: int, rate: float = 1) -> None:
-    """`rate` is the factor on the learning rate with which the model has trained."""
+def write(folder: Path, space: ModelSpace, choices: Choices, call: Call | None, latency_rows: int, rate: float = 0) -> None:
+    """`rate` is the highest learning rate of the model's training, or 0 for the user's optimizer."""
     architecture = space.architecture(choices)
     module = copy_of(space.plain(architecture), torch.Tensor.cpu)
     configs.update(module)
@@ -41,7 +41,7 @@ def write(folder: Path, space: ModelSpace, choices: Choices, call: Call | None, 
         "choices": choices,
         "places": space.places(architecture),
         "latency_rows": latency_rows,
-        "rate_factor": rate,
+        "learning_rate": float(f"{rate:.3g}") or None,
         "reload_failure": configs.failure(module, call),
         "export_failure": _export(module, call, folder / GRAPH, is_moved) if call else "loss does not call model(...)",
     }

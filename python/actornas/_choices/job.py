@@ -42,6 +42,7 @@ class Job:
         latency_rows: the rows of the batch with which costs are measured. None stands for a minibatch.
         costs: those that each result has. A trial takes the estimate if there is one. All others are measured.
         device: replaces the worker's device.
+        rate: the learning rate of the optimizer, or 0 if that is the user's.
         objective: the number that ranks architectures.
     """
 
@@ -53,6 +54,7 @@ class Job:
     latency_rows: int | None
     costs: Mapping[str, Estimate | None] = dataclasses.field(default_factory=dict)
     device: Any = None
+    rate: float = 0.0
     objective: str = "loss"
     schedule: Callable[[float], float] | None = None
 
@@ -76,7 +78,7 @@ class Supernet:
     ) -> None:
         self._job, self._device, self._train = job, device, splits["train"]
         self.task, self.scorer = job.task, Scorer(job.task, progress)
-        self.rate_factor = 1.0
+        self.rate = 0.0
         self.has_gradient = False
         self.rows = job.latency_rows or len(self._train.rows_of(0, 0, job.data.batch_size))
         self.space = ModelSpace(job.model)
@@ -148,7 +150,7 @@ class Supernet:
     def _save(self, model: Any, choices: Choices, folder: str) -> Any:
         # torch.export fixes each size that is 1.
         _, call = self._example(self._with(model, choices), max(3, self.rows))
-        files.write(Path(folder), self.space, choices, call, self.rows, self.rate_factor)
+        files.write(Path(folder), self.space, choices, call, self.rows, self.rate)
         return files.read(Path(folder), self._job.model, self._device)
 
 
@@ -191,7 +193,7 @@ class _Server(JobServer):
         return super()._validated_batches() * (2 if self._job.task.evaluate else 1)
 
     def _export(self, choices: Choices, folder: str) -> dict[str, Any]:
-        self._net.rate_factor = self._request.get("rate", 1)
+        self._net.rate = self._job.rate * self._request.get("rate", 0)
         return super()._export(choices, folder)
 
     def _cost(self, measure: str, choices: Choices) -> float:

@@ -25,7 +25,7 @@ class FoundModel:
             `latency_ms`, each with its share of the baseline model's, as in `flops_share`.
         minibatches: the length of its training.
         kept: the minibatch after which it had these weights, which are the best validated ones.
-        learning_rate: the rate that the call has found. None if you gave a rate or an optimizer.
+        learning_rate: the highest rate of its training. None with your own optimizer.
         path: the file for `torch.export.load`, or that of the weights if PyTorch cannot export the model.
         folder: the run.
         baseline: the baseline model, which has the first choices and as much training. None if there is none.
@@ -45,6 +45,7 @@ class FoundModel:
         self.numbers = numbers
         self.minibatches = minibatches
         self.kept = minibatches
+        self.learning_rate = self._description.get("learning_rate")
         self.path = path
         self.folder = folder
         self.baseline: FoundModel | None = None

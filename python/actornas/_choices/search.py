@@ -85,7 +85,7 @@ class ModelSearch:
                 )
         count = len(self._space.options)
         scope = f"with {counted(count, 'decision')}" + f" and at most {listed(self._bounds)}" * bool(self._bounds)
-        found = self._result(self._launch.search(keys, stem, cluster, scope), finds_rate)
+        found = self._result(self._launch.search(keys, stem, cluster, scope))
         if found.baseline:
             self._compare(found, found.baseline, {"name": self._job.objective, "goal": "max"} in keys["objectives"])
         return found
@@ -150,7 +150,7 @@ class ModelSearch:
         )
         return f"model-{hashlib.sha256(repr(call).encode()).hexdigest()[:8]}-"
 
-    def _result(self, trials: Trials, shows_rate: bool) -> FoundModel:
+    def _result(self, trials: Trials) -> FoundModel:
         best, finals = self._launch.trained(trials)
         first = finals["yardstick"]
         if self._job.objective == "reward":  # nas keeps a number of that name apart
@@ -170,8 +170,6 @@ class ModelSearch:
             result._cluster, result._is_baseline = trials._cluster, folder != best
             result._objective = self._job.objective
             result.kept = finals.get("kept", {}).get("best" if folder == best else "best/yardstick", result.minibatches)
-            if shows_rate:
-                result.learning_rate = float(f"{USUAL * result._description.get('rate_factor', 1):.3g}")
             return result
 
         found = model(best, finals["winner"])

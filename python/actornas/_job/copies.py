@@ -65,7 +65,7 @@ def working_copy(model: Any, training: Collection[type] = (), device: Any = "cpu
 
 def on_cpu(model: Any) -> Any:
     """Makes a copy on the CPU ignore any other device that its code names."""
-    return _within(model, _OnCpu)
+    return _within(model, OnCpu)
 
 
 def _within(model: Any, context: Callable[[], Any]) -> Any:
@@ -91,7 +91,7 @@ class _NoDropout(TorchFunctionMode):
         return function(*args, **kwargs)
 
 
-class _OnCpu(TorchFunctionMode):
+class OnCpu(TorchFunctionMode):
     def __torch_function__(self, function: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
         name, kwargs = getattr(function, "__name__", ""), dict(kwargs or {})
         if name == "cuda":

@@ -17,6 +17,8 @@ def best_rate(loss_at: Callable[[float], float], usual: float) -> float:
         return loss_at(_RATES[place]) if 0 <= place < len(_RATES) else math.inf
 
     place = _RATES.index(usual)
+    while result(place) == math.inf and place > 0:
+        place -= 1
     direction = 1 if result(place + 1) < result(place) else -1
     while result(place + direction) < result(place):
         place += direction

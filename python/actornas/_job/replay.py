@@ -5,13 +5,16 @@ from __future__ import annotations
 import contextlib
 import copy
 import functools
+import math
 import threading
 from collections.abc import Callable, Iterator, MutableMapping, Sequence
 from typing import Any
 
 import torch
+from torch.utils import _pytree as pytree
 
 from .._supernet.split import is_array, like, parts_of
+from .._supernet.torch_tensors import eagerly
 
 # The bytes over all batches of one column, and of all columns.
 _LARGEST_COLUMN, _MOST_BYTES = 2**28, 2**30
@@ -43,7 +46,14 @@ class Replay:
         with _calls_through(call):
             return self._evaluate(model, batch)
 
-    def result(self, batches: Sequence[int]) -> Any:
+    def compares_rows(self, batch: int) -> bool:
+        """Whether a tensor grows with the square of the rows. It would fill the memory, and mean something else."""
+        once, twice = _Guard(), _Guard()
+        self.result([batch], once)
+        self.result([batch, batch], twice)
+        return len(once.sizes) == len(twice.sizes) and any(b >= 4 * a > 0 for a, b in zip(once.sizes, twice.sizes))
+
+    def result(self, batches: Sequence[int], guard: _Guard | None = None) -> Any:
         """Returns the result of `evaluate` on the rows of these batches."""
         records = [self._records[one] for one in batches]
         if len(records[0]) == 1 or len({*map(len, records)}) > 1:
@@ -51,7 +61,7 @@ class Replay:
         device = next(self._model.parameters()).device
         join = functools.partial(_joined, [self._counts[one] for one in batches], device)
         batch, *outputs = _zipped(join, records).values()
-        with _calls_through(lambda forward: outputs.pop(0)):
+        with _calls_through(lambda forward: outputs.pop(0)), guard or _Guard():
             return self._evaluate(self._model, batch)
 
     def _copied(self, tree: Any) -> Any:
@@ -68,6 +78,25 @@ class Replay:
             return _zipped(leaf, [tree])
         except Exception:  # noqa: BLE001 - a container of the user's may allow no copy
             return ...
+
+
+class _Guard(torch.overrides.TorchFunctionMode):
+    """Notes the size of each result. Rejects values that come from a mere shape, which some operations invent."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.sizes: list[int] = []
+
+    def __torch_function__(self, function: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
+        name = getattr(function, "__name__", "")
+        if name in ("to", "cuda", "cpu") and args[0].is_meta:
+            return args[0]
+        result = function(*args, **kwargs or {})
+        if torch.is_tensor(made := args[0] if name == "__setitem__" else result) and not made.is_meta:
+            self.sizes.append(made.numel())
+            if any(torch.is_tensor(one) and one.is_meta for one in pytree.tree_leaves((args, kwargs))):
+                raise ValueError("evaluate needs values that were not recorded.")
+        return result
 
 
 def _is_plain(value: Any) -> bool:
@@ -97,8 +126,8 @@ def _joined(counts: list[int], device: Any, values: Sequence[Any]) -> Any:
     first = values[0]
     if not _is_column(first):
         return first if all(one == first for one in values) else ...
-    if getattr(first, "ndim", 1) == 0:  # such as the loss that a model of transformers returns
-        return sum(one * count for one, count in zip(values, counts)) / sum(counts)
+    if getattr(first, "ndim", 1) == 0:  # it need not be a mean, so it spoils the numbers that use it
+        return first * math.nan
     if [*map(len, values)] != counts:
         return ...
     if not torch.is_tensor(first):
@@ -125,6 +154,7 @@ def _calls_through(answer: Callable[[Callable[[], Any]], Any]) -> Iterator[None]
 
     kind.__call__ = call
     try:
-        yield
+        with eagerly():
+            yield
     finally:
         kind.__call__ = usual

@@ -110,4 +110,6 @@ class _Evaluation:
             extremes = (min(finite), max(finite)) if finite else ()
             return not any(differ(value, replayed(place, place)[name], _DOUBLED) for value, place in extremes)
 
+        if self._succeeded and (not any(map(is_sound, averaged or [""])) or self._replay.compares_rows(self._succeeded[0])):
+            return {}
         return {name: value for name, value in replayed(*range(len(self._counts))).items() if is_sound(name)}

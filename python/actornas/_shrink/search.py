@@ -210,7 +210,9 @@ class Shrinking:
                 if one.get("name") and one["bracket"] == winner["bracket"] and one["minibatches"] and not one["folder"]
             )
         whole = prepared.whole_layers(self._elastic)
-        original = with_shares({**prepared.quality, **costs[0]}, costs[0])
+        # A stored run may have measured in another way, and the rows of the table must compare.
+        stored = json.loads((best / LAYERS).read_text(encoding="utf-8")).get("original", {}).get("numbers", {})
+        original = with_shares({**{name: stored.get(name, one) for name, one in prepared.quality.items()}, **costs[0]}, costs[0])
         result = SmallerModels(models, original, whole, trials.folder, notes + rivals)
         warnings = [
             f"{'Each model for the bounds' if bounds[1:] else 'The model for the bound'} {', '.join(bounds)} {text}"

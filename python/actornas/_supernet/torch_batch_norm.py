@@ -200,7 +200,7 @@ class _Calibration(_Tracking):
     def _normalize(self, inputs: Any, mean: Any, variance: Any, **options: Any) -> Any:
         name = self._name(mean)
         # A single row is a probe, for example to measure latency, and says nothing about the data.
-        if len(inputs) == 1 < self._batch_size:
+        if len(inputs) == 1 < self._batch_size or not inputs.numel():
             return torch.nn.functional.batch_norm(inputs, mean, variance, **options)
         if name not in self._live:
             self.others.add(name)
@@ -216,12 +216,12 @@ class _Calibration(_Tracking):
             mean.zero_()
             variance.fill_(1)
         varied, otherwise = self._varied[key]
-        variance.mul_(varied / max(1, self.calls[key] - 1))
+        of_all = variance * (varied / max(1, self.calls[key] - 1))
         options.update(training=True, momentum=1 / self.calls[key])
-        result = torch.nn.functional.batch_norm(inputs, mean, variance, **options)
+        result = torch.nn.functional.batch_norm(inputs, mean, of_all, **options)
         others = [0, *range(2, inputs.dim())]
         varied += inputs.amax(others) != inputs.amin(others)
-        variance.copy_(torch.where(varied > 0, variance / (varied / self.calls[key]), otherwise))
+        variance.copy_(torch.where(varied > 0, of_all / (varied / self.calls[key]), otherwise))
         self._write_back(mean)
         self._write_back(variance)
         return result
