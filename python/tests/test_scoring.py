@@ -52,6 +52,23 @@ class ScorerTest(unittest.TestCase):
     def test_metrics_cover_rows_that_do_not_fit_one_batch(self):
         self.assert_exact(metrics)
 
+    def test_a_proven_metric_is_computed_once_but_a_count_that_was_zero_is_checked(self):
+        sizes, split = [], Split("valid", (X[:640], Y[:640]), None)
+
+        def evaluate(model, batch):
+            numbers = metrics(model, batch) | {"count": factor * len(batch[0])}
+            sizes.append(len(batch[0]))
+            return numbers
+
+        scorer, factor = Scorer(Task(lambda *_: 0, evaluate, None)), 0
+        measure = functools.partial(scorer.numbers, functools.partial(scorer.of_batch, Small()), split, split.jobs(1, 32))
+        first = measure()
+        sizes.clear()
+
+        self.assertEqual((measure(), sizes), (first, [640]))
+        factor = 1
+        self.assertEqual(measure(), first | {"count": 32})
+
     def test_inputs_may_be_too_large_to_keep(self):
         with mock.patch.object(replay, "_LARGEST_COLUMN", 10_000):
             self.assert_exact(metrics)

@@ -14,7 +14,7 @@ import torch
 from .._client.launcher import ConfigurationError
 from .._job import graph_file
 from .._job.calls import Call
-from .._job.copies import copy_of, on_cpu
+from .._job.copies import copy_of, on_cpu, working_copy
 from .._job.folder import CHOICES, CONSTANTS, GRAPH, INFERENCE
 from .._supernet.recipe import Choices
 from .._supernet.torch_saved import read_tensors
@@ -64,7 +64,8 @@ def constants_of(model: Any) -> dict[str, Any]:
 
 def _export(module: Any, call: Call, file: Path, is_moved: bool) -> str:
     """Writes the file that loads without the user's code. Returns why it cannot, or an empty text."""
-    module, example = on_cpu(copy_of(module)) if is_moved else copy_of(module), call.each(torch.clone)
+    module, example = working_copy(module), call.each(torch.clone)
+    module = on_cpu(module) if is_moved else module
     shapes: Any = torch.export.ShapesCollection()  # type: ignore[no-untyped-call]
     for tensor in example.tensors():
         sizes = tensor.shape[: 1 if tensor.dim() > 3 else None]  # tracing images of any size takes far longer
@@ -83,9 +84,13 @@ def _export(module: Any, call: Call, file: Path, is_moved: bool) -> str:
     return ""
 
 
+def choices_in(folder: Path) -> Any:
+    return json.loads((folder / CHOICES).read_text(encoding="utf-8"))["choices"]
+
+
 def read(folder: Path, model: Any, device: Any) -> Any:
     """Returns a module in evaluation mode that shares nothing with the model."""
-    module = frozen(model, json.loads((folder / CHOICES).read_text(encoding="utf-8"))["choices"])
+    module = frozen(model, choices_in(folder))
     try:
         module.load_state_dict(read_tensors(folder / FILE))
         for name, tensor in read_tensors(folder / CONSTANTS).items() if (folder / CONSTANTS).exists() else ():

@@ -18,6 +18,7 @@ _VALIDATIONS, _BATCHES = 4, 4
 _WARMING_SHARE = 0.1
 # A long training does better with a share of a short one's rate, the more so if it repeats little data.
 _MOST_SHARE, _LEAST_SHARE = 0.5, 0.1
+_LOW_ENOUGH = 1e-3
 
 
 def found(net: Supernet, splits: Mapping[str, Split], choices: Choices, steps: int) -> float:
@@ -38,4 +39,5 @@ def found(net: Supernet, splits: Mapping[str, Split], choices: Choices, steps: i
 
     passes = max(1, steps / train.batches_per_pass(recipe.batch_size))
     share = max(_LEAST_SHARE, _MOST_SHARE / math.sqrt(passes))
-    return float(f"{share * best_rate(loss_at, USUAL):.2g}")
+    best = best_rate(loss_at, USUAL)
+    return float(f"{min(_MOST_SHARE * best, max(share * best, _LOW_ENOUGH)):.2g}")

@@ -242,11 +242,13 @@ class Preparation:
 
     @torch.no_grad()
     def milliseconds(self, folders: list[Path]) -> list[float]:
-        """Measures the latency of trained models side by side."""
+        """Measures the latency of trained models side by side. Those with the same choices get the same one."""
         modules = [files.read(one, self._job.model, self._device) for one in folders]
         run = self._net.runner(modules[0])
-        runs = [functools.partial(run, one) for one in modules]
-        return [1000 * one for one in seconds_of(runs, self._device, _LATENCY_ROUNDS)]
+        names = [repr(files.choices_in(one)) for one in folders]
+        runs = {name: functools.partial(run, one) for name, one in zip(names, modules)}
+        seconds = dict(zip(runs, seconds_of([*runs.values()], self._device, _LATENCY_ROUNDS)))
+        return [1000 * seconds[name] for name in names]
 
 
 def listed(costs: Mapping[str, float]) -> str:

@@ -41,6 +41,8 @@ _MOST_EPOCHS = 50
 _LAST_RATE = 0.3
 _CLOSING_SECONDS = 3
 _SLOW_BASELINE = 2.5
+_HARDLY_TRAINED = 200
+_OVERFITTED = 5
 # The training at each of about four learning rates: its share of all steps, and its limits.
 _PROBE_SHARE, _SHORTEST_PROBE, _LONGEST_PROBE = 0.02, 8, 200
 
@@ -78,7 +80,8 @@ class ModelSearch:
             keys["budget.time"] = timedelta(seconds=seconds)
             workers = count if isinstance(count := keys.get("workers.count"), int) else 1
             self._launch.fitted |= self._fitted(seconds * workers)
-            if baseline and (ratio := self._prepared.baseline_seconds / self._prepared.step_seconds) > _SLOW_BASELINE:
+            ratio = self._prepared.baseline_seconds / self._prepared.step_seconds
+            if baseline and self._bounds and ratio > _SLOW_BASELINE:
                 warn(
                     f"The baseline model trains {ratio:.0f} times as slowly as a model within the bounds, so it will take "
                     "most of the time. Pass baseline=False to give that to the chosen model, or list cheaper choices first."
@@ -86,6 +89,10 @@ class ModelSearch:
         count = len(self._space.options)
         scope = f"with {counted(count, 'decision')}" + f" and at most {listed(self._bounds)}" * bool(self._bounds)
         found = self._result(self._launch.search(keys, stem, cluster, scope))
+        if deadline and found.minibatches < _HARDLY_TRAINED:
+            _warn(found, f"The time has allowed only {counted(found.minibatches, 'minibatch')}. Give the call more time.")
+        elif deadline and found.minibatches >= _OVERFITTED * found.kept:
+            found._notes.append("Longer training has not helped. A call whose model overfits ends before its time.")
         if found.baseline:
             self._compare(found, found.baseline, {"name": self._job.objective, "goal": "max"} in keys["objectives"])
         return found

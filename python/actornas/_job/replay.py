@@ -32,8 +32,13 @@ class Replay:
         self._room = 0
         self._model: Any = None
 
-    def record(self, model: Any, batch: Any) -> Any:
-        """Returns the result of `evaluate` on the next batch."""
+    @property
+    def calls(self) -> int:
+        """How often `evaluate` has called a module for the first batch."""
+        return len(self._records[0]) - 1
+
+    def record(self, model: Any, batch: Any, calls: int | None = None) -> Any:
+        """Returns the result of `evaluate` on the next batch, or ends it after so many calls of a module."""
         self._model, self._room = model, _MOST_BYTES
         record = {0: self._copied(batch)}
         self._records.append(record)
@@ -41,9 +46,11 @@ class Replay:
         def call(forward: Callable[[], Any]) -> Any:
             output = forward()
             record[len(record)] = self._copied(output)
+            if len(record) - 1 == calls:
+                raise _Recorded
             return output
 
-        with _calls_through(call):
+        with _calls_through(call), contextlib.suppress(_Recorded):
             return self._evaluate(model, batch)
 
     def compares_rows(self, batch: int) -> bool:
@@ -78,6 +85,10 @@ class Replay:
             return _zipped(leaf, [tree])
         except Exception:  # noqa: BLE001 - a container of the user's may allow no copy
             return ...
+
+
+class _Recorded(BaseException):
+    """Passes the handlers in the user's code."""
 
 
 class _Guard(torch.overrides.TorchFunctionMode):

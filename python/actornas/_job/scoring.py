@@ -17,7 +17,6 @@ from .task import Task
 
 # The share by which a number may change if each row comes twice, as an unbiased variance does.
 _DOUBLED = 0.02
-_ROUNDING = 1e-6
 
 
 class Scorer:
@@ -30,30 +29,53 @@ class Scorer:
     def __init__(self, task: Task, progress: Callable[[], None] = lambda: None) -> None:
         self.averaged: set[str] = set()
         self._task, self._progress = task, progress
-        self._evaluation: _Evaluation | None = None
+        self._add: Callable[[Any, Any], Any] | None = None
+        self.forget()
+
+    def forget(self) -> None:
+        """Lets the next measurement check the replay again."""
+        self._calls = 0
+        self._proven: set[str] = set()
 
     def of_batch(self, model: Any, batch: Any) -> dict[str, float]:
         loss = as_number(self._task.loss(model, batch), "The result of loss")
-        if self._evaluation:
-            self._evaluation.add(model, batch)
+        if self._add:
+            self._add(model, batch)
         return {"loss": loss}
 
     def numbers(self, score: Callable[[Any], Any], split: Split, jobs: list[Job], only_loss: bool = False) -> Numbers:
         """Measures some batches. `score` passes each to `of_batch`, with the model."""
-        counts, losses = [len(rows) for _, _, rows in jobs], []
-        evaluation = _Evaluation(self._task.evaluate, counts) if self._task.evaluate and not only_loss else None
-        self._evaluation = evaluation
-        try:
-            # A metric warns of each batch that lacks a class, and of each model that predicts only one.
-            with warnings.catch_warnings():
-                warnings.filterwarnings("ignore", module="sklearn|scipy|numpy|torchmetrics")
+        counts, evaluate = [len(rows) for _, _, rows in jobs], self._task.evaluate
+        self.averaged = set()
+
+        def read(add: Callable[[Any, Any], Any] | None) -> Numbers:
+            self._add, losses = add, []
+            try:
                 for batch, _ in split.counted(jobs):
                     losses.append(score(batch)["loss"])
                     self._progress()
-                others, self.averaged = evaluation.numbers() if evaluation else ({}, set())
-        finally:
-            self._evaluation = None
-        loss = {"loss": mean(losses, counts)}
+            finally:
+                self._add = None
+            return {"loss": mean(losses, counts)}
+
+        if only_loss or not evaluate:
+            return read(None)
+        # A metric warns of each batch that lacks a class, and of each model that predicts only one.
+        with warnings.catch_warnings():
+            warnings.filterwarnings("ignore", module="sklearn|scipy|numpy|torchmetrics")
+            if self._calls and counts[1:]:  # a metric may take far longer than the model, so no batch computes it
+                with contextlib.suppress(Exception):
+                    replay = Replay(evaluate, counts)
+                    loss = read(functools.partial(replay.record, calls=self._calls))
+                    others = Totals().add(replay.result(range(len(counts)))).numbers()
+                    if all(name in self._proven for name, value in others.items() if value):
+                        return loss | others | loss
+            evaluation = _Evaluation(evaluate, counts)
+            loss = read(evaluation.add)
+            others, self.averaged = evaluation.numbers()
+        if counts[1:]:
+            self._calls = evaluation.replay.calls if evaluation.whole == others else 0
+            self._proven |= {name for name, value in evaluation.whole.items() if value}  # a 0 proves nothing
         return loss | others | loss
 
     def sample(self, score: Callable[[Any], Any], split: Split, jobs: list[Job], size: int, needed: str) -> Numbers:
@@ -65,12 +87,13 @@ class Scorer:
 
 
 class _Evaluation:
-    """The calls of `evaluate` in one measurement."""
+    """Runs `evaluate` on each batch, and checks a replay against the results."""
 
     def __init__(self, evaluate: Callable[[Any, Any], Any], counts: list[int]) -> None:
         self._counts = counts
-        self._replay = Replay(evaluate, counts)
-        self._evaluate = self._replay.record if counts[1:] else evaluate
+        self.replay = Replay(evaluate, counts)
+        self._evaluate = self.replay.record if counts[1:] else evaluate
+        self.whole: Numbers = {}
         self._totals = Totals()
         self._succeeded: list[int] = []
         self._failed = 0
@@ -89,20 +112,17 @@ class _Evaluation:
     def numbers(self) -> tuple[Numbers, set[str]]:
         """Returns the numbers, and the names of those that remain means."""
         numbers, averaged = self._totals.numbers(), self._totals.averaged()
-        whole: Numbers = {}
         if self._counts[1:] and (averaged or self._error):
             with contextlib.suppress(Exception):  # it needs a value that the replay lacks
-                whole = self._whole(averaged)
-        if self._error and not (whole and whole.keys() >= numbers.keys()):
+                self.whole = self._whole(averaged)
+        if self._error and not (self.whole and self.whole.keys() >= numbers.keys()):
             raise self._error
-        # A mean keeps its last bits.
-        numbers |= {name: one for name, one in whole.items() if differ(one, numbers.get(name, math.nan), _ROUNDING)}
-        return numbers, averaged.keys() - {"loss", *whole} if self._counts[1:] else set()
+        return numbers | self.whole, averaged.keys() - {"loss", *self.whole} if self._counts[1:] else set()
 
     def _whole(self, averaged: dict[str, list[float]]) -> Numbers:
         @functools.cache
         def replayed(*batches: int) -> Numbers:
-            return Totals().add(self._replay.result(batches)).numbers()
+            return Totals().add(self.replay.result(batches)).numbers()
 
         def is_sound(name: str) -> bool:
             """Doubling a batch changes a time, a count, and all if `evaluate` sorts rows or draws random numbers."""
@@ -110,6 +130,8 @@ class _Evaluation:
             extremes = (min(finite), max(finite)) if finite else ()
             return not any(differ(value, replayed(place, place)[name], _DOUBLED) for value, place in extremes)
 
-        if self._succeeded and (not any(map(is_sound, averaged or [""])) or self._replay.compares_rows(self._succeeded[0])):
+        if self._succeeded and (not any(map(is_sound, averaged or [""])) or self.replay.compares_rows(self._succeeded[0])):
             return {}
-        return {name: value for name, value in replayed(*range(len(self._counts))).items() if is_sound(name)}
+        whole = replayed(*range(len(self._counts)))
+        # The columns of a function are exact already, unless a batch has failed.
+        return {name: value for name, value in whole.items() if (name in averaged or self._error) and is_sound(name)}

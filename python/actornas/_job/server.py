@@ -27,6 +27,7 @@ class JobServer(Server):
         return numbers
 
     def _export(self, choices: Choices, folder: str) -> dict[str, Any]:
+        self._scorer.forget()
         if self._fingerprints:
             Path(folder, DATA).write_text(json.dumps(self._fingerprints, indent=2) + "\n", encoding="utf-8")
         return super()._export(choices, folder)
