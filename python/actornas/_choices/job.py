@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import contextlib
 import dataclasses
 import functools
 import hashlib
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -147,6 +148,17 @@ class Supernet:
             self.task.loss(model, batch)
         return batch, next(iter(calls), None)
 
+    def failure(self, choices: Choices) -> Exception | None:
+        """Returns what a copy of an architecture raises on a batch that the first choices can read."""
+        try:
+            self._selected = None
+            self._example(self.space.plain(self.space.architecture(choices)).eval(), self.rows)
+        except Exception as error:  # noqa: BLE001 - a wrong size may raise anything in the user's code
+            # Memory that is full, or a device that has failed, says nothing about the architecture.
+            is_own = not isinstance(error, (MemoryError, torch.OutOfMemoryError)) and not (choices and self.failure({}))
+            return error if is_own or not choices else None
+        return None
+
     def _save(self, model: Any, choices: Choices, folder: str) -> Any:
         # torch.export fixes each size that is 1.
         _, call = self._example(self._with(model, choices), max(3, self.rows))
@@ -162,6 +174,7 @@ class _Server(JobServer):
         self._job = job
         self._net = Supernet(job, job.device or worker_device(), splits, self._progress)
         self._scorer, self._fingerprints = self._net.scorer, job.data.fingerprints
+        self._impossible: dict[str, str] = {}
         self._costs: dict[str, float] = {}
         super().__init__(channel, self._net.recipe, splits)
         self._facts["frozen tensors"] = job.fixed_tensors()
@@ -169,7 +182,30 @@ class _Server(JobServer):
     def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
         return _IN_TRIALS if is_trial else _IN_RESULTS
 
+    def _train_step(self, choices: Choices, batch: Any, rate: float) -> float | None:
+        with self._unless_impossible(choices):
+            return super()._train_step(choices, batch, rate)
+        return None
+
     def _evaluate(self, choices: Choices, batch: int | None) -> dict[str, Any]:
+        with self._unless_impossible(choices):
+            return self._with_costs(choices, batch)
+        return {"impossible": self._impossible[repr(choices)]}
+
+    @contextlib.contextmanager
+    def _unless_impossible(self, choices: Choices) -> Iterator[None]:
+        """Suppresses the exception of an architecture that cannot run at all."""
+        try:
+            yield
+        except Exception as error:
+            if repr(choices) not in self._impossible:
+                if not (cause := self._net.failure(choices)):
+                    raise RuntimeError(f"With the choices {choices}: {error!r}") from error
+                self._impossible[repr(choices)] = text = f"The model fails with the choices {choices!r:.400}: {cause!r:.200}"
+                if len(self._impossible) == 1:
+                    self._doubts[f"{text}. The search skips such architectures"] = None
+
+    def _with_costs(self, choices: Choices, batch: int | None) -> dict[str, Any]:
         job, net, is_trial = self._job, self._net, batch is not None
         with self._evaluating(choices, is_trial):
             evaluate = functools.partial(self._learner.evaluate, choices)

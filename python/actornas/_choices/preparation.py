@@ -91,6 +91,7 @@ class Preparation:
         self.space = self._net.build()
         self._measures = [FLOPS, PARAMETERS, *[LATENCY] * (LATENCY in bounds)]
         self._check_functions()
+        self._run = self._net.runner(self.space.model)
         self.estimates = self._estimate()
         self._usual = self._within_bounds()
         self._time(self.space.choices(self._usual))
@@ -134,7 +135,8 @@ class Preparation:
         def fitted(count: int) -> dict[str, Estimate]:
             end = monotonic() + _PROBING_SECONDS
             while len(probes) < count and monotonic() < end:
-                probes.append(self._probe(self.space.draw(self._source)))
+                if self._works(drawn := self.space.draw(self._source)):
+                    probes.append(self._probe(drawn))
             return {measure: Estimate(self.space, measure, probes) for measure in self._measures}
 
         estimates = fitted(_LEAST_PROBES)
@@ -150,8 +152,19 @@ class Preparation:
                 if all(allowed[name] & places for name, places in when.items()):
                     allowed |= {name: allowed[name] & places for name, places in when.items()}
             architecture = {name: self._source.choice(sorted(places)) for name, places in allowed.items()}
+            if not self._works(architecture):
+                architecture = self.space.architecture({}) | {name: min(places) for name, places in missing[0].items()}
             missing = [when for when in missing if not holds(when, architecture)]
             yield architecture
+
+    def _works(self, architecture: Architecture) -> bool:
+        try:
+            self.space.select(architecture)
+            with torch.no_grad():
+                self._run(self.space.model.eval())
+        except Exception:  # noqa: BLE001 - the search names each such architecture that it meets
+            return False
+        return True
 
     def _probe(self, architecture: Architecture) -> Probe:
         try:
@@ -172,15 +185,17 @@ class Preparation:
         cause = {name: option for name, option in self.space.choices(architecture).items() if architecture[name]}
         return ConfigurationError(
             f"The model fails with the choices {cause}: {error!r:.300}. "
-            "All combinations must work. If two choices depend on each other, give them one label."
+            "Each option must work among the first choices. If two choices depend on each other, give them one label."
         )
 
     def _within_bounds(self) -> Architecture:
         """Returns an architecture that really meets the bounds."""
         closest: list[dict[str, float]] = []
         for attempt in range(_DESCENTS):
-            # An estimate can be too low, so each further attempt goes as far as it can.
-            architecture = self._descend(self.space.draw(self._source), 0 if attempt else 1)
+            # An estimate can be too low, so each second attempt goes as far as it can.
+            architecture = self._descend(self.space.draw(self._source), attempt % 2 == 0)
+            if not self._works(architecture):
+                architecture = self.space.architecture({})
             branches = self.space.select(architecture)
             closest.append({measure: self._net.meter.total(measure, branches) for measure in self._bounds})
             if self._load(closest[-1]) <= 1:
@@ -237,7 +252,7 @@ class Preparation:
     def learning_rate(self, steps: int) -> float:
         """Tries rates for some steps each. A large architecture within the bounds does that, as it diverges first."""
         drawn = (self._descend(self.space.draw(self._source), 1) for _ in range(_DRAWS_FOR_RATE))
-        largest = max([self._usual, *drawn], key=self.estimates[FLOPS].of)
+        largest = max([self._usual, *filter(self._works, drawn)], key=self.estimates[FLOPS].of)
         return learning_rate.found(self._net, self.splits, self.space.choices(largest), steps)
 
     @torch.no_grad()

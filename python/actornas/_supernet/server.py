@@ -238,13 +238,17 @@ class Server:
         batches = self._splits["train"].minibatches(self._seed, [one["step"] for one in steps], self._recipe.batch_size)
         for step, batch in zip(steps, batches):
             self.choices = step["choices"]
-            loss = self._learner.train(step["choices"], batch, self._rate(step))
-            if math.isfinite(loss):
+            if (loss := self._train_step(step["choices"], batch, self._rate(step))) is not None:
                 losses.append(loss)
             self._progress()
         self._check_layout()
         self._send_changes()
-        return {"loss": mean(losses, [1] * len(losses)), "dropped": len(steps) - len(losses)}
+        finite = [*filter(math.isfinite, losses)]
+        return {"loss": mean(finite, [1] * len(finite)), "dropped": len(losses) - len(finite)}
+
+    def _train_step(self, choices: Choices, batch: Any, rate: float) -> float | None:
+        """Returns the loss, or None for an architecture that cannot run."""
+        return self._learner.train(choices, batch, rate)
 
     def _rate(self, step: Mapping[str, Any]) -> float:
         """The user's schedule replaces the linear fall, which the rate includes."""

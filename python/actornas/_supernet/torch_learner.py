@@ -114,15 +114,17 @@ class TorchLearner:
         modes = [module.training for module in self._modules]
         marks = self._marks(choices)
         self._model.eval()
-        with torch.no_grad():
-            self._statistics.calibrate(
-                calibration,
-                functools.partial(self.evaluate, choices),
-                functools.partial(self._rehearse, choices, modes),
-            )
-            yield
-        self._train_in(modes)
-        _restore(before)
+        try:
+            with torch.no_grad():
+                self._statistics.calibrate(
+                    calibration,
+                    functools.partial(self.evaluate, choices),
+                    functools.partial(self._rehearse, choices, modes),
+                )
+                yield
+        finally:
+            self._train_in(modes)
+            _restore(before)
         _clear_gradients(self._parameters)
         for name, mark in self._marks(choices).items():
             if mark != marks[name]:

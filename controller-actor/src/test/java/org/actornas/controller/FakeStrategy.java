@@ -42,7 +42,7 @@ public final class FakeStrategy implements SearchStrategy {
   @Override
   public SampledArchitecture describe(Architecture architecture) {
     return new SampledArchitecture(
-        architecture, new float[] {-1}, new float[] {2}, new float[] {1}, new float[0]);
+        architecture, new float[] {-1}, new float[] {2}, new float[] {1}, new float[0], false);
   }
 
   @Override

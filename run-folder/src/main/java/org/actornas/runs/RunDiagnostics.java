@@ -71,6 +71,8 @@ public final class RunDiagnostics {
     record.problem().code().doubt(all).ifPresent(text -> notes.add(warning("code-changed", text)));
     raised(all).forEach(text -> notes.add(Diagnostic.warning("trial-doubtful", text)));
     notes.addAll(record.ranksAllTrials() ? aboutTrials(record) : aboutCandidates(record));
+    Doubts.replacements(all)
+        .ifPresent(text -> notes.add(Diagnostic.note("proposals-replaced", sentence(text))));
     return record.presentation().notes(record, notes);
   }
 

@@ -11,6 +11,7 @@ import org.actornas.analysis.evidence.SearchTerms;
 import org.actornas.analysis.evidence.StrategyRuns;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
 
 /**
  * Produces warnings about problems that make a run's results unreliable: bad data, a model that
@@ -50,7 +51,12 @@ public final class Doubts {
         .distinct()
         .forEach(sentences::add);
     List<Function<RunEvidence, Optional<String>>> checks =
-        List.of(Doubts::memory, Doubts::quality, Doubts::duplicates, Doubts::training);
+        List.of(
+            Doubts::memory,
+            Doubts::quality,
+            Doubts::duplicates,
+            Doubts::training,
+            run -> replacements(run.trials(Phase.CONTROLLER)));
     for (List<RunEvidence> runs : groups) {
       checks.forEach(check -> once(runs, check).ifPresent(sentences::add));
     }
@@ -84,6 +90,15 @@ public final class Doubts {
             && run.epochs().stream()
                 .allMatch(epoch -> Double.isNaN(epoch.losses().reconstruction()));
     return isUnused ? Optional.of(UNUSED_MEMORY) : Optional.empty();
+  }
+
+  /** Says how many trials were not the strategy's own; empty if all were. */
+  public static Optional<String> replacements(List<Trial> trials) {
+    long count = trials.stream().filter(one -> one.origin().replacement()).count();
+    return Optional.of(
+            "the search chose %d of %d trials itself, because the strategy repeated its proposals (search.replacement)."
+                .formatted(count, trials.size()))
+        .filter(any -> count > 0);
   }
 
   private static Optional<String> duplicates(RunEvidence run) {

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.actornas.benchmarks.harness.ProductSettings;
 import org.actornas.controller.schedule.SuccessiveHalving;
+import org.actornas.controller.strategy.Replacement;
 import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.UntriedProposals;
@@ -59,7 +60,7 @@ final class OwnTuner implements Tuner {
   @Override
   public Map<String, Object> ask() {
     UntriedProposals proposals =
-        new UntriedProposals(untried, List.copyOf(running.values()), random);
+        new UntriedProposals(untried, List.copyOf(running.values()), random, Replacement.NEIGHBOUR);
     return start(proposals.from(strategy, untried.tried(), 1).get(0).architecture());
   }
 

@@ -11,6 +11,7 @@ import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.UntriedProposals;
+import org.actornas.controller.task.Next;
 import org.actornas.protocol.WorkerProtocol;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.status.Standing;
@@ -35,14 +36,13 @@ public sealed interface ControllerAction<W> {
   /**
    * Let the strategy propose architectures; answered by {@link ControllerCore#onDrawn}.
    *
-   * @param isLast whether these are the final candidates, one of which becomes the result
    * @param given architectures that take the place of the first proposals
    * @param untried empty if the strategy may propose any architecture
    */
   record Draw<W>(
       long firstCounter,
       int count,
-      boolean isLast,
+      Next.Purpose purpose,
       List<Architecture> given,
       List<Architecture> running,
       Optional<UntriedProposals> untried,
@@ -54,7 +54,9 @@ public sealed interface ControllerAction<W> {
       List<SampledArchitecture> samples =
           new ArrayList<>(given.stream().map(strategy::describe).toList());
       long counter = firstCounter + given.size();
-      if (isLast) {
+      if (purpose == Next.Purpose.TRAINING) {
+        samples.addAll(strategy.forTraining(counter, count));
+      } else if (purpose == Next.Purpose.CANDIDATES) {
         samples.addAll(strategy.best(counter, count - given.size()));
         addKept(samples, strategy);
       } else if (untried.isPresent()) {

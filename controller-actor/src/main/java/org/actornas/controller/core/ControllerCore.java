@@ -344,7 +344,11 @@ public final class ControllerCore<W> {
                   policyVersion,
                   cells,
                   entropies,
-                  samples.stream().map(SampledArchitecture::logProbability).toList()));
+                  samples.stream().map(SampledArchitecture::logProbability).toList(),
+                  samples.stream()
+                      .filter(SampledArchitecture::isReplacement)
+                      .map(SampledArchitecture::architecture)
+                      .toList()));
         }
       }
       case CANDIDATES -> {

@@ -31,7 +31,7 @@ final class StrategyRequests<W> {
       return new ControllerAction.Draw<>(
           sample.firstCounter(),
           sample.count(),
-          sample.purpose() == Next.Purpose.CANDIDATES,
+          sample.purpose(),
           guidance.given(),
           guidance.running(),
           guidance.untried(),

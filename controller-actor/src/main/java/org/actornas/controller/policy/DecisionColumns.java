@@ -42,7 +42,8 @@ record DecisionColumns(
         column(logProbabilities, index),
         column(entropies, index),
         column(argmaxProbabilities, index),
-        Arrays.copyOfRange(finalHidden, index * hidden, (index + 1) * hidden));
+        Arrays.copyOfRange(finalHidden, index * hidden, (index + 1) * hidden),
+        false);
   }
 
   private float[] column(float[] values, int index) {

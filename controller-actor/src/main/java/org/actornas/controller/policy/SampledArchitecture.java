@@ -14,6 +14,7 @@ import org.actornas.protocol.architecture.Architecture;
  * @param argmaxProbabilities the probability of each decision's most likely choice, [D]
  * @param finalHidden the LSTM's hidden state after it has read all decisions but the last, [H]. The
  *     array is empty for a strategy without a policy network
+ * @param isReplacement whether the search has chosen it, because the strategy repeated itself
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record SampledArchitecture(
@@ -21,12 +22,18 @@ public record SampledArchitecture(
     float[] logProbabilities,
     float[] entropies,
     float[] argmaxProbabilities,
-    float[] finalHidden) {
+    float[] finalHidden,
+    boolean isReplacement) {
 
   /** Returns these probabilities for another architecture in the same bins. */
   public SampledArchitecture of(Architecture other) {
     return new SampledArchitecture(
-        other, logProbabilities, entropies, argmaxProbabilities, finalHidden);
+        other, logProbabilities, entropies, argmaxProbabilities, finalHidden, isReplacement);
+  }
+
+  public SampledArchitecture asReplacement() {
+    return new SampledArchitecture(
+        architecture, logProbabilities, entropies, argmaxProbabilities, finalHidden, true);
   }
 
   /** The log probability of the whole architecture, in nats. */

@@ -153,7 +153,11 @@ final class ControllerSteps {
               step.task.architectures().get(k),
               report,
               new Trial.Origin(
-                  entropy, event.worker(), step.drawn.policyVersion(), outcome.weightsVersion())));
+                  entropy,
+                  event.worker(),
+                  step.drawn.policyVersion(),
+                  outcome.weightsVersion(),
+                  step.drawn.replacements().contains(step.task.architectures().get(k)))));
     }
     return history;
   }
@@ -305,7 +309,11 @@ final class ControllerSteps {
       return new SavedStep(
           new Task.Evaluation(task.id(), all, task.policyVersion(), task.step()),
           new SearchEvent.StepSampled(
-              drawn.policyVersion(), all, drawn.entropies(), drawn.logProbabilities()),
+              drawn.policyVersion(),
+              all,
+              drawn.entropies(),
+              drawn.logProbabilities(),
+              drawn.replacements().stream().map(translation).toList()),
           outcome);
     }
   }

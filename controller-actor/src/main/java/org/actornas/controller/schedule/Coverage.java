@@ -90,7 +90,12 @@ final class Coverage {
   /** The source of the next step's architectures; empty if the strategy may repeat itself. */
   Optional<UntriedProposals> proposals(List<Architecture> running) {
     return untried.map(
-        left -> new UntriedProposals(left, running, settings.orElseThrow().random()));
+        left ->
+            new UntriedProposals(
+                left,
+                running,
+                settings.orElseThrow().random(),
+                settings.orElseThrow().replacement()));
   }
 
   /** How often a step evaluates each of its architectures. */

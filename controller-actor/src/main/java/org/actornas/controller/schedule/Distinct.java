@@ -1,6 +1,7 @@
 package org.actornas.controller.schedule;
 
 import java.util.function.Predicate;
+import org.actornas.controller.strategy.Replacement;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.work.Report;
@@ -13,4 +14,8 @@ import org.actornas.protocol.work.Report;
  * @param isOutdated whether the settings have changed so that a failure may not occur again
  */
 public record Distinct(
-    SearchSpace space, int repeats, CounterRandom random, Predicate<Report> isOutdated) {}
+    SearchSpace space,
+    int repeats,
+    CounterRandom random,
+    Predicate<Report> isOutdated,
+    Replacement replacement) {}

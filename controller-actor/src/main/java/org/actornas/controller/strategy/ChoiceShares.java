@@ -61,7 +61,7 @@ record ChoiceShares(SearchSpace space, List<float[]> probabilities) {
       }
     }
     return new SampledArchitecture(
-        architecture, logProbabilities, entropies, largest, new float[0]);
+        architecture, logProbabilities, entropies, largest, new float[0], false);
   }
 
   private static float log(float probability) {

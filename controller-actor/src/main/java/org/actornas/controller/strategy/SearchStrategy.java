@@ -85,6 +85,11 @@ public interface SearchStrategy extends AutoCloseable {
    */
   List<SampledArchitecture> propose(long firstCounter, int count);
 
+  /** Proposes the architectures that train the shared weights. */
+  default List<SampledArchitecture> forTraining(long firstCounter, int count) {
+    return propose(firstCounter, count);
+  }
+
   /** Proposes one architecture for a program. A strategy may ignore what else is being tried. */
   default SampledArchitecture propose(long counter, Explorer.Context context) {
     return propose(counter, 1).get(0);

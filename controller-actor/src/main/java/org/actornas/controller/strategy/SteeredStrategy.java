@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.policy.SampledArchitecture;
+import org.actornas.controller.steering.FairTurns;
 import org.actornas.controller.steering.Repair;
 import org.actornas.controller.steering.SteeringBound;
 import org.actornas.protocol.architecture.Architecture;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the proposals of any strategy within bounds. A proposal beyond them gets a {@link Repair},
- * and the strategy learns from the repaired architecture.
+ * and the strategy learns from the repaired architecture. A share of the shared training goes to
+ * {@link FairTurns}.
  */
 public final class SteeredStrategy implements SearchStrategy {
   /** The number of latest architectures whose numbers are kept, which bounds the cost of a fit. */
@@ -27,6 +29,7 @@ public final class SteeredStrategy implements SearchStrategy {
   private final SearchSpace space;
   private final List<SteeringBound> bounds;
   private final CounterRandom random;
+  private final double uniformShare;
 
   /** Gives each of the {@link #trials} one number for each bound. */
   private final Objectives measured;
@@ -38,7 +41,9 @@ public final class SteeredStrategy implements SearchStrategy {
       SearchStrategy strategy,
       SearchSpace space,
       List<SteeringBound> bounds,
-      CounterRandom random) {
+      CounterRandom random,
+      double uniformShare) {
+    this.uniformShare = uniformShare;
     this.strategy = strategy;
     this.space = space;
     this.bounds = bounds;
@@ -61,6 +66,25 @@ public final class SteeredStrategy implements SearchStrategy {
     Explorer.Context within =
         new Explorer.Context(context.running(), context.isNew().and(this::isWithinBounds));
     return repaired(List.of(strategy.propose(counter, within)), counter).get(0);
+  }
+
+  @Override
+  public List<SampledArchitecture> forTraining(long firstCounter, int count) {
+    if (uniformShare == 0) {
+      return propose(firstCounter, count);
+    }
+    double own = version() == 0 ? 0 : 1 - uniformShare;
+    List<SampledArchitecture> preferred = strategy.propose(firstCounter, (int) (own * count));
+    FairTurns turns =
+        new FairTurns(space, random.at(CounterRandom.Purpose.FAIR_TURNS, firstCounter));
+    List<Architecture> all = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      int taken = (int) (own * i);
+      Architecture one =
+          (int) (own * (i + 1)) > taken ? preferred.get(taken).architecture() : turns.next();
+      all.add(repair().of(one, firstCounter + i));
+    }
+    return strategy.describeAll(all);
   }
 
   @Override

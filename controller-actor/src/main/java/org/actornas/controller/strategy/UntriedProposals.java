@@ -13,13 +13,14 @@ import org.actornas.protocol.random.CounterRandom;
 
 /**
  * Gets untried architectures from any strategy. If the strategy proposes a tried one, it is asked
- * again. If it insists, a neighbour of its proposals is taken, and as a last resort the first
- * untried architecture of the space.
+ * again. If it insists, a {@link Replacement} is taken, and as a last resort the first untried
+ * architecture of the space.
  *
  * @param untried is only read. It must not change during a call
  * @param running the architectures that are being evaluated
  */
-public record UntriedProposals(Untried untried, List<Architecture> running, CounterRandom random) {
+public record UntriedProposals(
+    Untried untried, List<Architecture> running, CounterRandom random, Replacement replacement) {
   private static final int PROPOSALS = 16;
 
   /** The largest number of mutations between a proposal and its neighbour. */
@@ -57,23 +58,34 @@ public record UntriedProposals(Untried untried, List<Architecture> running, Coun
       }
       tried.add(proposal.architecture());
     }
-    RandomGenerator draws =
-        random.at(CounterRandom.Purpose.ARCHITECTURE, counter + PROPOSALS * FURTHER);
-    for (int distance = 1; distance <= DISTANCE; distance++) {
-      tried.replaceAll(one -> untried.space().mutate(one, draws));
-      for (Architecture neighbour : tried) {
-        if (isNew.test(neighbour) && strategy.isWithinBounds(neighbour)) {
-          return strategy.describe(neighbour);
+    return strategy.describe(replacing(tried, strategy, counter, isNew)).asReplacement();
+  }
+
+  private Architecture replacing(
+      List<Architecture> tried,
+      SearchStrategy strategy,
+      long counter,
+      Predicate<Architecture> isNew) {
+    boolean isRandom = replacement == Replacement.RANDOM;
+    // random search draws the same for this trial, so the luck of a replacement cancels out in a
+    // study
+    long stream = isRandom ? counter : counter + PROPOSALS * FURTHER;
+    RandomGenerator draws = random.at(CounterRandom.Purpose.ARCHITECTURE, stream);
+    for (int round = 0; round < (isRandom ? SCANNED / PROPOSALS : DISTANCE); round++) {
+      tried.replaceAll(
+          one -> isRandom ? untried.space().draw(draws) : untried.space().mutate(one, draws));
+      for (Architecture other : tried) {
+        if (isNew.test(other) && strategy.isWithinBounds(other)) {
+          return other;
         }
       }
     }
-    return strategy.describe(
-        untried.stream()
-            .filter(isNew)
-            .limit(SCANNED)
-            .filter(strategy::isWithinBounds)
-            .findFirst()
-            .or(() -> untried.stream().filter(isNew).findFirst())
-            .orElseThrow());
+    return untried.stream()
+        .filter(isNew)
+        .limit(SCANNED)
+        .filter(strategy::isWithinBounds)
+        .findFirst()
+        .or(() -> untried.stream().filter(isNew).findFirst())
+        .orElseThrow();
   }
 }

@@ -1,5 +1,7 @@
 package org.actornas.controller.task;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -34,12 +36,32 @@ public sealed interface SearchEvent {
       long policyVersion,
       List<Architecture> architectures,
       List<Double> entropies,
-      List<Double> logProbabilities)
+      List<Double> logProbabilities,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Architecture> replacements)
       implements SearchEvent {
     public StepSampled {
       architectures = List.copyOf(architectures);
       entropies = List.copyOf(entropies);
       logProbabilities = List.copyOf(logProbabilities);
+    }
+
+    /** A step in a checkpoint, which lists replacements only if it has any. */
+    static final class Stored {
+      public long policyVersion;
+      public List<Architecture> architectures = List.of();
+      public List<Double> entropies = List.of();
+      public List<Double> logProbabilities = List.of();
+      public List<Architecture> replacements = List.of();
+    }
+
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static StepSampled read(Stored step) {
+      return new StepSampled(
+          step.policyVersion,
+          step.architectures,
+          step.entropies,
+          step.logProbabilities,
+          step.replacements);
     }
 
     /** Lists each cell several times in a row. */
@@ -48,7 +70,8 @@ public sealed interface SearchEvent {
           policyVersion,
           repeated(architectures, times),
           repeated(entropies, times),
-          repeated(logProbabilities, times));
+          repeated(logProbabilities, times),
+          replacements);
     }
 
     private static <T> List<T> repeated(List<T> elements, int times) {
@@ -65,7 +88,8 @@ public sealed interface SearchEvent {
                 policyVersion,
                 architectures.subList(from, to),
                 entropies.subList(from, to),
-                logProbabilities.subList(from, to)));
+                logProbabilities.subList(from, to),
+                replacements));
       }
       return steps;
     }

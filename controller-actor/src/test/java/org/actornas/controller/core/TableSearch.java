@@ -15,6 +15,7 @@ import org.actornas.controller.schedule.Distinct;
 import org.actornas.controller.schedule.SearchEnd;
 import org.actornas.controller.schedule.SearchSnapshot;
 import org.actornas.controller.schedule.SmallSchedule;
+import org.actornas.controller.strategy.Replacement;
 import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.task.FinalsRules;
@@ -140,7 +141,10 @@ final class TableSearch {
         new ControllerSettings.Checkpoints(Duration.ofDays(1), Duration.ofDays(2)),
         Optional.of(repeats)
             .filter(times -> times > 0)
-            .map(times -> new Distinct(space, times, new CounterRandom(seed), isOutdated)));
+            .map(
+                times ->
+                    new Distinct(
+                        space, times, new CounterRandom(seed), isOutdated, Replacement.NEIGHBOUR)));
   }
 
   private void advance(Running program) {

@@ -195,7 +195,8 @@ class ControllerStepsTest {
             drawnBy,
             cells,
             List.of(entropies),
-            Arrays.stream(entropies).map(h -> -2 * h).toList()));
+            Arrays.stream(entropies).map(h -> -2 * h).toList(),
+            List.of()));
   }
 
   private List<Trial> reward(long task, double... perplexities) {

@@ -101,7 +101,7 @@ final class DriftingSearch implements AutoCloseable {
     List<Architecture> kept =
         state.guidance(new Next.Sample(Next.Purpose.CANDIDATES, 0, 20)).kept();
     return new ControllerAction.Draw<>(
-            1_000_000, 20, true, List.of(), List.of(), Optional.empty(), kept)
+            1_000_000, 20, Next.Purpose.CANDIDATES, List.of(), List.of(), Optional.empty(), kept)
         .from(strategy).stream().map(SampledArchitecture::architecture).toList();
   }
 
@@ -135,7 +135,8 @@ final class DriftingSearch implements AutoCloseable {
       List<Double> ones = Collections.nCopies(drawn.size(), 1.0);
       return sample.purpose() == Next.Purpose.TRAINING
           ? new SearchEvent.TrainingSampled(drawn, 3)
-          : new SearchEvent.StepSampled(state.progress().policyVersion(), drawn, ones, ones);
+          : new SearchEvent.StepSampled(
+              state.progress().policyVersion(), drawn, ones, ones, List.of());
     } else if (next instanceof Next.Update update) {
       advantages.addAll(update.results().advantages());
       return new SearchEvent.PolicyUpdated(

@@ -102,7 +102,7 @@ class ImpossibleEventsTest {
     if (phase != Phase.CONTROLLER) {
       events.add(
           new SearchEvent.StepSampled(
-              0, Cells.cells(0, CELLS), List.of(1.0, 1.0), List.of(-1.0, -1.0)));
+              0, Cells.cells(0, CELLS), List.of(1.0, 1.0), List.of(-1.0, -1.0), List.of()));
       events.add(new SearchEvent.RewardAccepted(0, "w", evaluated(50, 60)));
       events.add(updated());
     }

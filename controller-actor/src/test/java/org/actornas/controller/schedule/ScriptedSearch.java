@@ -279,7 +279,8 @@ public final class ScriptedSearch {
               policyVersion,
               cells,
               entropies,
-              cells.stream().map(cell -> -perplexity(cell) / 100).toList());
+              cells.stream().map(cell -> -perplexity(cell) / 100).toList(),
+              List.of());
       case MEMORY ->
           new SearchEvent.MemoryStored(
               sample.count(),

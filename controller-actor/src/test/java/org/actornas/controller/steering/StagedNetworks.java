@@ -94,7 +94,8 @@ final class StagedNetworks {
             name, policy, space, objectives, true, random, SessionSettings.singleThreaded()),
         space,
         List.of(new SteeringBound(space, bound, terms)),
-        random);
+        random,
+        0);
   }
 
   static List<Architecture> samples(SearchStrategy strategy, int count) {

@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import org.actornas.controller.strategy.Replacement;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.UntriedProposals;
 import org.actornas.protocol.architecture.Architecture;
@@ -120,7 +121,8 @@ class SteeringTest {
   void a_program_goes_beyond_the_bound_only_for_lack_of_untried_networks() {
     try (SearchStrategy strategy = random(atMost(7))) {
       UntriedProposals untried =
-          new UntriedProposals(new Untried(SPACE), List.of(), new CounterRandom(1));
+          new UntriedProposals(
+              new Untried(SPACE), List.of(), new CounterRandom(1), Replacement.NEIGHBOUR);
       assertThat(untried.from(strategy, 0, 8))
           .extracting(one -> COSTS.of(one.architecture()) <= 7)
           .startsWith(true, true, true, true, true, true)

@@ -132,6 +132,7 @@ class EnasTest {
         new float[] {logProbability},
         new float[] {0},
         new float[] {1},
-        new float[0]);
+        new float[0],
+        false);
   }
 }

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.controller.core.ControllerAction;
 import org.actornas.controller.policy.SampledArchitecture;
+import org.actornas.controller.task.Next;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
@@ -95,7 +96,7 @@ class RangeSearchTest {
   }
 
   private List<Architecture> ask(SearchStrategy strategy, int count) {
-    return new UntriedProposals(untried, List.of(), random)
+    return new UntriedProposals(untried, List.of(), random, Replacement.NEIGHBOUR)
         .from(strategy, untried.tried(), count).stream()
             .map(SampledArchitecture::architecture)
             .toList();
@@ -352,7 +353,7 @@ class RangeSearchTest {
       for (int i = 0; i < 8; i++) {
         running.add(
             new ControllerAction.Draw<String>(
-                    i, 1, false, List.of(), running, Optional.empty(), List.of())
+                    i, 1, Next.Purpose.STEP, List.of(), running, Optional.empty(), List.of())
                 .from(strategy)
                 .get(0)
                 .architecture());

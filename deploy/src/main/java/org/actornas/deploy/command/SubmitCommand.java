@@ -191,7 +191,7 @@ final class SubmitCommand implements Callable<Integer> {
             .varying(searches.sourceOfVariants(), run.variant())
             .option("--run-id", "study.name", name)
             .option("--run-id", "run.id", name.isEmpty() ? run.id() : name + "-" + run.id());
-    run.settings(study.study()).forEach((key, value) -> sources.option("a study", key, value));
+    run.settings(study).forEach((key, value) -> sources.option("a study", key, value));
     return sources;
   }
 

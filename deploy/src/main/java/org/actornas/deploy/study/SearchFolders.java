@@ -68,7 +68,7 @@ public final class SearchFolders {
     if (name.equals(plain.id())) {
       return plain;
     }
-    Map<String, String> ofEach = plain.settings(study.settings().study());
+    Map<String, String> ofEach = plain.settings(study.settings());
     Map<String, String> variant = new LinkedHashMap<>();
     List<String> keys =
         search.settings().values().keySet().stream()

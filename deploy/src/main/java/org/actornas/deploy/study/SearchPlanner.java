@@ -81,8 +81,7 @@ public final class SearchPlanner {
   public ConfigSources sources(StudyRun run) throws InvalidConfigException {
     ResolvedConfig variant = variant(run);
     ConfigSources sources = new ConfigSources().repeating(variant);
-    run.settings(variant.settings().study())
-        .forEach((key, value) -> sources.option("a study", key, value));
+    run.settings(variant.settings()).forEach((key, value) -> sources.option("a study", key, value));
     return sources;
   }
 

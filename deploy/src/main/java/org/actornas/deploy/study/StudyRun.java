@@ -12,7 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.actornas.controller.strategy.Replacement;
 import org.actornas.runs.plan.StrategyName;
+import org.actornas.search.config.ProblemKind.Keys;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.config.StrategyReference;
 import org.actornas.search.notes.SettingNotes;
@@ -121,7 +123,7 @@ public record StudyRun(
   }
 
   /** Returns the settings that a study gives this search, except for the varied keys. */
-  public Map<String, String> settings(SearchConfig.Study study) {
+  public Map<String, String> settings(SearchConfig study) {
     Map<String, String> settings = method.settings();
     settings.put("run.seed", Long.toString(seed));
     // do not drop bad candidates early, because the report needs full scores for all of them
@@ -130,7 +132,11 @@ public record StudyRun(
       // the best of many results would beat the fresh draws of random, whatever proposed them
       settings.put("search.final-selection", "proposals");
     }
-    settings.put("search.retrained-cells", Integer.toString(study.retrainedCells()));
+    settings.put("search.retrained-cells", Integer.toString(study.study().retrainedCells()));
+    if (study.replacement() == Replacement.AUTO
+        && !study.evaluation().kind().reads(Keys.SHARED_WEIGHTS)) {
+      settings.put("search.replacement", "random");
+    }
     settings.put("finals.budget", "0"); // a study trains only the best cell of all its searches
     // the config.conf of this search repeats only this search
     List.of("study.seeds", "study.strategies", "study.vary").forEach(key -> settings.put(key, ""));

@@ -18,6 +18,7 @@ import org.actornas.programs.supernet.SupernetResult;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Course;
 import org.actornas.protocol.work.Remarks;
@@ -297,6 +298,13 @@ final class RunInterfaces {
         new SearchSpace(List.of(new SearchSpace.Decision("my_layers", List.of(1, 2), List.of())));
     return JSON.readTree(
         HistoryFile.line(
-            Trial.of(0, Architecture.of(0), report), space, Objectives.REWARD, Instant.EPOCH));
+            new Trial(
+                new Trial.Position(Phase.CONTROLLER, 1, 0),
+                Architecture.of(0),
+                report,
+                new Trial.Origin(0, "", 0, 0, true)),
+            space,
+            Objectives.REWARD,
+            Instant.EPOCH));
   }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.weights.BlockName;
@@ -164,9 +165,19 @@ final class ProgramModel {
    *
    * @param batch empty for all validation data
    */
-  Map<String, Double> evaluate(String choices, Optional<Long> batch, Optional<OwnTraining> own) {
-    return numbers(
-        ask(request("evaluate", choices, own).put("batch", batch.orElse(null))), "numbers");
+  Report evaluate(
+      String choices,
+      Optional<Long> batch,
+      Optional<OwnTraining> own,
+      Function<Map<String, Double>, Report> report) {
+    JsonNode done = ask(request("evaluate", choices, own).put("batch", batch.orElse(null)));
+    return done.hasNonNull("impossible")
+        ? Report.failed(printable(done.get("impossible"))).asInvalid()
+        : report.apply(numbers(done, "numbers"));
+  }
+
+  private static String printable(JsonNode text) {
+    return "%.800s".formatted(text.asText().replaceAll("\\p{Cc}+", " "));
   }
 
   /**
@@ -265,7 +276,7 @@ final class ProgramModel {
       throw unexpected(message, "the type done");
     }
     for (JsonNode doubt : message.path("doubts")) {
-      String text = "%.800s".formatted(doubt.asText().replaceAll("\\p{Cc}+", " "));
+      String text = printable(doubt);
       if (doubts.size() < MOST_DOUBTS && !text.isBlank() && doubts.add(text)) {
         LogEvent.SETTING_DOUBTFUL.log(
             LoggerFactory.getLogger(ProgramModel.class), "evaluation.command", text);

@@ -179,8 +179,8 @@ public final class SupernetEngine implements Engine {
           known.computeIfAbsent(
               architecture,
               one ->
-                  settings.report(
-                      model.evaluate(settings.json().apply(one), batch, Optional.empty()))));
+                  model.evaluate(
+                      settings.json().apply(one), batch, Optional.empty(), settings::report)));
     }
     return new Outcome.Evaluated(reports.stream().map(model::signed).toList(), 0, weightsVersion);
   }

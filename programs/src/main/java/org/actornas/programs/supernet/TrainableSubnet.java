@@ -136,8 +136,8 @@ final class TrainableSubnet implements Trainable {
 
   private Report validate(long done, double loss) {
     Report report =
-        settings.report(
-            model.evaluate(choices, Optional.empty(), best.map(any -> ownTraining(done))));
+        model.evaluate(
+            choices, Optional.empty(), best.map(any -> ownTraining(done)), settings::report);
     best.ifPresent(own -> own.offer(done, report, loss, blocks));
     return report;
   }

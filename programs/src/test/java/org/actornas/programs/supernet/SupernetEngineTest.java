@@ -44,7 +44,7 @@ class SupernetEngineTest {
       new SearchSpace(List.of(new SearchSpace.Decision("use", List.of("a", "b"))));
 
   @TempDir private Path folder;
-  private TrainingRules rules = new TrainingRules(false, 1, 0);
+  private TrainingRules rules = new TrainingRules(false, 1, 0, 0, false);
   private Duration timeout = Duration.ofMinutes(1);
 
   @Test
@@ -281,7 +281,7 @@ class SupernetEngineTest {
   @ParameterizedTest
   @CsvSource({"15", "20", "150"})
   void a_finalist_ends_with_its_best_weights_wherever_a_lease_ends(int pause) throws IOException {
-    rules = new TrainingRules(true, 1, 0);
+    rules = new TrainingRules(true, 1, 0, 0, false);
     try (Engine engine = engine("overfits")) {
       Report last = Report.failed("no lease");
       for (int from : List.of(0, pause)) {
@@ -302,7 +302,7 @@ class SupernetEngineTest {
 
   @Test
   void shared_weights_and_finalists_warm_up_to_the_factor_on_the_rate() throws IOException {
-    rules = new TrainingRules(false, 64, 63);
+    rules = new TrainingRules(false, 64, 63, 0, false);
     try (Engine engine = engine("")) {
       train(engine, engine.initialValues(), false);
 

@@ -28,7 +28,8 @@ class SupernetProblemTest {
         seat -> {
           throw new AssertionError("a reader of runs starts no program");
         },
-        new SupernetProblem.Training(1, 500, true, new TrainingRules(true, 1, 0), Caller.NONE),
+        new SupernetProblem.Training(
+            1, 500, true, new TrainingRules(true, 1, 0, 0, false), Caller.NONE),
         new FinalsPlan.Limits(
             2, 0.5f, 1, 1000, OptionalInt.empty(), List.of(), new FinalsPlan.Front(3, List.of())),
         yardstick,

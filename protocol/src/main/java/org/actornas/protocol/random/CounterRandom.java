@@ -21,6 +21,7 @@ public record CounterRandom(long seed) {
     DROPOUT(6),
     WITHIN_BINS(7),
     REPAIR(8),
+    FAIR_TURNS(9),
     PERMUTATION(20);
 
     private final long key;

@@ -45,10 +45,23 @@ public record Trial(Position position, Architecture architecture, Report result,
    * @param worker the worker that evaluated the architecture
    * @param policyVersion the version of the policy that sampled the architecture
    * @param weightsVersion the version of the shared weights
+   * @param replacement whether the search has chosen the architecture, because the strategy
+   *     repeated itself. Only the history stores it
    */
-  public record Origin(double entropy, String worker, long policyVersion, long weightsVersion) {
+  @JsonIgnoreProperties("replacement")
+  public record Origin(
+      double entropy, String worker, long policyVersion, long weightsVersion, boolean replacement) {
     /** Stands for the worker of a result that the user has given. */
     public static final String GIVEN = "start-with";
+
+    @JsonCreator
+    public Origin(
+        @JsonProperty("entropy") double entropy,
+        @JsonProperty("worker") String worker,
+        @JsonProperty("policyVersion") long policyVersion,
+        @JsonProperty("weightsVersion") long weightsVersion) {
+      this(entropy, worker, policyVersion, weightsVersion, false);
+    }
   }
 
   /** Whether the user has given the result, so that the search's program has not run for it. */

@@ -91,6 +91,7 @@ public final class HistoryFile {
       double timeoutSeconds,
       boolean invalid,
       boolean confirms,
+      boolean replacement,
       boolean stopped,
       int promotions,
       String code,
@@ -146,6 +147,7 @@ public final class HistoryFile {
           .put("seconds", 0)
           .put("invalid", false)
           .put("confirms", false)
+          .put("replacement", false)
           .<ObjectNode>set("doubts", JSON.createArrayNode())
           .<ObjectNode>set("texts", JSON.createObjectNode())
           .<ObjectNode>set("units", JSON.createObjectNode())
@@ -196,7 +198,8 @@ public final class HistoryFile {
             });
     line.put("code", report.code())
         .put("invalid", report.isInvalid())
-        .put("confirms", trial.confirms());
+        .put("confirms", trial.confirms())
+        .put("replacement", origin.replacement());
     Remarks remarks = report.remarks();
     remarks.doubts().forEach(line.putArray("doubts")::add);
     remarks.textsByName().forEach(line.putObject("texts")::put);
@@ -307,7 +310,11 @@ public final class HistoryFile {
         architecture,
         line.report(),
         new Trial.Origin(
-            line.entropy, line.worker.intern(), line.policyVersion, line.weightsVersion));
+            line.entropy,
+            line.worker.intern(),
+            line.policyVersion,
+            line.weightsVersion,
+            line.replacement));
   }
 
   private static Line read(String text) {

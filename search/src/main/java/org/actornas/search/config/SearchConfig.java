@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import org.actornas.checkpoint.Identity;
 import org.actornas.controller.core.ControllerSettings.Checkpoints;
 import org.actornas.controller.finals.FinalStage;
+import org.actornas.controller.strategy.Replacement;
 import org.actornas.controller.task.StartingPoint;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.supernet.Caller;
@@ -68,6 +69,7 @@ public record SearchConfig(
     PrecisionChoice precision,
     Log log,
     Shipping shipping,
+    Replacement replacement,
     TrainingRules supernet,
     Caller caller,
     ClusterConfig cluster,

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.actornas.controller.core.ControllerSettings;
+import org.actornas.controller.strategy.Replacement;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.supernet.Caller;
 import org.actornas.programs.supernet.TrainingRules;
@@ -394,11 +395,14 @@ final class SearchKeys {
               Key.text("run.text", "a text", any -> true),
               size("evaluation.max-files", 0),
               Key.wholeOr("all", "evaluation.keep-files", 1, 1_000_000_000)),
+          choice("search.replacement", Replacement.class),
           record(
               TrainingRules.class,
               flag("supernet.keep-best"),
               real("supernet.rate-factor", Range.POSITIVE),
-              whole("supernet.warm-up", 0, 1_000_000_000)),
+              whole("supernet.warm-up", 0, 1_000_000_000),
+              real("supernet.uniform-share", Range.BELOW_ONE),
+              flag("supernet.designs")),
           choice("run.caller", List.of(Caller.values()), Caller::function),
           ClusterKeys.ALL,
           reader -> Optional.of(reader.texts())); // must be last: it collects the keys read above

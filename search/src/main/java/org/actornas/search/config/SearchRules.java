@@ -276,6 +276,9 @@ final class SearchRules {
         onlySupernet);
     unlessRead(keys, Keys.SUPERNET, "finals.front", (Integer models) -> models == 1, onlySupernet);
     unlessRead(keys, Keys.SUPERNET, "supernet.rate-factor", (Float one) -> one == 1, onlySupernet);
+    unlessRead(
+        keys, Keys.SUPERNET, "supernet.uniform-share", (Float one) -> one == 0, onlySupernet);
+    unlessRead(keys, Keys.SUPERNET, "supernet.designs", (Boolean one) -> !one, onlySupernet);
     unlessRead(keys, Keys.SUPERNET, "supernet.warm-up", (Integer one) -> one == 0, onlySupernet);
     unlessRead(
         keys,

@@ -263,7 +263,8 @@ public final class SearchParts {
                     problem.space(),
                     config.evaluation().repeats(),
                     random(),
-                    config.evaluation().program()::allowsMoreTime))
+                    config.evaluation().program()::allowsMoreTime,
+                    config.replacement()))
             : Optional.empty());
   }
 
@@ -321,9 +322,12 @@ public final class SearchParts {
                         problem.revisitsArchitectures(),
                         random(),
                         config.session(Device.CPU)));
+    float uniform = config.supernet().uniformShare();
     List<SteeringBound> bounds = config.goals().steering(problem.space());
     SearchStrategy strategy =
-        bounds.isEmpty() ? plain : new SteeredStrategy(plain, problem.space(), bounds, random());
+        bounds.isEmpty() && uniform == 0
+            ? plain
+            : new SteeredStrategy(plain, problem.space(), bounds, random(), uniform);
     if (problem.schedule().candidates().selection() == SearchSettings.FinalSelection.PROPOSALS) {
       strategy.endWithProposals();
     }

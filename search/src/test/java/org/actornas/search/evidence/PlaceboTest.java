@@ -27,10 +27,13 @@ import org.actornas.analysis.measure.StudyFindings;
 import org.actornas.controller.policy.SampledArchitecture;
 import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.Member;
+import org.actornas.controller.strategy.Replacement;
 import org.actornas.controller.strategy.Results;
 import org.actornas.controller.strategy.SearchStrategy;
+import org.actornas.controller.strategy.UntriedProposals;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.architecture.Untried;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
@@ -74,7 +77,9 @@ class PlaceboTest {
     /** Stays beside one arbitrary architecture, on which the shared weights then specialize. */
     REPEATS,
     /** Evolution that receives noise in place of its rewards. */
-    LEARNS_NOISE
+    LEARNS_NOISE,
+    /** Draws five architectures, and then only repeats the best one. */
+    REPLAYS
   }
 
   private record Own(BiFunction<List<Member>, RandomGenerator, Architecture> proposals)
@@ -93,6 +98,8 @@ class PlaceboTest {
   private final SplittableRandom chance = new SplittableRandom(1);
   private boolean sharesWeights = true;
   private boolean endsWithProposals = true;
+  private Replacement replacement = Replacement.RANDOM;
+  private int studied;
   private final PolicySettings policy;
 
   PlaceboTest() throws InvalidConfigException {
@@ -100,7 +107,7 @@ class PlaceboTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = "REPLAYS", mode = EnumSource.Mode.EXCLUDE) // it does choose the best of five
   void with_shared_weights_a_placebo_wins_at_most_one_study_in_twenty(Placebo placebo) {
     assertThat(wins(STUDIES, seed -> run(placebo, seed))).isLessThanOrEqualTo(STUDIES / 20);
   }
@@ -120,6 +127,14 @@ class PlaceboTest {
 
     assertThat(wins(20, seed -> run("climber", own(PlaceboTest::climb), seed, false)))
         .isGreaterThan(10);
+  }
+
+  @Test
+  void a_placebo_would_win_with_the_neighbours_of_its_repetitions() {
+    sharesWeights = false;
+    replacement = Replacement.NEIGHBOUR;
+
+    assertThat(wins(20, seed -> run(Placebo.REPLAYS, seed))).isGreaterThan(10);
   }
 
   @Test
@@ -151,6 +166,7 @@ class PlaceboTest {
   }
 
   private StudyFindings study(IntFunction<RunEvidence> rival) {
+    studied++;
     List<RunEvidence> runs = new ArrayList<>();
     for (int seed = 1; seed <= SEEDS; seed++) {
       runs.add(run("random", open(StrategyName.RANDOM), seed, false));
@@ -171,11 +187,11 @@ class PlaceboTest {
   }
 
   private static Architecture climb(List<Member> results, RandomGenerator random) {
-    return results.size() < 5
-        ? SPACE.draw(random)
-        : SPACE.mutate(
-            Collections.max(results, Comparator.comparingDouble(Member::reward)).architecture(),
-            random);
+    return results.size() < 5 ? SPACE.draw(random) : SPACE.mutate(best(results), random);
+  }
+
+  private static Architecture best(List<Member> results) {
+    return Collections.max(results, Comparator.comparingDouble(Member::reward)).architecture();
   }
 
   private SearchStrategy own(BiFunction<List<Member>, RandomGenerator, Architecture> proposals) {
@@ -188,6 +204,8 @@ class PlaceboTest {
         switch (placebo) {
           case DRAWS -> own((results, random) -> SPACE.draw(random));
           case REPEATS -> own((results, random) -> SPACE.mutate(favourite, random));
+          case REPLAYS ->
+              own((results, random) -> results.size() < 5 ? SPACE.draw(random) : best(results));
           case LEARNS_NOISE -> open(StrategyName.EVOLUTION);
         };
     return run("placebo", strategy, seed, placebo == Placebo.LEARNS_NOISE);
@@ -195,10 +213,18 @@ class PlaceboTest {
 
   private RunEvidence run(String name, SearchStrategy strategy, int seed, boolean getsNoise) {
     try (strategy) {
+      Untried untried = new Untried(SPACE);
+      UntriedProposals proposals =
+          new UntriedProposals(
+              untried, List.of(), new CounterRandom(seed + 100L * studied), replacement);
       int[][] trained = new int[DECISIONS][CHOICES];
       List<Trial> trials = new ArrayList<>();
       for (int step = 0; step < STEPS; step++) {
-        Architecture next = strategy.propose(step, 1).get(0).architecture();
+        Architecture next =
+            (sharesWeights ? strategy.propose(step, 1) : proposals.from(strategy, step, 1))
+                .get(0)
+                .architecture();
+        untried.remove(next);
         IntStream.range(0, DECISIONS)
             .forEach(decision -> trained[decision][next.decision(decision)]++);
         double reward = reward(next);

@@ -152,7 +152,7 @@ record SearchPlan(ControllerSettings settings) {
     for (long counter = first; counter < first + count; counter++) {
       int rest = (int) ((31 * policyVersion + counter) % 128);
       Architecture cell = Architecture.of(rest % 4, 0, rest / 4 % 4, rest / 16 % 2, rest / 32);
-      cells.add(new SampledArchitecture(cell, one, one, one, one));
+      cells.add(new SampledArchitecture(cell, one, one, one, one, false));
     }
     return cells;
   }
