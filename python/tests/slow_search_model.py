@@ -40,6 +40,12 @@ class SlowSearchModelTest(SearchCase):
 
         self.assertEqual((second.numbers, second.baseline), (first.numbers, None))
 
+    def test_a_time_that_is_too_short_goes_to_the_first_choices(self):
+        with self.assertWarnsRegex(UserWarning, "too short for a search"):
+            found = search(time="5s")
+
+        self.assertEqual((found.origin, found.choices), ("", found.baseline.choices))
+
     def test_a_frozen_model_that_no_graph_can_express_gets_an_adapter(self):
         class Branching(nn.Sequential):
             def forward(self, x):

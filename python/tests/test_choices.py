@@ -5,13 +5,15 @@ import pickle
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 import actornas
 import torch
 from actornas._choices import files
-from actornas._choices.job import Job, Supernet
+from actornas._choices.job import Job
 from actornas._choices.preparation import Preparation
 from actornas._choices.space import ModelSpace
+from actornas._choices.supernet import Supernet
 from actornas._job.task import Data, Task
 from actornas.nn import InputChoice, LayerChoice, Repeat
 from torch import nn
@@ -201,6 +203,26 @@ class FixedPartsTest(unittest.TestCase):
         self.assertEqual([built.training, built[0].training, built[1].training], [True, False, True])
 
 
+class ImpossibleTest(unittest.TestCase):
+    def test_an_architecture_that_pools_too_often_is_named_and_the_others_go_on(self):
+        pools = [LayerChoice({"keep": nn.Identity(), "pool": nn.MaxPool1d(2)}) for _ in range(3)]
+        model, channel = nn.Sequential(nn.Conv1d(1, 1, 1), *pools), mock.Mock()
+        prepared(model, X[:, None])
+        server, impossible = job_of(model, X[:, None]).server(channel), dict.fromkeys("123", "pool")
+
+        def ask(kind, **keys):
+            server.handle({"type": kind, **keys})
+            return channel.send.call_args.kwargs
+
+        ask("reset", seed=1)
+        failed = ask("evaluate", choices=impossible, batch=0)
+        trained = ask("train", steps=[{"step": 0, "rate": 1, "choices": one} for one in (impossible, {})])
+
+        self.assertIn(str(impossible), failed["impossible"])
+        self.assertIn(str(impossible), trained["doubts"][-1])
+        self.assertEqual((trained["dropped"], trained["loss"] > 0), (0, True))
+
+
 class MistakesTest(unittest.TestCase):
     def test_each_mistake_is_named_before_a_search(self):
         def search(model=None, **arguments):
@@ -225,6 +247,8 @@ class MistakesTest(unittest.TestCase):
             "has no gradient": search(loss=lambda *given: loss(*given).detach()),
             "sets its own rate": search(optimizer=torch.optim.Adam, learning_rate=0.1),
             "astype\\('float32'": search(train=X.double().numpy(), valid=X.double().numpy()),
+            "design 'deep' has .* beyond the bounds": search(parameters=45, designs={"deep": {"body": 2}}),
+            "choices by name": search(designs={"body": 2}),
             "objectives is 'f1'": search(objectives="f1"),
             "The objective is 'f1', but": search(objectives={"f1": "max"}),
             r"schedule\(0.51\) is -": search(schedule=lambda progress: 0.5 - progress),

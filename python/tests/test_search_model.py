@@ -27,7 +27,7 @@ class SearchModelTest(SearchCase):
         model = Net()
         before = model(X)
 
-        found = search(model, flops=1200, evaluate=lambda *_: {"noise": torch.rand(())})
+        found = search(model, flops=1200, designs={"second": {"half_used": 1}}, evaluate=lambda *_: {"noise": torch.rand(())})
 
         plain = found.load()
         self.assertTrue(torch.equal(model(X), before))
@@ -47,6 +47,7 @@ class SearchModelTest(SearchCase):
         self.assertRegex(call("show", str(found.folder)).stdout, r"actornas.search_model\n(?s:.*latency, ms.*)input 1 +input 0\n")
         self.assertTrue(torch.equal(actornas.restore(found.folder.name, Net())(X), plain(X)))
         self.assertRaisesRegex(actornas.ConfigurationError, "no decision", actornas.restore, found.path, plain)
+        self.assertRegex(" ".join(repr(found).split()), rf"finalists: {found.origin}\. After .* \(second\)")
         self.require_portable(found)
 
     def require_portable(self, found):

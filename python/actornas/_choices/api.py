@@ -42,6 +42,7 @@ def search_model(
     max_gradient_norm: float | None = None,
     minibatches: int = 1000,
     baseline: bool = True,
+    designs: Mapping[str, Mapping[str, Any]] | None = None,
     workers: int | None = None,
     strategy: str | None = None,
     seed: int = 1,
@@ -75,6 +76,8 @@ def search_model(
         minibatches: The training of the chosen model, unless `time` is given.
         baseline: Whether a baseline model with the first choices trains as long as the chosen model. Otherwise the
             chosen model gets its time.
+        designs: Your further guesses by name, as in `{"deep": {"depth": 4}}`. Each enters the finals. A decision that
+            it lacks has its first option.
         workers: How many processes work at once. The default is only this one.
         strategy: How architectures are chosen, such as `"random"`.
         seed: The seed of the search.
@@ -100,6 +103,8 @@ def search_model(
         check_schedule(schedule)
     except ValueError as error:
         raise ConfigurationError(str(error)) from error.__cause__
+    if designs and not (isinstance(designs, Mapping) and all(isinstance(one, Mapping) for one in designs.values())):
+        raise ConfigurationError(f'designs is {designs!r:.80}. It must have choices by name, as in {{"deep": {{"depth": 4}}}}.')
     objective, goal = _objective({"loss": "min"} if objectives is None else objectives)
     keys: dict[str, Any] = {} if deadline else {"finals.minibatches": minibatches}
     keys["objectives"] = configuration.goals({objective: goal})
@@ -130,6 +135,8 @@ def search_model(
     with own_generators():
         with guarded(model), step("trying the choices", quiet):
             search = ModelSearch(job, device, bounds, cluster is None and "workers.devices" not in keys, quiet)
+            for title, design in (designs or {}).items():
+                search.add_design(str(title), design)
         found = search.run(keys, baseline, deadline, cluster, optimizer is None and learning_rate is None)
     if not quiet:
         print(found._text(warnings=()), flush=True)  # they have just been raised

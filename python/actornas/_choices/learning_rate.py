@@ -10,7 +10,7 @@ from .._job.rates import best_rate
 from .._supernet.recipe import Choices
 from .._supernet.split import Split
 from .._supernet.torch_learner import TorchLearner
-from .job import Supernet
+from .supernet import Supernet
 
 USUAL = 3e-3
 """The rate of the job's optimizer. The run stores a factor on it, so a continued call keeps its rate."""

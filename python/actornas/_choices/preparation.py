@@ -25,8 +25,9 @@ from .._supernet.totals import Numbers
 from ..nn import _Choice
 from . import files, learning_rate
 from .costs import FLOPS, LATENCY, PARAMETERS, Estimate, Probe
-from .job import Job, Supernet
+from .job import Job
 from .space import Architecture, ModelSpace, holds
+from .supernet import Supernet
 
 _LEAST_PROBES, _MOST_PROBES = 12, 150
 _PROBING_SECONDS = 5
@@ -76,7 +77,8 @@ class Preparation:
 
     Attributes:
         estimates: the cost of any architecture, by measure.
-        step_seconds: the time of a training step, for an architecture within the bounds.
+        usual: an architecture within the bounds.
+        step_seconds: the time of its training step.
         baseline_seconds: that for the first choices.
         validation_seconds: the time of a pass over the validation data.
     """
@@ -93,8 +95,8 @@ class Preparation:
         self._check_functions()
         self._run = self._net.runner(self.space.model)
         self.estimates = self._estimate()
-        self._usual = self._within_bounds()
-        self._time(self.space.choices(self._usual))
+        self.usual = self._within_bounds()
+        self._time(self.space.choices(self.usual))
 
     @torch.no_grad()
     def _numbers(self, model: Any, split: str = "valid") -> Numbers:
@@ -205,6 +207,14 @@ class Preparation:
             f"The smallest one has {listed(min(closest, key=self._load))}. Choose a larger bound, or add cheaper options."
         )
 
+    def fault_of(self, choices: Mapping[str, Any]) -> str:
+        """Says why a design cannot compete, or returns an empty text."""
+        if not self._works(architecture := self.space.architecture(choices)):
+            return f"fails with {self._net.failure(dict(choices))!r:.300}"
+        branches = self.space.select(architecture)
+        costs = {measure: self._net.meter.total(measure, branches) for measure in self._bounds}
+        return f"has {listed(costs)}, which is beyond the bounds" if self._load(costs) > 1 else ""
+
     def _load(self, costs: Mapping[str, float]) -> float:
         """Returns the highest ratio of a cost to its bound."""
         return max((costs[measure] / bound for measure, bound in self._bounds.items()), default=0)
@@ -252,7 +262,7 @@ class Preparation:
     def learning_rate(self, steps: int) -> float:
         """Tries rates for some steps each. A large architecture within the bounds does that, as it diverges first."""
         drawn = (self._descend(self.space.draw(self._source), 1) for _ in range(_DRAWS_FOR_RATE))
-        largest = max([self._usual, *filter(self._works, drawn)], key=self.estimates[FLOPS].of)
+        largest = max([self.usual, *filter(self._works, drawn)], key=self.estimates[FLOPS].of)
         return learning_rate.found(self._net, self.splits, self.space.choices(largest), steps)
 
     @torch.no_grad()

@@ -26,12 +26,15 @@ class FoundModel:
         minibatches: the length of its training.
         kept: the minibatch after which it had these weights, which are the best validated ones.
         learning_rate: the highest rate of its training. None with your own optimizer.
+        origin: `"your design"`, a name in `designs`, `"simple design"`, `"mixture of the leaders"` or
+            `"strategy's proposal"`. Empty if no designs have competed.
         path: the file for `torch.export.load`, or that of the weights if PyTorch cannot export the model.
         folder: the run.
         baseline: the baseline model, which has the first choices and as much training. None if there is none.
     """
 
     learning_rate: float | None = None
+    origin = ""
     _objective = "loss"
     _is_baseline = False
     _warnings: Sequence[str] = ()

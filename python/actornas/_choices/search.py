@@ -22,24 +22,20 @@ from .._job.folder import GRAPH, write_latency
 from .._job.launch import Kind, Launch
 from .._job.table import with_shares
 from .._supernet.weights_file import FILE
+from . import plan
 from .costs import LATENCY
-from .job import METRIC_BATCHES, TRIALS_PER_EPOCH, Job
+from .job import Job
 from .learning_rate import USUAL
 from .preparation import Preparation, listed
 from .results import FoundModel
+from .server import METRIC_BATCHES
 
 _KIND = Kind("search_model", "actornas._choices")
-# The shares of the time for the epochs, and for the validation of their final candidates.
-_EPOCHS_SHARE, _SAMPLES_SHARE = 0.15, 0.03
-_STEPS_PER_TRIAL = 3
-# The minibatches of an epoch for each candidate of a choice. With fewer, the controller learns to prefer the candidates
-# that happen to have trained most.
-_STEPS_PER_OPTION = 40
-_MOST_OPTIONS = 16
-_SHORTEST_EPOCH = 10
-_MOST_EPOCHS = 50
-_LAST_RATE = 0.3
-_CLOSING_SECONDS = 3
+# The names of runs have a hash of these values, whatever the plan of a search is.
+_IN_NAMES = {"search.controller-steps": 20, "finals.candidates": 4, "finals.halving-share": 0.2}
+_STEPS_PER_TRIAL, _CONTROLLER_SECONDS = 2, 0.03
+_STARTING_SECONDS = 6
+_CLOSING_SECONDS = 5
 _SLOW_BASELINE = 2.5
 _HARDLY_TRAINED = 200
 _OVERFITTED = 5
@@ -55,8 +51,15 @@ class ModelSearch:
         self._space, self._bounds, self._quiet = self._prepared.space, bounds, quiet
         estimates = self._prepared.estimates.items()
         costs = {name: one if one.is_additive and name != LATENCY else None for name, one in estimates}
-        self._job = dataclasses.replace(job, costs=costs)
+        self._job = dataclasses.replace(job, costs=costs, usual=self._space.choices(self._prepared.usual))
         self._launch = Launch(_KIND, self._job, device, quiet)
+        self._is_local = is_local
+        self._designs: list[dict[str, Any]] = []
+
+    def add_design(self, name: str, choices: Mapping[str, Any]) -> None:
+        if fault := self._prepared.fault_of(choices):
+            raise ConfigurationError(f"The design {name!r} {fault}.")
+        self._designs.append({**self._space.choices(self._space.architecture(choices)), "nas": {"name": name}})
 
     def run(
         self, given: Mapping[str, Any], baseline: bool, deadline: float | None, cluster: str | None, finds_rate: bool
@@ -66,7 +69,7 @@ class ModelSearch:
             # A short search may have one epoch, and more samples would take longer than a small model's trial.
             buffer = {"first-epoch": 0, "reconstruct-from-epoch": 1, "reconstruct-samples": 16}
             keys = configuration.flat({"memory-buffer": buffer}) | keys
-        stem = self._stem(keys, cluster)
+        stem = self._stem(_IN_NAMES | keys, cluster)
         keys["constraints"] = [*map(self._constraint, self._bounds), *keys.get("constraints", ())]
         if finds_rate:
             left = deadline and (deadline - monotonic()) / self._prepared.step_seconds
@@ -74,12 +77,11 @@ class ModelSearch:
         else:  # an earlier call with this name may have found one
             keys.setdefault("supernet.rate-factor", 1.0)
         if deadline is None:
-            self._launch.fitted |= self._epochs(1.5 * keys["finals.minibatches"])
+            self._launch.fitted |= self._plan(keys, None)
         else:
             seconds = max(1, round(deadline - monotonic() - _CLOSING_SECONDS))
             keys["budget.time"] = timedelta(seconds=seconds)
-            workers = count if isinstance(count := keys.get("workers.count"), int) else 1
-            self._launch.fitted |= self._fitted(seconds * workers)
+            self._launch.fitted |= self._plan(keys, seconds)
             ratio = self._prepared.baseline_seconds / self._prepared.step_seconds
             if baseline and self._bounds and ratio > _SLOW_BASELINE:
                 warn(
@@ -111,11 +113,8 @@ class ModelSearch:
             "evaluation.kind": "supernet",
             "search-space.decisions": self._space.decisions(),
             **({"yardstick": first} if baseline else {}),
-            "start-with": [first],
-            "search.controller-steps": TRIALS_PER_EPOCH,
+            "start-with": [first, *self._designs],
             "search.minibatches-per-lease": 100,
-            "finals.candidates": 4,
-            "finals.halving-share": 0.2,
         }
 
     def _constraint(self, measure: str) -> dict[str, Any]:
@@ -126,22 +125,20 @@ class ModelSearch:
         ]
         return {"name": measure, "max": self._bounds[measure], "estimate": estimate}
 
-    def _fitted(self, seconds: float) -> dict[str, Any]:
-        samples = round(_SAMPLES_SHARE * seconds / self._prepared.validation_seconds)
-        steps = _EPOCHS_SHARE * seconds / self._prepared.step_seconds
-        return {**self._epochs(steps), "search.final-samples": max(3, min(20, samples))}
-
-    def _epochs(self, steps: float) -> dict[str, Any]:
-        """Divides the time of some training steps into epochs of shared training and trials."""
-        trials = TRIALS_PER_EPOCH * (_STEPS_PER_TRIAL + METRIC_BATCHES * (self._job.objective != "loss"))
-        training = _STEPS_PER_OPTION * min(_MOST_OPTIONS, max(map(len, self._space.options.values())))
-        epochs = max(2, min(_MOST_EPOCHS, round(steps / (training + trials))))
-        return {
-            "search.epochs": epochs,
-            "search.shared-minibatches": max(_SHORTEST_EPOCH, min(100_000, round(steps / epochs - trials))),
-            "search.learning-rate.decay-after-epoch": epochs // 2,
-            "search.learning-rate.decay": round(_LAST_RATE ** (1 / (epochs - epochs // 2)), 3),
-        }
+    def _plan(self, keys: Mapping[str, Any], seconds: float | None) -> dict[str, Any]:
+        prepared, trial = self._prepared, _STEPS_PER_TRIAL + METRIC_BATCHES * (self._job.objective != "loss")
+        if seconds is None:
+            planned = plan.around(keys["finals.minibatches"], trial)
+        else:
+            workers = count if isinstance(count := keys.get("workers.count"), int) else 1
+            steps = (seconds - _STARTING_SECONDS) * workers / prepared.step_seconds
+            # Other workers may be many or faster.
+            if steps < plan.SHORTEST and self._is_local and not self._designs and not prepared.fault_of({}):
+                warn("The time is too short for a search, so a new run gives it all to the first choices.")
+                return plan.ONLY_GIVEN
+            overhead = _CONTROLLER_SECONDS / prepared.step_seconds
+            planned = plan.within(steps, trial + overhead, prepared.validation_seconds / prepared.step_seconds)
+        return planned | {"search.final-samples": planned["search.final-samples"] + len(self._designs)}
 
     def _stem(self, keys: Mapping[str, Any], cluster: str | None) -> str:
         """Returns the beginning of the names of this call's runs. Trainable weights may differ at each start."""
@@ -160,8 +157,9 @@ class ModelSearch:
     def _result(self, trials: Trials) -> FoundModel:
         best, finals = self._launch.trained(trials)
         first = finals["yardstick"]
+        entrant = next(one for one in finals["entrants"] if one["folder"] == "best")
         if self._job.objective == "reward":  # nas keeps a number of that name apart
-            finals["winner"]["reward"] = next(one for one in finals["entrants"] if one["folder"] == "best")["numbers"]["reward"]
+            finals["winner"]["reward"] = entrant["numbers"]["reward"]
         if self._job.objective not in finals["winner"]:
             raise ConfigurationError(f"The run {trials.folder.name} has another objective. Give this call another name.")
         if LATENCY not in self._bounds:
@@ -180,7 +178,8 @@ class ModelSearch:
             return result
 
         found = model(best, finals["winner"])
-        found._warnings = trials.doubts
+        found._warnings, found.origin = trials.doubts, entrant.get("name", "")
+        found._notes += filter(None, [trials._shown.get("worth")])
         if LATENCY not in self._bounds:
             rows = found._description["latency_rows"]
             write_latency(best, rows, (first or found.numbers)[LATENCY], found.numbers[LATENCY])

@@ -31,6 +31,12 @@ public record FinalsResult(
     List<Model> models,
     List<Entrant> entrants,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> kept) {
+  // The names of unnamed entrants, in finals with simple designs.
+  public static final String GIVEN = "your design";
+  public static final String DESIGN = "simple design";
+  public static final String MIXTURE = "mixture of the leaders";
+  public static final String SAMPLE = "strategy's proposal";
+
   /**
    * A finalist as it left the finals.
    *

@@ -23,6 +23,9 @@ import org.actornas.runs.results.ShownObjectives;
 
 /** Finds the notes and warnings about the results of a run so far. */
 public final class RunDiagnostics {
+  /** The code of the note that says what the search has gained over simple designs. */
+  public static final String WORTH = "search-worth";
+
   static final String EXHAUSTED =
       "The search space is exhausted: each of its architectures was evaluated.";
 

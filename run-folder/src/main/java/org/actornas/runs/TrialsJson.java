@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.actornas.protocol.architecture.NumberRange;
 import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.log.Diagnostic;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
@@ -56,7 +57,18 @@ public final class TrialsJson {
     space.decisions().forEach(one -> declare(decisions.addObject(), one));
     ArrayNode records = all.putArray("records");
     run.history().forEach(trial -> addRecord(records.addObject(), trial, run, shown));
-    RunDiagnostics.doubts(run).forEach(all.putArray("doubts")::add);
+    List<Diagnostic> notes = RunDiagnostics.about(run);
+    notes.stream()
+        .filter(Diagnostic::isWarning)
+        .map(Diagnostic::text)
+        .forEach(all.putArray("doubts")::add);
+    all.put(
+        "worth",
+        notes.stream()
+            .filter(one -> one.code().equals(RunDiagnostics.WORTH))
+            .map(Diagnostic::text)
+            .findFirst()
+            .orElse(""));
     ArrayNode trials = all.putArray("trials");
     TrialsCsv.rows(run).forEach(row -> fill(trials.addObject(), row));
     try {

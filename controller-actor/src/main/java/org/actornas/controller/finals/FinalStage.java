@@ -3,6 +3,7 @@ package org.actornas.controller.finals;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,14 +15,17 @@ import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Finalist;
 import org.actornas.controller.task.FinalsRules;
 import org.actornas.controller.task.SearchEvent;
+import org.actornas.controller.task.StartingPoint;
 import org.actornas.controller.task.Subject;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.ComparisonHints;
 import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.FinalStageRules;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Variants;
@@ -65,6 +69,7 @@ public final class FinalStage {
   private final StageBudget budget;
   private final StageSchedule schedule;
   private final Terms terms;
+  private final Optional<DesignContest> contest;
   private final Map<Long, Task.ModelTraining> open = new LinkedHashMap<>();
 
   /** Until the stage begins, it has no models, and the plan without a budget of time. */
@@ -133,6 +138,16 @@ public final class FinalStage {
     FinalsPlan usual = subject.finals().orElseGet(() -> new FinalsPlan(1, List.of(), 1, 0, 0));
     this.round = new StageRound(usual, List.of(), 0);
     FinalsRules rules = subject.finalsRules();
+    contest =
+        rules
+            .designs()
+            .map(
+                designs ->
+                    new DesignContest(
+                        designs,
+                        StartingPoint.architecturesOf(subject.named(), Integer.MAX_VALUE),
+                        objectives,
+                        budget.candidates()));
     if (rules.stage() instanceof WinnerRules winner) {
       schedule = new WinnerTraining(winner, budget);
       terms = new Terms(PERCENT_BEFORE_WINNER, List.of(winner.standard()), Optional.empty(), true);
@@ -140,9 +155,18 @@ public final class FinalStage {
       Variants variants = (Variants) rules.stage();
       boolean trains = subject.finals().isPresent() || budget.hasRetraining();
       schedule =
-          new Finals(subject, new FinalsPace(budget, rules.limits(), variants, hasOwnYardstick()));
+          new Finals(
+              subject,
+              new FinalsPace(
+                  budget, rules.limits(), variants, hasOwnYardstick(), contest.isPresent()),
+              contest);
       int percent = trains ? PERCENT_BEFORE_FINALS : PERCENT_BEFORE_DERIVATION;
-      terms = new Terms(percent, List.of(), variants.selection().yardstick(), false);
+      terms =
+          new Terms(
+              percent,
+              contest.map(DesignContest::required).orElse(List.of()),
+              variants.selection().yardstick(),
+              false);
     }
   }
 
@@ -203,6 +227,15 @@ public final class FinalStage {
     return tasks;
   }
 
+  public Work workOf(Task.ModelTraining task) {
+    boolean isCompared =
+        contest.isPresent()
+            && isOpen(task.id())
+            && round.index() < round.plan().halvings()
+            && task.until() == round.goal();
+    return isCompared ? task.work().with(List.of(ComparisonHints.WANTED)) : task.work();
+  }
+
   private boolean isLastRound() {
     return round.goal() >= round.plan().total();
   }
@@ -217,11 +250,14 @@ public final class FinalStage {
     Task.ModelTraining planned = Objects.requireNonNull(open.remove(task.id()));
     Finalist before = task.finalist();
     Trial trial = event.trial().with(completed(event.report(), before));
+    // no trial has shown that a mixture can run at all
+    boolean isUntried =
+        before.done() == 0 && contest.filter(own -> own.isMixture(before)).isPresent();
     Finalist after =
         objectives.succeeded(trial)
             ? before.trained(trial, task.until())
             : before.restarted(
-                subject.resultRules().failureIsDivergence() ? before.trial() : trial);
+                subject.resultRules().failureIsDivergence() && !isUntried ? before.trial() : trial);
     if (untimed().filter(after::is).isPresent()) {
       planAfterTiming(after);
     } else {
@@ -399,7 +435,14 @@ public final class FinalStage {
         ? Optional.empty()
         : Optional.of(
             new TrainedModels(
-                winners(), round.yardsticks().findFirst(), round.plan(), round.all()));
+                winners(), round.yardsticks().findFirst(), round.plan(), round.all(), origins()));
+  }
+
+  private Map<Long, String> origins() {
+    Map<Long, String> origins = new HashMap<>();
+    contest.ifPresent(
+        own -> round.all().forEach(one -> origins.put(one.number(), own.origin(one))));
+    return origins;
   }
 
   private List<Finalist> winners() {

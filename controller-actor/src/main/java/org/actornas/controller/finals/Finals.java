@@ -20,7 +20,8 @@ import org.actornas.runs.plan.FinalsPlan;
  * Along a front, each of the {@link Brackets} has a winner. If a finalist has to give up, the best
  * one that was dropped takes its place.
  */
-record Finals(Subject subject, FinalsPace pace) implements StageSchedule {
+record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
+    implements StageSchedule {
   /** The architectures of start-with enter whatever their rank is. */
   @Override
   public StageRound first(FinalsPlan plan, List<Trial> scored, List<Trial> ranked) {
@@ -46,16 +47,30 @@ record Finals(Subject subject, FinalsPace pace) implements StageSchedule {
     // a resume may name a yardstick after the candidates were sampled
     FinalsPlan usual = yardstick.isPresent() && own.isEmpty() ? plan.withYardstick(false) : plan;
     Brackets brackets = Brackets.of(pace.limits().front(), ranked, objectives);
-    return FinalsField.of(given, found, own, brackets, usual, pace);
+    return FinalsField.of(given, found, own, brackets, usual, pace, contest);
   }
 
   @Override
   public StageRound next(StageRound ended) {
     StageRound ranked = ended.index() < 0 ? ended : ranked(ended);
+    if (contest.isPresent() && ended.index() == 0 && ended.plan().brackets().size() == 1) {
+      StageRound joined = contest.get().withMixtures(ranked);
+      if (joined.all().size() > ended.all().size()) {
+        return joined;
+      }
+      ranked = joined;
+    }
+    double slowing =
+        slowness(new StageRound(ranked.plan(), ranked.all(), ended.index() + 1)) / slowness(ended);
     double yardstickPace =
         ranked.yardsticks().findFirst().map(Finalist::secondsPerStep).orElse(Double.NaN);
-    FinalsPlan plan = ended.endsPlan() ? pace.extend(ended.plan(), yardstickPace) : ended.plan();
+    FinalsPlan plan =
+        ended.endsPlan() ? pace.extend(ranked.plan(), yardstickPace, slowing) : ranked.plan();
     return new StageRound(plan, ranked.all(), ended.index() + 1);
+  }
+
+  private static double slowness(StageRound round) {
+    return round.field().stream().mapToDouble(one -> one.hints().slowness()).average().orElse(1);
   }
 
   /** Ranks the models, so that the better half goes on. */
@@ -65,6 +80,10 @@ record Finals(Subject subject, FinalsPace pace) implements StageSchedule {
     all.sort(
         Comparator.comparing(Finalist::yardstick)
             .thenComparingLong(one -> -one.done())
+            .thenComparing(
+                contest
+                    .map(own -> own.bestFirst(ended, pace.budget().hasTime()))
+                    .orElse((one, other) -> 0))
             .thenComparing(
                 one -> pace.variants().selection().charged(one.trial()), objectives.bestFirst()));
     for (List<Finalist> rivals : Finalist.byBracket(ended.with(all).field().stream())) {

@@ -40,9 +40,16 @@ final class FinalsField {
       Optional<Trial> yardstick,
       Brackets brackets,
       FinalsPlan usual,
-      FinalsPace pace) {
+      FinalsPace pace,
+      Optional<DesignContest> contest) {
     return pace.variants().all().isEmpty()
-        ? alongFront(brackets.divide(given), brackets.divide(found), yardstick, usual, pace)
+        ? alongFront(
+            brackets.divide(given),
+            brackets.divide(found),
+            yardstick,
+            usual,
+            pace,
+            contest.filter(any -> usual.brackets().size() == 1))
         : withVariants(given, found, usual, pace);
   }
 
@@ -51,11 +58,13 @@ final class FinalsField {
       List<List<Trial>> found,
       Optional<Trial> yardstick,
       FinalsPlan usual,
-      FinalsPace pace) {
+      FinalsPace pace,
+      Optional<DesignContest> contest) {
     List<Integer> sizes = new ArrayList<>();
     int least = 1;
     for (int i = 0; i < given.size(); i++) {
-      sizes.add(given.get(i).size() + found.get(i).size());
+      int usable = given.get(i).size() + found.get(i).size();
+      sizes.add(contest.map(own -> own.mostAmong(usable)).orElse(usable));
       least = Math.max(least, given.get(i).size() + Math.min(1, found.get(i).size()));
     }
     FinalsPlan plan =
@@ -63,7 +72,10 @@ final class FinalsField {
     List<Finalist> all = new ArrayList<>();
     for (int i = 0; i < given.size(); i++) {
       List<Trial> field = new ArrayList<>(given.get(i));
-      field.addAll(diverse(found.get(i), plan.finalists() - field.size()));
+      field.addAll(
+          contest.isPresent()
+              ? contest.get().entering(found.get(i), plan.finalists(), field.size())
+              : diverse(found.get(i), plan.finalists() - field.size()));
       for (Trial trial : field) {
         all.add(Finalist.entering(trial, false, Optional.empty()).in(i));
       }

@@ -13,7 +13,21 @@ import org.actornas.runs.plan.Variants;
  * hardly off. Times are in seconds.
  */
 record FinalsPace(
-    StageBudget budget, FinalsPlan.Limits limits, Variants variants, boolean hasOwnYardstick) {
+    StageBudget budget,
+    FinalsPlan.Limits limits,
+    Variants variants,
+    boolean hasOwnYardstick,
+    boolean hasDesigns) {
+  /**
+   * Unlike kinds of layers begin at unlike speeds, so their first round gets this share of all
+   * rounds.
+   */
+  private static final double FIRST_SHARE = 0.5;
+
+  // That round has so many minibatches, or else one of so many parts of the winner's.
+  private static final int FIRST_ROUND = 250;
+  private static final int FIRST_PART = 20;
+
   /**
    * Returns the plan with which finals begin.
    *
@@ -22,15 +36,40 @@ record FinalsPace(
    * @param tried the variant of each candidate
    */
   FinalsPlan begin(FinalsPlan usual, int least, int candidates, Variants tried) {
-    if (!budget.hasTime()) {
+    if (!budget.hasTime() && !(hasDesigns && limits.rounds().isEmpty())) {
       return usual.withRoomFor(least).among(candidates).trying(tried);
     }
     for (int count = Math.max(least, Math.min(limits.finalists(), candidates)); ; count--) {
-      FinalsPlan plan = extend(usual.unplanned(count).trying(tried), Double.NaN);
-      if (count == least || plan.goal(0) >= FinalsPlan.SHORTEST_ROUND) {
+      FinalsPlan plan =
+          budget.hasTime()
+              ? extend(usual.unplanned(count).trying(tried), Double.NaN, 1)
+              : fixed(usual, count);
+      long wanted = hasDesigns ? Math.min(FIRST_ROUND, plan.total() / FIRST_PART) : 0;
+      if (count == least || plan.goal(0) >= Math.max(wanted, FinalsPlan.SHORTEST_ROUND)) {
         return plan;
       }
     }
+  }
+
+  /** Plans all rounds of designs without a budget of time. They end halfway through a training. */
+  private FinalsPlan fixed(FinalsPlan usual, int count) {
+    FinalsPlan plan = usual.unplanned(count);
+    long total = Math.max(usual.total(), plan.halvings() + 1);
+    for (int round = 0; round < plan.halvings(); round++) {
+      double length = share(plan, round) * total / (1 - limits.halvingShare()) / plan.field(round);
+      long steps = Math.max(1, Math.min(Math.round(length), total / 2 / plan.halvings()));
+      plan = plan.plus(new FinalsPlan.Stretch(plan.goal(round - 1) + steps, total), 0);
+    }
+    return plan.plus(new FinalsPlan.Stretch(total, total), 0);
+  }
+
+  /** The share of the budget for a round that drops models. */
+  private double share(FinalsPlan plan, int round) {
+    if (hasDesigns && plan.halvings() > 1) {
+      return limits.halvingShare()
+          * (round == 0 ? FIRST_SHARE : (1 - FIRST_SHARE) / (plan.halvings() - 1));
+    }
+    return limits.halvingShare() / plan.halvings();
   }
 
   /**
@@ -38,8 +77,9 @@ record FinalsPace(
    *
    * @param yardstickPace the time of its step; NaN if it is unknown, or if the last round has
    *     included it
+   * @param slowing how much slower its candidates are than those of the last round
    */
-  FinalsPlan extend(FinalsPlan plan, double yardstickPace) {
+  FinalsPlan extend(FinalsPlan plan, double yardstickPace, double slowing) {
     int round = plan.rounds().size();
     int last = Math.max(round, plan.halvings());
     long done = plan.goal(round - 1);
@@ -47,7 +87,9 @@ record FinalsPace(
     double pace =
         round == 0
             ? budget.guessedPace(variants.cost())
-            : budget.paceSince(plan, steps(plan, round - 1, plan.goal(round - 2), done, workers));
+            : slowing
+                * budget.paceSince(
+                    plan, steps(plan, round - 1, plan.goal(round - 2), done, workers));
     long slowness = budget.hasTime() && yardstickPace > pace ? Math.round(yardstickPace / pace) : 1;
     double tests =
         variants.closing() > 0
@@ -57,9 +99,15 @@ record FinalsPace(
         budget.hasTime()
             ? budget.left(tests)
             : pace * steps(plan, last, done, plan.total(), workers);
-    double share = round < plan.halvings() ? limits.halvingShare() / plan.halvings() : 0;
+    double share = round < plan.halvings() ? share(plan, round) : 0;
     // the minibatches that fit into the rounds of the winner, one after another
-    double room = left / pace * (1 - share * (plan.halvings() - round));
+    double room =
+        left
+            / pace
+            * (1
+                - IntStream.range(round, plan.halvings())
+                    .mapToDouble(one -> share(plan, one))
+                    .sum());
     double further =
         (room - steps(plan, last, done, done, workers, slowness))
             / steps(plan, last, 0, 1, workers, slowness);

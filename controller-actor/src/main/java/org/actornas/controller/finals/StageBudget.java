@@ -63,6 +63,10 @@ public final class StageBudget {
     workers = Math.max(1, present);
   }
 
+  int candidates() {
+    return settings.candidates().count();
+  }
+
   int workers() {
     return workers;
   }

@@ -19,9 +19,14 @@ import org.actornas.runs.plan.FinalsPlan;
  * @param yardstick empty if there is none, or if it diverged each time
  * @param plan the rounds as they took place
  * @param all every model that took part
+ * @param origins what to call an unnamed finalist, by its number
  */
 public record TrainedModels(
-    List<Finalist> winners, Optional<Finalist> yardstick, FinalsPlan plan, List<Finalist> all) {
+    List<Finalist> winners,
+    Optional<Finalist> yardstick,
+    FinalsPlan plan,
+    List<Finalist> all,
+    Map<Long, String> origins) {
   public Finalist winner() {
     return winners.get(0);
   }
@@ -39,7 +44,8 @@ public record TrainedModels(
             .filter(start -> start.architecture().equals(one.trial().architecture()))
             .map(StartingPoint::name)
             .findFirst()
-            .orElse(""),
+            .filter(name -> !name.isEmpty())
+            .orElse(origins.getOrDefault(one.number(), "")),
         one.bracket(),
         folder(one),
         one.done(),

@@ -443,7 +443,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     } else if (task instanceof Task.Evaluation evaluation) {
       return evaluation.work();
     } else if (task instanceof Task.ModelTraining leg) {
-      return leg.work();
+      return finalStage.workOf(leg);
     }
     return new Work.Score(task.architectures());
   }

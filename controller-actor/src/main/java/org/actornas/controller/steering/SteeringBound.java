@@ -32,6 +32,14 @@ public final class SteeringBound {
     this.table = terms.isEmpty() ? Optional.empty() : Optional.of(new CostTable(space, terms));
   }
 
+  /** The ratio of an architecture's known cost to the upper bound; 0 if either is missing. */
+  public double load(Architecture architecture) {
+    return table
+        .filter(any -> constraint.max() > 0)
+        .map(known -> known.of(architecture) / constraint.max())
+        .orElse(0.0);
+  }
+
   public Constraint constraint() {
     return constraint;
   }

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.ComparisonHints;
 import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
@@ -80,6 +81,10 @@ public record Finalist(
   /** Empty unless its latest result says which weights it is about. */
   public Optional<KeptWeights> kept() {
     return KeptWeights.in(trial.result()).filter(any -> done > 0);
+  }
+
+  public ComparisonHints hints() {
+    return ComparisonHints.in(trial.result());
   }
 
   /** Whether both are the same model, at any point of its training. */

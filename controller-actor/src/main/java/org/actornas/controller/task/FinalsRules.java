@@ -16,8 +16,9 @@ public record FinalsRules(
     FinalsPlan.Limits limits,
     FinalStageRules stage,
     Optional<StartingPoint> yardstick,
-    TaskSizes sizes) {
+    TaskSizes sizes,
+    Optional<SimpleDesigns> designs) {
   public FinalsRules(FinalsPlan.Limits limits, FinalStageRules stage) {
-    this(limits, stage, Optional.empty(), TaskSizes.UNKNOWN);
+    this(limits, stage, Optional.empty(), TaskSizes.UNKNOWN, Optional.empty());
   }
 }

@@ -79,7 +79,11 @@ record SmallFinals(FinalsPlan.Limits limits, Variants variants, ResultRules rule
             starts.stream().map(SmallFinals::named).toList(),
             rules,
             new FinalsRules(
-                limits, variants, yardstick.map(SmallFinals::named), TaskSizes.UNKNOWN));
+                limits,
+                variants,
+                yardstick.map(SmallFinals::named),
+                TaskSizes.UNKNOWN,
+                Optional.empty()));
     return new FinalStage(subject, budget);
   }
 

@@ -64,8 +64,9 @@ final class BestWeights {
     blocks.keySet().removeIf(name -> name.text().startsWith(OwnOptimizer.PREFIX));
   }
 
-  boolean areLatest() {
-    return best.minibatches == latest;
+  /** Whether the latest blocks have the same arrays. */
+  boolean areAmong(Map<BlockName, float[]> current) {
+    return best.minibatches == latest && current.entrySet().containsAll(blocks.entrySet());
   }
 
   Map<BlockName, float[]> blocks() {
@@ -80,9 +81,9 @@ final class BestWeights {
     return new KeptWeights(best.minibatches, overfits).addedTo(best.report);
   }
 
-  void save(Path state) throws IOException {
+  void save(Path state, Map<BlockName, float[]> current) throws IOException {
     JSON.writeValue(state.resolve(VALIDATION).toFile(), best);
-    if (!areLatest()) {
+    if (!areAmong(current)) {
       BlockFile.write(state.resolve(BLOCKS), blocks, progress);
     }
   }

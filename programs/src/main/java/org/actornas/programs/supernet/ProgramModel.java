@@ -41,7 +41,7 @@ final class ProgramModel {
   record Step(long number, double rate, double progress, String choices) {}
 
   /** The training that weights have had alone, and the factor on its highest learning rate. */
-  record OwnTraining(long minibatches, double rate) {}
+  record OwnTraining(long minibatches, double rate, boolean wantsHints) {}
 
   /** The mean loss of some steps, and how many of them the program skipped. */
   record Losses(double mean, int dropped) {}
@@ -206,7 +206,12 @@ final class ProgramModel {
 
   private static ObjectNode request(String type, String choices, Optional<OwnTraining> own) {
     ObjectNode request = with(SupernetChannel.message(type), choices);
-    own.ifPresent(one -> request.put("trained", one.minibatches()).put("rate", one.rate()));
+    own.ifPresent(
+        one ->
+            request
+                .put("trained", one.minibatches())
+                .put("rate", one.rate())
+                .put("hints", one.wantsHints()));
     return request;
   }
 

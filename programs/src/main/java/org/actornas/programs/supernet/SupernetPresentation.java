@@ -112,6 +112,7 @@ public final class SupernetPresentation implements Presentation {
     SupernetWinner.in(run)
         .ifPresent(winner -> notes.add(Diagnostic.success("result", result(winner, run))));
     models(run).ifPresent(models -> notes.addAll(models.doubts()));
+    run.finals().ifPresent(finals -> notes.addAll(new SearchWorth(run, finals).notes()));
     Optional<Trial> winner = run.best().filter(run.objectives()::isWinner);
     if (winner.isEmpty() && run.state() == RunState.FINISHED) {
       notes.add(missingWinner(run));

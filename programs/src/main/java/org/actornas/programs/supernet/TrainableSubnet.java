@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.weights.BlockName;
+import org.actornas.protocol.work.ComparisonHints;
 import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
@@ -79,6 +80,9 @@ final class TrainableSubnet implements Trainable {
     long steps = team.map(own -> own.steps(work.until() - from)).orElse(work.until() - from);
     long period = team.map(DataParallel::period).orElse(STEPS_PER_REQUEST);
     Optional<JointWeights> joint = team.map(any -> join());
+    Optional<MeanWeights> averaged =
+        best.filter(any -> work.settings().contains(ComparisonHints.WANTED))
+            .map(any -> new MeanWeights(work.from(), work.until()));
     long dropped = 0;
     long taken = 0;
     double loss = Double.NaN;
@@ -87,8 +91,9 @@ final class TrainableSubnet implements Trainable {
       long first = taken;
       long due =
           best.isEmpty() ? work.until() : model.validations().after(minibatchesAfter(first, steps));
+      long pause = Math.min(due, averaged.map(own -> own.after(from + first)).orElse(due));
       // the workers of a team have common weights only when they have met
-      long end = Math.min(Math.min(steps, first + period), team.isEmpty() ? due - from : steps);
+      long end = Math.min(Math.min(steps, first + period), team.isEmpty() ? pause - from : steps);
       List<ProgramModel.Step> list =
           LongStream.range(first, end).mapToObj(step -> step(step, steps)).toList();
       Map<BlockName, float[]> changed = new HashMap<>();
@@ -117,8 +122,9 @@ final class TrainableSubnet implements Trainable {
       long done = minibatchesAfter(end, steps);
       untrained = worker.endsEarly() && done > work.from() ? work.until() - done : 0;
       worker.stepped(new StepMeter.Steps(done, list.size(), 0, loss, Double.NaN, end == steps));
+      averaged.ifPresent(own -> own.add(done, blocks, model.description()::isState));
       if (done >= due && end < steps && untrained == 0) {
-        validate(done, loss);
+        validate(done, loss, blocks);
         worker.stepsBegin();
       }
     }
@@ -128,22 +134,26 @@ final class TrainableSubnet implements Trainable {
     if (work.assists()) {
       return Report.of(0, List.of());
     }
-    Report last = validate(work.until() - untrained, loss);
+    Map<BlockName, float[]> weights =
+        averaged.filter(any -> untrained == 0).map(MeanWeights::blocks).orElse(blocks);
+    model.hold(weights);
+    Report last = validate(work.until() - untrained, loss, weights);
     return best.isEmpty() || last.hasFailed()
         ? last
         : best.get().report(model.validations().pass());
   }
 
-  private Report validate(long done, double loss) {
+  private Report validate(long done, double loss, Map<BlockName, float[]> weights) {
     Report report =
         model.evaluate(
             choices, Optional.empty(), best.map(any -> ownTraining(done)), settings::report);
-    best.ifPresent(own -> own.offer(done, report, loss, blocks));
+    best.ifPresent(own -> own.offer(done, report, loss, weights));
     return report;
   }
 
   private ProgramModel.OwnTraining ownTraining(long minibatches) {
-    return new ProgramModel.OwnTraining(minibatches, work.rateFactor() * rules.rateFactor());
+    return new ProgramModel.OwnTraining(
+        minibatches, work.rateFactor() * rules.rateFactor(), rules.designs());
   }
 
   @Override
@@ -175,14 +185,14 @@ final class TrainableSubnet implements Trainable {
   public void save(Path state) throws IOException {
     BlockFile.write(state.resolve(BLOCKS), blocks, settings.progress());
     if (best.isPresent()) {
-      best.get().save(state);
+      best.get().save(state, blocks);
     }
   }
 
   @Override
   public Report export(Report validated, Path folder) throws IOException {
     Optional<KeptWeights> kept = KeptWeights.in(validated);
-    best.filter(own -> !own.areLatest()).ifPresent(own -> model.hold(own.blocks()));
+    best.filter(own -> !own.areAmong(blocks)).ifPresent(own -> model.hold(own.blocks()));
     Map<String, Double> numbers =
         model.export(
             choices,

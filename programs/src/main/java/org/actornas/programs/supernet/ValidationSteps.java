@@ -17,9 +17,9 @@ record ValidationSteps(double cost, double pass) {
   /** Returns the first step with a validation after so many minibatches. */
   long after(long minibatches) {
     double step = 0;
-    while (step <= minibatches) {
-      double doubling = Math.max(step, Math.max(pass, cost));
-      double affordable = Math.min(TRAINING_PER_VALIDATION * cost, doubling);
+    while (step <= minibatches || step < Math.min(pass, Integer.MAX_VALUE)) {
+      double early = Math.max(step / 2, Math.max(pass, cost));
+      double affordable = Math.min(TRAINING_PER_VALIDATION * cost, early);
       step += Math.rint(Math.max(Math.max(LEAST_DISTANCE, GROWTH * step), affordable));
     }
     return (long) step;

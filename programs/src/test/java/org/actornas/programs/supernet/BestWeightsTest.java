@@ -33,7 +33,7 @@ class BestWeightsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.5, 5, 5", "16, 900, 160", "30, 3, 30"})
+  @CsvSource({"0.5, 5, 5", "16, 900, 960", "30, 3, 30"})
   void validations_begin_early_and_take_a_small_share(double cost, double pass, long first) {
     ValidationSteps steps = new ValidationSteps(cost, pass);
 

@@ -23,6 +23,7 @@ import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.OpenSupernet;
+import org.actornas.protocol.work.ComparisonHints;
 import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
@@ -297,6 +298,21 @@ class SupernetEngineTest {
           .endsWith("minibatch 20")
           .doesNotContain("nas.");
       assertThat(folder.resolve("winner/best/steps")).hasContent("20 20");
+    }
+  }
+
+  @Test
+  void a_finalist_is_compared_by_its_mean_weights_and_goes_on_with_its_last_ones()
+      throws IOException {
+    rules = new TrainingRules(true, 1, 0, 0, true);
+    try (Engine engine = engine("")) {
+      Work.TrainModel work =
+          new Work.TrainModel(
+              List.of(A), "finals-0", false, 0, 0, 2, 4, List.of(ComparisonHints.WANTED));
+
+      assertThat(engine.trainModel(work, () -> {}).reports().get(0).reward())
+          .isEqualTo((1 + 1.75) / 2);
+      assertThat(leg(engine, 0, 2, 4).reward()).isEqualTo(2.5);
     }
   }
 

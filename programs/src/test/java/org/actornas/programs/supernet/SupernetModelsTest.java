@@ -30,8 +30,7 @@ class SupernetModelsTest {
   private static final Map<String, Double> LARGE =
       Map.of("loss", 0.5, "size", 16.0, "test_loss", 0.6);
 
-  /** Finals with a winner, a smaller model and a dropped entry of start-with. */
-  private static SupernetModels models(Map<String, Double> yardstick, double bound) {
+  static RunSnapshot finished(List<Trial> history) {
     SupernetProblem problem =
         SupernetProblemTest.problem(
             ProgramSearches.of(
@@ -49,6 +48,16 @@ class SupernetModelsTest {
             0.01f,
             new PolicySettings.EntropyTerm(EntropyUse.REWARD, 0),
             new PolicySettings.ReconstructionTerm(ReconstructionForm.RECALL, 0));
+    return RunSnapshot.of(
+        RunState.FINISHED,
+        new Plan(problem, StrategyName.ENAS, 1, policy),
+        Optional.empty(),
+        List.of(new EpochsFile.Epoch(1, Map.of(), 1)),
+        history);
+  }
+
+  /** Finals with a winner, a smaller model and a dropped entry of start-with. */
+  private static SupernetModels models(Map<String, Double> yardstick, double bound) {
     Trial winner =
         new Trial(
             new Trial.Position(Phase.FINALS, 1, 0),
@@ -56,12 +65,7 @@ class SupernetModelsTest {
             Report.of(-0.5, Report.NamedNumber.all(LARGE)),
             new Trial.Origin(0, "w", 0, 0));
     return new SupernetModels(
-        RunSnapshot.of(
-            RunState.FINISHED,
-            new Plan(problem, StrategyName.ENAS, 1, policy),
-            Optional.empty(),
-            List.of(new EpochsFile.Epoch(1, Map.of(), 1)),
-            List.of(winner)),
+        finished(List.of(winner)),
         new FinalsResult(
             3,
             400,

@@ -32,7 +32,10 @@ public record KeptWeights(long minibatches, boolean overfits) {
   public static Report removedFrom(Report report) {
     return report.withNumbers(
         report.numbers().stream()
-            .filter(one -> !List.of(MINIBATCHES, OVERFITS).contains(one.name()))
+            .filter(
+                one ->
+                    !List.of(MINIBATCHES, OVERFITS, ComparisonHints.SLOWNESS, ComparisonHints.NOISE)
+                        .contains(one.name()))
             .toList());
   }
 }

@@ -19,7 +19,11 @@ import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.SearchStrategy;
 import org.actornas.controller.strategy.SteeredStrategy;
 import org.actornas.controller.task.FinalsRules;
+import org.actornas.controller.task.SimpleDesigns;
+import org.actornas.controller.task.StartingPoint;
 import org.actornas.controller.task.Subject;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.transfer.FolderCopier;
@@ -249,7 +253,11 @@ public final class SearchParts {
             config.startingPoints(),
             problem.resultRules(),
             new FinalsRules(
-                config.finals(), work().finalStage(), config.yardstickPoint(), work().sizes())),
+                config.finals(),
+                work().finalStage(),
+                config.yardstickPoint(),
+                work().sizes(),
+                designs())),
         new LeaseDesk.Rules(
             corpusHash(),
             config.workers().leaseTimeout(),
@@ -266,6 +274,22 @@ public final class SearchParts {
                     config.evaluation().program()::allowsMoreTime,
                     config.replacement()))
             : Optional.empty());
+  }
+
+  private Optional<SimpleDesigns> designs() {
+    if (!config.supernet().designs()) {
+      return Optional.empty();
+    }
+    SearchSpace space = problem.space();
+    List<SteeringBound> bounds = config.goals().steering(space);
+    return Optional.of(
+        new SimpleDesigns(
+            space,
+            config
+                .yardstickPoint()
+                .map(StartingPoint::architecture)
+                .orElse(Architecture.of(new int[space.size()])),
+            one -> bounds.stream().mapToDouble(bound -> bound.load(one)).max().orElse(0)));
   }
 
   private WorkPlan work() {

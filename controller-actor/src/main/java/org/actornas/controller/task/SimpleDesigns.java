@@ -1,0 +1,156 @@
+package org.actornas.controller.task;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.architecture.Untried;
+
+/**
+ * The architectures that a person would try. Decisions are <em>alike</em> if they have the same
+ * options, and a simple design gives all of them one option. Ranges stay as they are.
+ */
+public final class SimpleDesigns {
+  /** In a space up to this size, each architecture is a design. */
+  private static final int SMALL = 16;
+
+  private static final int LEADERS = 3;
+
+  private final SearchSpace space;
+  private final ToDoubleFunction<Architecture> load;
+  private final List<List<Integer>> groups;
+  private final int[] base;
+  private final boolean isWholeSpace;
+  private final List<Architecture> designs;
+
+  /**
+   * @param given the user's design, of which the others are variations
+   * @param load the highest ratio of a known cost to its bound; 0 if there is none
+   */
+  public SimpleDesigns(SearchSpace space, Architecture given, ToDoubleFunction<Architecture> load) {
+    this.space = space;
+    this.load = load;
+    this.groups =
+        List.copyOf(
+            IntStream.range(0, space.size())
+                .filter(step -> space.decisions().get(step).range().isEmpty())
+                .boxed()
+                .collect(
+                    Collectors.groupingBy(
+                        step -> space.decisions().get(step).choices(),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values());
+    this.base = continued(given);
+    List<Architecture> first = new Untried(space).stream().limit(SMALL + 1).toList();
+    this.isWholeSpace = first.size() <= SMALL;
+    this.designs =
+        within(Stream.concat(variations(), isWholeSpace ? first.stream() : Stream.empty()));
+  }
+
+  /** The designs within the bounds. Any first few of them vary as many groups as they can. */
+  public List<Architecture> all() {
+    return designs;
+  }
+
+  public boolean isWholeSpace() {
+    return isWholeSpace;
+  }
+
+  private Stream<Architecture> variations() {
+    List<int[]> plain = new ArrayList<>();
+    for (int option = 0; option < space.maxChoices(); option++) {
+      for (List<Integer> group : groups) {
+        if (option < space.choices(group.get(0))) {
+          int[] varied = with(base, group, option);
+          plain.addAll(List.of(filled(varied, group), varied));
+        }
+      }
+    }
+    return plain.stream().map(space::architecture);
+  }
+
+  /** Gives the other groups the options with which a design comes closest to the bounds. */
+  private int[] filled(int[] design, List<Integer> kept) {
+    int[] best = design;
+    for (List<Integer> group : groups) {
+      for (int option = 0; !group.equals(kept) && option < space.choices(group.get(0)); option++) {
+        int[] other = with(best, group, option);
+        best = fit(other) > fit(best) ? other : best;
+      }
+    }
+    return best;
+  }
+
+  private double fit(int[] design) {
+    double own = load.applyAsDouble(space.architecture(design));
+    return own <= 1 ? own : -own;
+  }
+
+  /**
+   * Mixes the first three of some architectures. A mixture either has all their changes to the
+   * user's design, or lets two of them take turns in like places.
+   */
+  public List<Architecture> mixtures(List<Architecture> bestFirst) {
+    List<int[]> leaders = bestFirst.stream().limit(LEADERS).map(this::continued).toList();
+    List<int[]> mixed = new ArrayList<>();
+    List<int[]> reversed = new ArrayList<>();
+    leaders.stream().reduce(this::joined).ifPresent(mixed::add);
+    for (int second = 1; second < leaders.size(); second++) {
+      for (int[] better : leaders.subList(0, second)) {
+        mixed.addAll(
+            List.of(joined(better, leaders.get(second)), inTurns(better, leaders.get(second))));
+        reversed.add(inTurns(leaders.get(second), better));
+      }
+    }
+    return within(
+        Stream.concat(mixed.stream(), reversed.stream())
+            .map(space::architecture)
+            .filter(one -> !bestFirst.contains(one)));
+  }
+
+  private int[] joined(int[] one, int[] other) {
+    return IntStream.range(0, base.length)
+        .map(step -> one[step] == base[step] ? other[step] : one[step])
+        .toArray();
+  }
+
+  private int[] inTurns(int[] one, int[] other) {
+    int[] mixed = one.clone();
+    boolean[] active = space.active(one);
+    for (List<Integer> group : groups) {
+      List<Integer> places = group.stream().filter(step -> active[step]).toList();
+      for (int place = 1; place < places.size(); place += 2) {
+        mixed[places.get(place)] = other[places.get(place)];
+      }
+    }
+    return mixed;
+  }
+
+  /** Gives each inactive decision the option of the like one before it. */
+  private int[] continued(Architecture architecture) {
+    int[] levels = architecture.decisions();
+    boolean[] active = space.active(levels);
+    for (List<Integer> group : groups) {
+      for (int place = 1; place < group.size(); place++) {
+        levels[group.get(place)] = levels[group.get(active[group.get(place)] ? place : place - 1)];
+      }
+    }
+    return levels;
+  }
+
+  private static int[] with(int[] design, List<Integer> group, int option) {
+    int[] changed = design.clone();
+    group.forEach(step -> changed[step] = option);
+    return changed;
+  }
+
+  private List<Architecture> within(Stream<Architecture> all) {
+    return all.distinct().filter(one -> load.applyAsDouble(one) <= 1).toList();
+  }
+}

@@ -1,0 +1,184 @@
+package org.actornas.controller.finals;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.IntStream;
+import org.actornas.controller.schedule.SmallSchedule;
+import org.actornas.controller.task.FinalsRules;
+import org.actornas.controller.task.SearchEvent;
+import org.actornas.controller.task.SimpleDesigns;
+import org.actornas.controller.task.StartingPoint;
+import org.actornas.controller.task.Subject;
+import org.actornas.controller.task.Task;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Phase;
+import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.KeptWeights;
+import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.StreamCursor;
+import org.actornas.runs.FinalsResult;
+import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.SearchSettings;
+import org.actornas.runs.plan.TaskSizes;
+import org.actornas.runs.plan.Variants;
+import org.actornas.runs.results.Effort;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Finals in virtual time. Four places have four kinds of layers, and the first kind is the user's.
+ */
+class DesignContestTest {
+  private static final SearchSpace SPACE =
+      new SearchSpace(
+          IntStream.range(0, 4)
+              .mapToObj(
+                  place -> new SearchSpace.Decision("layer" + place, List.<Object>of(0, 1, 2, 3)))
+              .toList());
+  private static final Architecture OWN = Architecture.of(0, 0, 0, 0);
+  private static final double STEP = 0.01;
+
+  private Duration time = Duration.ofMinutes(10);
+  private double slownessOfTwos = 1;
+  private boolean overfits;
+  private double now;
+
+  @ParameterizedTest
+  @CsvSource({"600", "0"})
+  void a_mixture_of_the_leaders_wins_even_if_resumed_after_each_lease(int seconds) {
+    time = Duration.ofSeconds(seconds);
+
+    TrainedModels end = play(Map.of("1 1 1 1", 0.1, "2 2 2 2", 0.2, "2 1 2 1", 0.3));
+
+    assertThat(end.winner().trial().architecture()).isEqualTo(Architecture.of(2, 1, 2, 1));
+    assertThat(end.origins())
+        .containsEntry(end.winner().number(), FinalsResult.MIXTURE)
+        .containsValues(FinalsResult.GIVEN, FinalsResult.DESIGN, FinalsResult.SAMPLE);
+    assertThat(end.plan().goal(0)).isGreaterThanOrEqualTo(250);
+    assertThat(end.all()).hasSize(end.plan().contenders(0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.11, 1", "0.9, 2"})
+  void a_slow_design_wins_only_with_a_large_lead_and_ends_in_time(double quality, int kind) {
+    slownessOfTwos = 4;
+
+    TrainedModels end = play(Map.of("1 1 1 1", 0.1, "2 2 2 2", quality));
+
+    assertThat(end.winner().trial().architecture().decisions()).containsOnly(kind);
+    assertThat(now).isBetween(585.0, 605.0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 0.04, 0", "true, 0.06, 1", "false, 0.04, 1"})
+  void the_users_design_does_not_lose_to_a_lucky_best(boolean past, double lead, int kind) {
+    overfits = past;
+
+    assertThat(play(Map.of("1 1 1 1", lead)).winner().trial().architecture().decisions())
+        .containsOnly(kind);
+  }
+
+  @Test
+  void designs_fill_a_bound_and_cover_a_small_space() {
+    List<SearchSpace.Decision> decisions = new ArrayList<>(SPACE.decisions());
+    decisions.add(new SearchSpace.Decision("width", List.of(8, 16, 24)));
+    SimpleDesigns bounded =
+        new SimpleDesigns(
+            new SearchSpace(decisions),
+            Architecture.of(0, 0, 0, 0, 0),
+            one -> (one.decision(0) + 1) * (one.decision(4) + 1) / 6.0);
+
+    assertThat(bounded.all())
+        .map(Architecture::text)
+        .contains("1 1 1 1 2", "2 2 2 2 1", "3 3 3 3 0")
+        .doesNotContain("2 2 2 2 2", "3 3 3 3 1");
+    assertThat(
+            new SimpleDesigns(
+                    new SearchSpace(decisions.subList(0, 2)), Architecture.of(0, 0), any -> 0)
+                .all())
+        .hasSize(16);
+  }
+
+  private TrainedModels play(Map<String, Double> quality) {
+    SearchSettings plain = SmallSchedule.of(1, 1, 1, 1, new SearchSettings.Candidates(12, 1, 0));
+    StageBudget budget =
+        new StageBudget(
+            new SearchSettings(
+                1,
+                plain.shared(),
+                plain.controller(),
+                plain.asynchrony(),
+                plain.memory(),
+                plain.candidates(),
+                new Budget(0, time, OptionalDouble.empty(), false)));
+    Subject subject =
+        new Subject(
+            Objectives.REWARD,
+            id -> new StreamCursor(id, 0, new float[0]),
+            OptionalDouble.empty(),
+            Optional.of(new FinalsPlan(1, 50, 9000, 1000).withYardstick(false)),
+            List.of(new StartingPoint(SPACE, Map.of(), OWN, 4, Optional.empty(), "")),
+            SmallFinals.OF_PROGRAM,
+            new FinalsRules(
+                new FinalsPlan.Limits(1, 0.4f, 8, 1000),
+                Variants.NONE,
+                Optional.empty(),
+                TaskSizes.UNKNOWN,
+                Optional.of(new SimpleDesigns(SPACE, OWN, any -> 0))));
+    FinalStage finals = new FinalStage(subject, budget);
+    List<Architecture> candidates = new ArrayList<>(finals.terms().required());
+    IntStream.range(0, 8).forEach(i -> candidates.add(Architecture.of(0, 3, i / 4, i % 4)));
+    spend(budget, 1);
+    // the shared weights prefer the strategy's proposals
+    finals.begin(
+        IntStream.range(0, 12)
+            .mapToObj(i -> Trial.of(i, candidates.get(i), Report.of(i, List.of())))
+            .toList());
+    long next = finals.plan(0).size();
+    while (finals.result().isEmpty()) {
+      Task.ModelTraining task = finals.openTasks().get(0);
+      String text = task.finalist().trial().architecture().text();
+      double slowness = text.equals("2 2 2 2") ? slownessOfTwos : 1;
+      spend(budget, STEP * slowness * (task.until() - task.finalist().done()));
+      Report report =
+          Report.of(
+              quality.getOrDefault(text, 0.0) + 0.1 * Math.log((double) task.until()),
+              Report.NamedNumber.all(Map.of("nas.slowness", slowness, "nas.noise", 0.05)));
+      next +=
+          finals
+              .finish(
+                  new SearchEvent.ModelTrained(
+                      task,
+                      "w",
+                      new KeptWeights(overfits ? 1 : task.until(), false).addedTo(report)),
+                  next)
+              .tasks()
+              .size();
+      FinalStage.Snapshot saved = finals.snapshot();
+      finals = new FinalStage(subject, budget);
+      finals.restore(saved);
+    }
+    return finals.result().orElseThrow();
+  }
+
+  private void spend(StageBudget budget, double seconds) {
+    now += seconds;
+    budget.review(
+        new Effort(
+            Map.of(Phase.SHARED, (long) 1e9, Phase.FINALS, (long) ((now - 1) * 1e9)),
+            Math.round(1 / STEP),
+            0),
+        1,
+        1);
+  }
+}

@@ -1,0 +1,104 @@
+"""Answers a worker's requests to the supernet of search_model()."""
+
+from __future__ import annotations
+
+import contextlib
+import functools
+import math
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from .._job.server import JobServer
+from .._runtime.channel import Channel
+from .._supernet.recipe import Choices
+from .._supernet.torch_tensors import worker_device
+from .._supernet.totals import Numbers
+from .setup import Setup
+from .supernet import Supernet
+
+TRIALS_PER_BATCH = 20
+METRIC_BATCHES = 4
+"""The batches of a trial if the objective is a number of evaluate, which is coarser than the loss."""
+
+
+class ChoiceServer(JobServer):
+    """Adds the costs to each result. Successive trials read the same batch, so that they compare better."""
+
+    def __init__(self, channel: Channel, job: Setup) -> None:
+        splits = job.data.splits()
+        self._job = job
+        self._net = Supernet(job, job.device or worker_device(), splits, self._progress)
+        self._scorer, self._fingerprints = self._net.scorer, job.data.fingerprints
+        self._impossible: dict[str, str] = {}
+        self._costs: dict[str, float] = {}
+        super().__init__(channel, self._net.recipe, splits)
+        self._facts["frozen tensors"] = job.fixed_tensors()
+
+    def _replace_model(self) -> None:
+        self._net.free()  # or else a slow collection of garbage would look for it
+        super()._replace_model()
+
+    def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
+        return 1 if is_trial else self._recipe.calibration_batches
+
+    def _train_step(self, choices: Choices, batch: Any, rate: float) -> float | None:
+        if repr(choices) not in self._impossible:
+            with self._unless_impossible(choices):
+                return super()._train_step(choices, batch, rate)
+        return None
+
+    def _evaluate(self, choices: Choices, batch: int | None) -> dict[str, Any]:
+        with self._unless_impossible(choices):
+            return self._with_costs(choices, batch)
+        return {"impossible": self._impossible[repr(choices)]}
+
+    @contextlib.contextmanager
+    def _unless_impossible(self, choices: Choices) -> Iterator[None]:
+        """Suppresses the exception of an architecture that cannot run at all."""
+        try:
+            yield
+        except Exception as error:
+            if repr(choices) not in self._impossible:
+                if not (cause := self._net.failure(choices)):
+                    raise RuntimeError(f"With the choices {choices}: {error!r}") from error
+                self._impossible[repr(choices)] = text = f"The model fails with the choices {choices!r:.400}: {cause!r:.200}"
+                if len(self._impossible) == 1:
+                    self._doubts[f"{text}. The search skips such architectures"] = None
+
+    def _with_costs(self, choices: Choices, batch: int | None) -> dict[str, Any]:
+        job, net, is_trial = self._job, self._net, batch is not None
+        with self._evaluating(choices, is_trial):
+            evaluate = functools.partial(self._learner.evaluate, choices)
+            numbers = self._measure(evaluate, "valid", batch and batch // TRIALS_PER_BATCH)
+            measures = job.costs if is_trial else dict.fromkeys(job.costs)
+            for measure, estimate in measures.items():
+                known = estimate and round(estimate.of(net.space.architecture(choices)))
+                numbers[measure] = known or self._cost(measure, choices)
+        if self._request.get("hints"):
+            numbers["nas.slowness"] = net.slowness(choices)
+            if job.objective == "loss":  # the loss of a row varies about as much as it is large
+                numbers["nas.noise"] = abs(numbers["loss"] or 0) / math.sqrt(self._splits["valid"].size)
+        return {"numbers": numbers}
+
+    def _measure(self, evaluate: Callable[[Any], Any], data: str, batch: int | None) -> Numbers:
+        split, size, objective = self._splits[data], self._recipe.eval_batch_size, self._job.objective
+        if batch is None or (objective != "loss" and split.batches_per_pass(size) <= METRIC_BATCHES):
+            return super()._measure(evaluate, data, None)
+        if objective == "loss":  # a second pass through the model would cost time
+            return self._scorer.numbers(evaluate, split, split.jobs(self._seed, size, [batch]), only_loss=True)
+        jobs = split.jobs(self._seed, size, range(METRIC_BATCHES * batch, METRIC_BATCHES * (batch + 1)))
+        return self._scorer.sample(evaluate, split, jobs, size, objective)
+
+    def _validated_batches(self) -> float:
+        return super()._validated_batches() * (2 if self._job.task.evaluate else 1)
+
+    def _export(self, choices: Choices, folder: str) -> dict[str, Any]:
+        self._net.rate = self._job.rate * self._request.get("rate", 0)
+        return super()._export(choices, folder)
+
+    def _cost(self, measure: str, choices: Choices) -> float:
+        key = repr((measure, choices))
+        if key not in self._costs:
+            branches = self._net.select(choices)
+            self._costs[key] = self._net.meter.total(measure, branches)
+        return self._costs[key]

@@ -1,0 +1,138 @@
+"""Runs a model with choices as a supernet."""
+
+from __future__ import annotations
+
+import functools
+from collections.abc import Callable, Mapping
+from pathlib import Path
+from typing import Any
+
+import torch
+
+from .._job.calls import calls_of
+from .._job.scoring import Scorer
+from .._job.timing import seconds_of
+from .._runtime.randomness import rows, seed_all
+from .._supernet.recipe import Choices, Recipe
+from .._supernet.split import Split
+from .._supernet.torch_tensors import to_device
+from . import files
+from .costs import Meter
+from .setup import Setup
+from .space import Branch, ModelSpace
+
+# Batches for the statistics of batch normalization, where the numbers are reported.
+_IN_RESULTS = 8
+_TIMED_STEPS = 3
+
+
+class Supernet:
+    """Turns a job into the arguments of a supernet. They select the choices, which the user's functions do not get."""
+
+    def __init__(
+        self, job: Setup, device: Any, splits: Mapping[str, Split], progress: Callable[[], None] = lambda: None
+    ) -> None:
+        self._job, self._device, self._train = job, device, splits["train"]
+        self.task, self.scorer = job.task, Scorer(job.task, progress)
+        self.rate = 0.0
+        self._slowness: dict[str, float] = {}
+        self.has_gradient = False
+        self.rows = job.latency_rows or len(self._train.rows_of(0, 0, job.data.batch_size))
+        self.space = ModelSpace(job.model)
+        self._selected: tuple[Choices, list[Branch]] | None = None
+        self.recipe = Recipe(
+            model=lambda: self.build().model,
+            optimizer=job.optimizer,
+            loss=self._loss,
+            step=None,
+            evaluate=lambda model, choices, batch: self.scorer.of_batch(self._with(model, choices), batch),
+            extract=None,
+            batch_size=job.data.batch_size,
+            eval_batch_size=2 * job.data.batch_size,
+            calibration_batches=_IN_RESULTS,
+            max_gradient_norm=job.max_gradient_norm,
+            evaluate_saved=self.scorer.of_batch,
+            save=self._save,
+            device=device,
+            used=lambda choices: [module for branch in self.select(choices) for module in branch.modules],
+            schedule=job.schedule,
+        )
+
+    def free(self) -> None:
+        self.space, self._selected = ModelSpace(self._job.model), None
+
+    def build(self) -> ModelSpace:
+        """Replaces the model by an untrained one."""
+        self.free()
+        self.space = ModelSpace(self.space.copy_on(self._device))
+        self.space.select(self.space.architecture({}))
+        if not self.space.model.training:  # as from_pretrained returns it
+            for module in self.space.model.train().modules():
+                if hasattr(module, "running_mean") and {one.requires_grad for one in module.parameters()} == {False}:
+                    module.eval()
+        return self.space
+
+    def select(self, choices: Choices) -> list[Branch]:
+        if self._selected is None or self._selected[0] != choices:
+            self._selected = choices, self.space.select(self.space.architecture(choices))
+        return self._selected[1]
+
+    def _loss(self, model: Any, choices: Choices, batch: Any) -> Any:
+        """Any architecture may have nothing to train. The preparation checks that some have."""
+        loss = self.task.loss(self._with(model, choices), batch)
+        self.has_gradient |= getattr(loss, "requires_grad", False)
+        return torch.as_tensor(loss).float().requires_grad_()
+
+    def _with(self, model: Any, choices: Choices) -> Any:
+        self.select(choices)
+        return model
+
+    @functools.cached_property
+    def meter(self) -> Meter:
+        run = self.runner(self.space.model)
+        return Meter(lambda: run(self.space.model), self.rows, self._device)
+
+    def runner(self, model: Any) -> Callable[[Any], Any]:
+        """Returns the work whose cost counts: the first call of a model in loss, or all of loss if it has none."""
+        batch, call = self._example(model, self.rows)
+        return lambda one: one(*call.args, **call.kwargs) if call else self.task.loss(one, batch)
+
+    def _example(self, model: Any, count: int) -> tuple[Any, Any]:
+        """Returns a batch that is the same in all processes, and the call that loss makes with it."""
+        numbers, order = self._train.numbers(), rows(0, 0, self._train.size, count)
+        seed_all(0, 0)
+        batch = to_device(self._train.take([numbers[order[row % len(order)]] for row in range(count)]), self._device)
+        with calls_of(model) as calls, torch.no_grad():
+            self.task.loss(model, batch)
+        return batch, next(iter(calls), None)
+
+    def slowness(self, choices: Choices) -> float:
+        """Returns the time of a forward and a backward pass, as a multiple of that of the job's usual architecture."""
+        if repr(choices) not in self._slowness:
+            [batch] = self._train.minibatches(0, [0], self._job.data.batch_size)
+
+            def run(model: Any) -> None:
+                torch.autograd.backward(torch.as_tensor(self.task.loss(model, to_device(batch, self._device))).float().requires_grad_())
+
+            self._selected = None
+            runs = [functools.partial(run, self.space.plain(self.space.architecture(one))) for one in (choices, self._job.usual or {})]
+            own, usual = seconds_of(runs, self._device, _TIMED_STEPS)
+            self._slowness[repr(choices)] = own / usual
+        return self._slowness[repr(choices)]
+
+    def failure(self, choices: Choices) -> Exception | None:
+        """Returns what a copy of an architecture raises on a batch that the first choices can read."""
+        try:
+            self._selected = None
+            self._example(self.space.plain(self.space.architecture(choices)).eval(), self.rows)
+        except Exception as error:  # noqa: BLE001 - a wrong size may raise anything in the user's code
+            # Memory that is full, or a device that has failed, says nothing about the architecture.
+            is_own = not isinstance(error, (MemoryError, torch.OutOfMemoryError)) and not (choices and self.failure({}))
+            return error if is_own or not choices else None
+        return None
+
+    def _save(self, model: Any, choices: Choices, folder: str) -> Any:
+        # torch.export fixes each size that is 1.
+        _, call = self._example(self._with(model, choices), max(3, self.rows))
+        files.write(Path(folder), self.space, choices, call, self.rows, self.rate)
+        return files.read(Path(folder), self._job.model, self._device)
