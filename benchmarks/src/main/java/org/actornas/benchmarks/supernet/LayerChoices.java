@@ -5,55 +5,93 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.actornas.benchmarks.harness.NasCommand;
 import org.actornas.benchmarks.harness.Result;
 import org.actornas.benchmarks.harness.SupernetJobs;
+import org.actornas.runs.FinalsResult;
 
 /**
- * Compares {@code actornas.search_model} with random search and with the best uniform design. Two
- * jobs run side by side, each with all its processes on one core.
+ * Compares {@code actornas.search_model} with Optuna and with four designs by hand, on five tasks.
+ * Two tasks run side by side, each with all its processes on one core.
  */
 public final class LayerChoices {
+  private static final List<String> TASKS =
+      List.of("signals", "letters", "bounded", "table", "holes");
+  private static final List<String> DESIGNS = List.of("0", "1", "2", "3");
+  private static final int CORES = 2;
 
-  private static final List<String> METHODS = List.of("enas-memory", "random", "uniform");
+  private record Job(String task, String method, int seed) {
+    String name() {
+      return "%s-%s-%d".formatted(task, method, seed);
+    }
+  }
 
   private LayerChoices() {}
 
   public static void measure(SupernetJobs jobs, Consumer<Result> results)
       throws IOException, InterruptedException {
-    int seeds = jobs.smoke() ? 1 : 5;
-    int count = seeds * METHODS.size();
-    for (int first = 0; first < count; first += 2) {
-      Map<String, Process> running = new LinkedHashMap<>();
-      for (int job = first; job < Math.min(count, first + 2); job++) {
-        String method = METHODS.get(job % METHODS.size());
-        int seed = 1 + job / METHODS.size();
-        List<String> command =
-            new ArrayList<>(List.of("taskset", "--cpu-list", Integer.toString(job - first)));
-        command.addAll(
-            SupernetJobs.python(
-                "layer_choices.py", method, seed, jobs.smoke() ? 30 : 180, jobs.folder()));
-        running.put(method + seed, jobs.start(method + seed, command));
-      }
-      for (Map.Entry<String, Process> job : running.entrySet()) {
-        jobs.await(job.getKey(), job.getValue());
-      }
+    List<Integer> seeds = jobs.smoke() ? List.of(1) : List.of(1, 2, 3);
+    List<String> tasks = jobs.smoke() ? TASKS.subList(0, CORES) : TASKS;
+    jobs.await(
+        "corpus",
+        jobs.start(
+            "corpus",
+            List.of(NasCommand.OWN, "corpus", "--out=" + jobs.folder().resolve("glosses"))));
+    List<Job> all = new ArrayList<>();
+    for (int seed : seeds) {
+      Stream.concat(DESIGNS.stream(), Stream.of("search", "optuna"))
+          .forEach(method -> tasks.forEach(task -> all.add(new Job(task, method, seed))));
     }
-    for (int seed = 1; seed <= seeds; seed++) {
-      double uniform = read(jobs, "uniform" + seed).required("test").asDouble();
-      for (String method : METHODS) {
-        JsonNode measured = read(jobs, method + seed);
-        double errors = measured.required("test").asDouble();
-        results.accept(
-            Result.of("Choices in a model", "seed %d, %s".formatted(seed, method))
-                .with("seconds", measured.required("seconds").asDouble())
-                .with("FLOPs", measured.required("flops").asDouble())
-                .with("test errors in %", errors)
-                .with("errors / those of the uniform design", errors / uniform));
+    for (int first = 0; first < all.size(); first += CORES) {
+      run(jobs, all.subList(first, first + CORES));
+    }
+    for (String task : tasks) {
+      Map<String, Double> loss = new HashMap<>();
+      int proposed = 0;
+      for (Job job : all.stream().filter(one -> one.task.equals(task)).toList()) {
+        JsonNode measured = read(jobs, job.name());
+        loss.merge(job.method, measured.required("test").asDouble() / seeds.size(), Double::sum);
+        proposed += measured.required("origin").asText().equals(FinalsResult.SAMPLE) ? 1 : 0;
       }
+      double search = loss.getOrDefault("search", Double.NaN);
+      double byHand =
+          DESIGNS.stream()
+              .mapToDouble(one -> loss.getOrDefault(one, Double.NaN))
+              .min()
+              .orElseThrow();
+      results.accept(
+          Result.of("Choices in a model", task)
+              .with("test loss", search)
+              .with("search / best design", search / byHand)
+              .with("search / Optuna", search / loss.getOrDefault("optuna", Double.NaN))
+              .with("models from the controller", proposed));
+    }
+  }
+
+  private static void run(SupernetJobs jobs, List<Job> sideBySide)
+      throws IOException, InterruptedException {
+    Map<String, Process> running = new LinkedHashMap<>();
+    for (Job job : sideBySide) {
+      List<String> command =
+          new ArrayList<>(List.of("taskset", "--cpu-list", Integer.toString(running.size())));
+      command.addAll(
+          SupernetJobs.python(
+              "choice_suite.py",
+              job.task,
+              job.method,
+              job.seed,
+              jobs.smoke() ? 10 : 180,
+              jobs.folder()));
+      running.put(job.name(), jobs.start(job.name(), command));
+    }
+    for (Map.Entry<String, Process> job : running.entrySet()) {
+      jobs.await(job.getKey(), job.getValue());
     }
   }
 

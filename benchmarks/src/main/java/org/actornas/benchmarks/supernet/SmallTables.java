@@ -18,7 +18,7 @@ public final class SmallTables {
       throws IOException, InterruptedException {
     for (String table : jobs.smoke() ? TABLES.subList(0, 1) : TABLES) {
       List<JsonNode> splits = new ArrayList<>();
-      for (int seed = 1; seed <= (jobs.smoke() ? 1 : 3); seed++) {
+      for (int seed : jobs.smoke() ? List.of(4) : List.of(4, 5, 6)) {
         List<String> command =
             SupernetJobs.python(
                 "small_tables.py", table, seed, jobs.smoke() ? 50 : 1000, jobs.folder());

@@ -1,0 +1,119 @@
+"""Gives one method some seconds for a task of choice_tasks.py. The last line of the output is JSON.
+
+    python choice_suite.py TASK search|optuna|0|1|2|3 SEED SECONDS FOLDER
+
+A number is a design by hand. The rivals get a tuned learning rate at no cost in time.
+"""
+
+import copy
+import json
+import math
+import sys
+import time
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import actornas
+import optuna
+import torch
+from actornas._choices.space import ModelSpace
+from choice_tasks import TASKS, Choices, loss, mean_loss
+
+RATES = 1e-3, 3e-3, 1e-2, 3e-2, 1e-1
+VALIDATIONS = 12
+# Shares of the time: of all trials of Optuna, of one that is not pruned, and of a training that tries a rate.
+TRIALS, TRIAL, TUNING = 0.4, 0.04, 0.1
+
+
+class Contest:
+    def __init__(self, task: str, seed: int, seconds: float, folder: Path) -> None:
+        self._name, self._task, self._seed, self._seconds, self._folder = task, TASKS[task], seed, seconds, folder
+        self._train, self._valid, self.test = self._task.data(folder)
+        torch.manual_seed(seed)
+        self._network = self._task.network()
+
+    def _training(self, model: Any, rate: float, seconds: float, validations: int) -> Iterator[float]:
+        """Yields validation losses at equal distances in time."""
+        optimizer = torch.optim.AdamW(model.parameters(), weight_decay=0.05, fused=True)
+        (x, y), start = self._train, time.monotonic()
+        order: list[torch.Tensor] = []
+        for part in range(1, validations + 1):
+            model.train()
+            while (done := (time.monotonic() - start) / seconds) < part / validations:
+                order = order or list(torch.split(torch.randperm(len(x)), self._task.batch_size))[:-1]
+                rows = order.pop()
+                optimizer.param_groups[0]["lr"] = rate * min(done / 0.02 + 0.01, 1 - done)
+                optimizer.zero_grad()
+                torch.autograd.backward(loss(model, (x[rows], y[rows])))
+                optimizer.step()
+            yield value if math.isfinite(value := mean_loss(model, self._valid)) else math.inf
+
+    def _trained(self, choices: Choices, rate: float, seconds: float) -> tuple[float, Any]:
+        model = actornas.freeze(self._network, choices)
+        validated = ((value, copy.deepcopy(model)) for value in self._training(model, rate, seconds, VALIDATIONS))
+        return min(validated, key=lambda one: one[0])
+
+    def rate(self, design: int) -> float:
+        """Returns the best rate of shorter trainings, which the folder keeps for all seeds."""
+        file, choices = self._folder / f"rate-{self._name}-{design}.json", self._task.designs[design]
+        if not file.exists():
+            file.write_text(str(min(RATES, key=lambda one: self._trained(choices, one, TUNING * self._seconds)[0])), "ascii")
+        return float(file.read_bytes())
+
+    def design(self, number: int, rate: float) -> tuple[Any, str]:
+        return self._trained(self._task.designs[number], rate, self._seconds)[1], "by hand"
+
+    def search(self) -> tuple[Any, str]:
+        found = actornas.search_model(
+            self._network,
+            loss=loss,
+            train=self._train,
+            valid=self._valid,
+            flops=self._task.flops,
+            time=self._seconds,
+            batch_size=self._task.batch_size,
+            baseline=False,
+            seed=self._seed,
+            settings={"run.directory": str(self._folder / "runs")},
+        )
+        return found.load(), found.origin
+
+    def optuna(self, rate: float) -> tuple[Any, str]:
+        """TPE begins with the first choices, and learns the bound as a constraint. No model beyond it trains."""
+        end, space = time.monotonic() + self._seconds, ModelSpace(self._network)
+
+        def objective(trial: optuna.Trial) -> float:
+            for one in space.decisions():
+                if all(trial.params.get(name) in allowed for name, allowed in one.get("when", {}).items()):
+                    trial.suggest_categorical(one["name"], one["choices"])
+            model, bound = actornas.freeze(self._network, trial.params), self._task.flops
+            trial.set_user_attr("excess", actornas.flops(model.eval(), self._train[0][:1]) / bound - 1 if bound else 0)
+            if trial.user_attrs["excess"] > 0:
+                raise optuna.TrialPruned
+            for part, value in enumerate(self._training(model, rate, TRIAL * self._seconds, 4)):
+                trial.report(value, part)
+                if trial.should_prune():
+                    raise optuna.TrialPruned
+            return value
+
+        optuna.logging.set_verbosity(optuna.logging.WARNING)
+        sampler = optuna.samplers.TPESampler(n_startup_trials=5, seed=self._seed, constraints_func=lambda one: [one.user_attrs["excess"]])
+        study = optuna.create_study(sampler=sampler, pruner=optuna.pruners.MedianPruner(2))
+        study.enqueue_trial(space.choices(space.architecture({})))
+        study.optimize(objective, timeout=TRIALS * self._seconds)
+        return self._trained(study.best_params, rate, end - time.monotonic())[1], f"{len(study.trials)} trials"
+
+
+def main(method: str, contest: Contest) -> None:
+    rate = 0 if method == "search" else contest.rate(0 if method == "optuna" else int(method))
+    start = time.monotonic()
+    if method.isdecimal():
+        model, origin = contest.design(int(method), rate)
+    else:
+        model, origin = contest.optuna(rate) if rate else contest.search()
+    print(json.dumps({"seconds": time.monotonic() - start, "test": mean_loss(model, contest.test), "origin": origin}))
+
+
+if __name__ == "__main__":
+    main(sys.argv[2], Contest(sys.argv[1], int(sys.argv[3]), float(sys.argv[4]), Path(sys.argv[5])))
