@@ -21,9 +21,10 @@ from actornas._choices.space import ModelSpace
 from choice_tasks import TASKS, Choices, loss, mean_loss
 
 RATES = 1e-3, 3e-3, 1e-2, 3e-2, 1e-1
-VALIDATIONS = 12
+# The shares of a training after which it validates.
+VALIDATIONS = [0.8**power for power in range(24, -1, -1)]
 # Shares of the time: of all trials of Optuna, of one that is not pruned, and of a training that tries a rate.
-TRIALS, TRIAL, TUNING = 0.4, 0.04, 0.1
+TRIALS, TRIAL, TUNING = 0.4, 0.04, 0.06
 
 
 class Contest:
@@ -33,14 +34,14 @@ class Contest:
         torch.manual_seed(seed)
         self._network = self._task.network()
 
-    def _training(self, model: Any, rate: float, seconds: float, validations: int) -> Iterator[float]:
-        """Yields validation losses at equal distances in time."""
+    def _training(self, model: Any, rate: float, seconds: float, validations: list[float]) -> Iterator[float]:
+        """Yields validation losses."""
         optimizer = torch.optim.AdamW(model.parameters(), weight_decay=0.05, fused=True)
         (x, y), start = self._train, time.monotonic()
         order: list[torch.Tensor] = []
-        for part in range(1, validations + 1):
+        for part in validations:
             model.train()
-            while (done := (time.monotonic() - start) / seconds) < part / validations:
+            while (done := (time.monotonic() - start) / seconds) < part:
                 order = order or list(torch.split(torch.randperm(len(x)), self._task.batch_size))[:-1]
                 rows = order.pop()
                 optimizer.param_groups[0]["lr"] = rate * min(done / 0.02 + 0.01, 1 - done)
@@ -57,8 +58,13 @@ class Contest:
     def rate(self, design: int) -> float:
         """Returns the best rate of shorter trainings, which the folder keeps for all seeds."""
         file, choices = self._folder / f"rate-{self._name}-{design}.json", self._task.designs[design]
+
+        def loss_at(rate: float, share: float) -> float:
+            return min(self._training(actornas.freeze(self._network, choices), rate, share * self._seconds, VALIDATIONS[::6]))
+
         if not file.exists():
-            file.write_text(str(min(RATES, key=lambda one: self._trained(choices, one, TUNING * self._seconds)[0])), "ascii")
+            short = min(RATES, key=lambda one: loss_at(one, TUNING))
+            file.write_text(str(min(short, short / 3, key=lambda one: loss_at(one, 5 * TUNING))), "ascii")
         return float(file.read_bytes())
 
     def design(self, number: int, rate: float) -> tuple[Any, str]:
@@ -91,7 +97,7 @@ class Contest:
             trial.set_user_attr("excess", actornas.flops(model.eval(), self._train[0][:1]) / bound - 1 if bound else 0)
             if trial.user_attrs["excess"] > 0:
                 raise optuna.TrialPruned
-            for part, value in enumerate(self._training(model, rate, TRIAL * self._seconds, 4)):
+            for part, value in enumerate(self._training(model, rate, TRIAL * self._seconds, [0.25, 0.5, 0.75, 1])):
                 trial.report(value, part)
                 if trial.should_prune():
                     raise optuna.TrialPruned

@@ -44,7 +44,7 @@ class SlowSearchModelTest(SearchCase):
         with self.assertWarnsRegex(UserWarning, "too short for a search"):
             found = search(time="5s")
 
-        self.assertEqual((found.origin, found.choices), ("", found.baseline.choices))
+        self.assertEqual((found.origin, found.choices), ("your design", found.baseline.choices))
 
     def test_a_frozen_model_that_no_graph_can_express_gets_an_adapter(self):
         class Branching(nn.Sequential):

@@ -69,6 +69,16 @@ class ScorerTest(unittest.TestCase):
         factor = 1
         self.assertEqual(measure(), first | {"count": 32})
 
+    def test_an_evaluate_that_restores_the_model_runs_to_its_end(self):
+        def evaluate(model, batch):
+            numbers = metrics(model.eval(), batch)
+            model.train()
+            return numbers
+
+        model, scorer, split = Small(), Scorer(Task(lambda own, _: own.training, evaluate, None)), Split("valid", (X, Y), None)
+        for _ in range(2):
+            self.assertEqual(scorer.numbers(functools.partial(scorer.of_batch, model), split, split.jobs(1, 32))["loss"], 1)
+
     def test_inputs_may_be_too_large_to_keep(self):
         with mock.patch.object(replay, "_LARGEST_COLUMN", 10_000):
             self.assert_exact(metrics)

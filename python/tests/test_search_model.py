@@ -5,10 +5,12 @@ import re
 import subprocess
 import sys
 from pathlib import Path
+from unittest import mock
 
 import actornas
 import onnxruntime
 import torch
+from actornas._choices.server import ChoiceServer
 from actornas._client.launcher import call
 from choices_case import Net, X, Y, loss, search
 from search_case import SearchCase
@@ -27,8 +29,11 @@ class SearchModelTest(SearchCase):
         model = Net()
         before = model(X)
 
-        found = search(model, flops=1200, designs={"second": {"half_used": 1}}, evaluate=lambda *_: {"noise": torch.rand(())})
+        with mock.patch.object(ChoiceServer, "handle", autospec=True, side_effect=ChoiceServer.handle) as handle:
+            found = search(model, flops=1200, designs={"second": {"half_used": 1}}, evaluate=lambda *_: {"noise": torch.rand(())})
 
+        requests = " ".join(one.args[1]["type"] + "-own" * ("trained" in one.args[1]) for one in handle.call_args_list)
+        self.assertTrue("block evaluate-own" in requests, "finalists get their mean weights before a comparison")
         plain = found.load()
         self.assertTrue(torch.equal(model(X), before))
         self.assertIs(type(plain), Net)

@@ -12,7 +12,8 @@ ONLY_GIVEN = {
     "search.epochs": 1,
     "search.shared-minibatches": 1,
     "search.controller-steps": 1,
-    "search.final-samples": 1,
+    "search.final-samples": 3,
+    "supernet.designs": True,
     "finals.candidates": 1,
 }
 """The keys with which only the first design trains."""
@@ -33,7 +34,7 @@ def within(steps: float, trial: float, validation: float) -> dict[str, Any]:
 
 def around(minibatches: int, trial: float) -> dict[str, Any]:
     """Returns the keys of a search whose chosen model trains for so many steps."""
-    return _keys(minibatches / 2, trial, _MOST_SAMPLES, halving_share=0.7)
+    return _keys(minibatches / 2, trial, _MOST_SAMPLES, halving_share=0.72)
 
 
 def _keys(steps: float, trial: float, samples: int, halving_share: float) -> dict[str, Any]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 import dataclasses
 import hashlib
 import re
@@ -35,6 +36,7 @@ _KIND = Kind("search_model", "actornas._choices")
 _IN_NAMES = {"search.controller-steps": 20, "finals.candidates": 4, "finals.halving-share": 0.2}
 _STEPS_PER_TRIAL, _CONTROLLER_SECONDS = 2, 0.03
 _STARTING_SECONDS = 6
+_SHAPING = "start-with", "yardstick", "constraints", "search.", "finals."
 _CLOSING_SECONDS = 5
 _SLOW_BASELINE = 2.5
 _HARDLY_TRAINED = 200
@@ -51,7 +53,7 @@ class ModelSearch:
         self._space, self._bounds, self._quiet = self._prepared.space, bounds, quiet
         estimates = self._prepared.estimates.items()
         costs = {name: one if one.is_additive and name != LATENCY else None for name, one in estimates}
-        self._job = dataclasses.replace(job, costs=costs, usual=self._space.choices(self._prepared.usual))
+        self._job = dataclasses.replace(job, costs=costs)
         self._launch = Launch(_KIND, self._job, device, quiet)
         self._is_local = is_local
         self._designs: list[dict[str, Any]] = []
@@ -80,8 +82,14 @@ class ModelSearch:
             self._launch.fitted |= self._plan(keys, None)
         else:
             seconds = max(1, round(deadline - monotonic() - _CLOSING_SECONDS))
+            self._job.usual = self._space.choices(self._prepared.usual)
             keys["budget.time"] = timedelta(seconds=seconds)
-            self._launch.fitted |= self._plan(keys, seconds)
+            if self._is_too_short(given, seconds):
+                warn("The time is too short for a search, so a new run gives it all to the first choices.")
+                keys.pop("yardstick", None)
+                self._launch.fitted |= plan.ONLY_GIVEN
+            else:
+                self._launch.fitted |= self._plan(keys, seconds)
             ratio = self._prepared.baseline_seconds / self._prepared.step_seconds
             if baseline and self._bounds and ratio > _SLOW_BASELINE:
                 warn(
@@ -97,6 +105,8 @@ class ModelSearch:
             found._notes.append("Longer training has not helped. A call whose model overfits ends before its time.")
         if found.baseline:
             self._compare(found, found.baseline, {"name": self._job.objective, "goal": "max"} in keys["objectives"])
+        elif baseline and found.choices == self._space.choices(self._space.architecture({})):
+            found.baseline = copy.copy(found)
         return found
 
     def _rate(self, steps: float) -> dict[str, Any]:
@@ -125,20 +135,25 @@ class ModelSearch:
         ]
         return {"name": measure, "max": self._bounds[measure], "estimate": estimate}
 
+    def _steps_in(self, keys: Mapping[str, Any], seconds: float) -> float:
+        workers = count if isinstance(count := keys.get("workers.count"), int) else 1
+        return (seconds - _STARTING_SECONDS) * workers / self._prepared.step_seconds
+
+    def _is_too_short(self, given: Mapping[str, Any], seconds: float) -> bool:
+        """Other workers may be many or faster, and a user who shapes the search wants one."""
+        is_shaped = self._designs or any(key.startswith(_SHAPING) for key in given)
+        is_short = self._is_local and self._steps_in(given, seconds) < plan.SHORTEST
+        return is_short and not is_shaped and not self._prepared.fault_of({})
+
     def _plan(self, keys: Mapping[str, Any], seconds: float | None) -> dict[str, Any]:
-        prepared, trial = self._prepared, _STEPS_PER_TRIAL + METRIC_BATCHES * (self._job.objective != "loss")
+        step, trial = self._prepared.step_seconds, _STEPS_PER_TRIAL + METRIC_BATCHES * (self._job.objective != "loss")
         if seconds is None:
             planned = plan.around(keys["finals.minibatches"], trial)
         else:
-            workers = count if isinstance(count := keys.get("workers.count"), int) else 1
-            steps = (seconds - _STARTING_SECONDS) * workers / prepared.step_seconds
-            # Other workers may be many or faster.
-            if steps < plan.SHORTEST and self._is_local and not self._designs and not prepared.fault_of({}):
-                warn("The time is too short for a search, so a new run gives it all to the first choices.")
-                return plan.ONLY_GIVEN
-            overhead = _CONTROLLER_SECONDS / prepared.step_seconds
-            planned = plan.within(steps, trial + overhead, prepared.validation_seconds / prepared.step_seconds)
-        return planned | {"search.final-samples": planned["search.final-samples"] + len(self._designs)}
+            validation = self._prepared.validation_seconds / step
+            planned = plan.within(self._steps_in(keys, seconds), trial + _CONTROLLER_SECONDS / step, validation)
+        planned["search.final-samples"] += len(keys["start-with"]) - 1
+        return planned | ({"finals.candidates": 4} if keys.get("finals.rounds") else {})
 
     def _stem(self, keys: Mapping[str, Any], cluster: str | None) -> str:
         """Returns the beginning of the names of this call's runs. Trainable weights may differ at each start."""

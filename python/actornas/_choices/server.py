@@ -75,7 +75,7 @@ class ChoiceServer(JobServer):
                 known = estimate and round(estimate.of(net.space.architecture(choices)))
                 numbers[measure] = known or self._cost(measure, choices)
         if self._request.get("hints"):
-            numbers["nas.slowness"] = net.slowness(choices)
+            numbers["nas.slowness"] = net.slowness(choices) if job.usual else 1
             if job.objective == "loss":  # the loss of a row varies about as much as it is large
                 numbers["nas.noise"] = abs(numbers["loss"] or 0) / math.sqrt(self._splits["valid"].size)
         return {"numbers": numbers}

@@ -23,7 +23,7 @@ class Setup:
         latency_rows: the rows of the batch with which costs are measured. None stands for a minibatch.
         costs: those that each result has. A trial takes the estimate if there is one. All others are measured.
         device: replaces the worker's device.
-        usual: an architecture within the bounds.
+        usual: an architecture within the bounds, against which finalists are timed. None if time does not count.
         rate: the learning rate of the optimizer, or 0 if that is the user's.
         objective: the number that ranks architectures.
     """

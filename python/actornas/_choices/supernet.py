@@ -124,7 +124,7 @@ class Supernet:
         """Returns what a copy of an architecture raises on a batch that the first choices can read."""
         try:
             self._selected = None
-            self._example(self.space.plain(self.space.architecture(choices)).eval(), self.rows)
+            self._example(self.space.plain(self.space.architecture(choices)), self.rows)
         except Exception as error:  # noqa: BLE001 - a wrong size may raise anything in the user's code
             # Memory that is full, or a device that has failed, says nothing about the architecture.
             is_own = not isinstance(error, (MemoryError, torch.OutOfMemoryError)) and not (choices and self.failure({}))

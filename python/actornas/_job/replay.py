@@ -14,7 +14,7 @@ import torch
 from torch.utils import _pytree as pytree
 
 from .._supernet.split import is_array, like, parts_of
-from .._supernet.torch_tensors import eagerly
+from .._supernet.torch_tensors import checksum, eagerly, read_at_once
 
 # The bytes over all batches of one column, and of all columns.
 _LARGEST_COLUMN, _MOST_BYTES = 2**28, 2**30
@@ -24,34 +24,40 @@ class Replay:
     """Records batches with the outputs of modules. It then joins both, and the outputs answer the calls.
 
     A column that is too large, or whose shapes differ, has only a shape. Any use of its values raises an exception.
+
+    Attributes:
+        calls: the calls of modules after which `evaluate` can be ended. 0 if it then still restores the model.
     """
 
     def __init__(self, evaluate: Callable[[Any, Any], Any], counts: list[int]) -> None:
         self._evaluate, self._counts = evaluate, counts
         self._records: list[dict[int, Any]] = []
         self._room = 0
+        self.calls: int | None = None
         self._model: Any = None
-
-    @property
-    def calls(self) -> int:
-        """How often `evaluate` has called a module for the first batch."""
-        return len(self._records[0]) - 1
 
     def record(self, model: Any, batch: Any, calls: int | None = None) -> Any:
         """Returns the result of `evaluate` on the next batch, or ends it after so many calls of a module."""
         self._model, self._room = model, _MOST_BYTES
         record = {0: self._copied(batch)}
         self._records.append(record)
+        states: list[Any] = []
+        is_watched = calls is None and self.calls is None
 
         def call(forward: Callable[[], Any]) -> Any:
             output = forward()
             record[len(record)] = self._copied(output)
+            if is_watched:
+                states.append(_state(model))
             if len(record) - 1 == calls:
                 raise _Recorded
             return output
 
         with _calls_through(call), contextlib.suppress(_Recorded):
-            return self._evaluate(model, batch)
+            result = self._evaluate(model, batch)
+            if is_watched:
+                self.calls = len(states) if states[-1:] == [_state(model)] else 0
+            return result
 
     def compares_rows(self, batch: int) -> bool:
         """Whether a tensor grows with the square of the rows. It would fill the memory, and mean something else."""
@@ -108,6 +114,13 @@ class _Guard(torch.overrides.TorchFunctionMode):
             if any(torch.is_tensor(one) and one.is_meta for one in pytree.tree_leaves((args, kwargs))):
                 raise ValueError("evaluate needs values that were not recorded.")
         return result
+
+
+def _state(model: Any) -> list[Any]:
+    """Returns what `evaluate` may change before it calls a model, and restore afterwards."""
+    values = (value for module in model.modules() for value in vars(module).values())
+    shallow = [[*map(id, one.values())] if isinstance(one, dict) else id(one) for one in values]
+    return [*shallow, *read_at_once([checksum(one) for one in model.parameters()])]
 
 
 def _is_plain(value: Any) -> bool:

@@ -74,7 +74,7 @@ class Scorer:
             loss = read(evaluation.add)
             others, self.averaged = evaluation.numbers()
         if counts[1:]:
-            self._calls = evaluation.replay.calls if evaluation.whole == others else 0
+            self._calls = (evaluation.replay.calls or 0) if evaluation.whole == others else 0
             self._proven |= {name for name, value in evaluation.whole.items() if value}  # a 0 proves nothing
         return loss | others | loss
 

@@ -54,9 +54,11 @@ public final class LayerChoices {
     for (String task : tasks) {
       Map<String, Double> loss = new HashMap<>();
       int proposed = 0;
+      double longest = 0;
       for (Job job : all.stream().filter(one -> one.task.equals(task)).toList()) {
         JsonNode measured = read(jobs, job.name());
         loss.merge(job.method, measured.required("test").asDouble() / seeds.size(), Double::sum);
+        longest = Math.max(longest, measured.required("seconds").asDouble());
         proposed += measured.required("origin").asText().equals(FinalsResult.SAMPLE) ? 1 : 0;
       }
       double search = loss.getOrDefault("search", Double.NaN);
@@ -70,7 +72,8 @@ public final class LayerChoices {
               .with("test loss", search)
               .with("search / best design", search / byHand)
               .with("search / Optuna", search / loss.getOrDefault("optuna", Double.NaN))
-              .with("models from the controller", proposed));
+              .with("models from the controller", proposed)
+              .with("most seconds", longest));
     }
   }
 

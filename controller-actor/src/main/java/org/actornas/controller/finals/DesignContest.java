@@ -36,19 +36,22 @@ record DesignContest(
     int free = Math.max(0, candidates - own.size());
     return Stream.concat(own.stream(), designs.all().stream())
         .distinct()
-        .limit((long) own.size() + free - (designs.isWholeSpace() ? 0 : (free + 3) / 4))
+        .limit((long) own.size() + free - (coversSpace() ? 0 : (free + 3) / 4))
         .toList();
+  }
+
+  private boolean coversSpace() {
+    return designs.isWholeSpace() && designs.all().size() <= candidates;
   }
 
   /** The most finalists, if so many candidates are usable. */
   int mostAmong(int usable) {
-    return usable + (designs.isWholeSpace() ? 0 : usable / (PER_MIXTURE - 1));
+    return usable + (coversSpace() ? 0 : usable / (PER_MIXTURE - 1));
   }
 
   /** Chooses among candidates that are in the order of the shared weights. */
   List<Trial> entering(List<Trial> found, int finalists, int taken) {
-    int places =
-        Math.max(0, finalists - taken - (designs.isWholeSpace() ? 0 : finalists / PER_MIXTURE));
+    int places = Math.max(0, finalists - taken - (coversSpace() ? 0 : finalists / PER_MIXTURE));
     Stream<Trial> samples =
         found.stream()
             .filter(one -> !isDesign(one))

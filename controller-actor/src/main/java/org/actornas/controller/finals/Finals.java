@@ -53,7 +53,7 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
   @Override
   public StageRound next(StageRound ended) {
     StageRound ranked = ended.index() < 0 ? ended : ranked(ended);
-    if (contest.isPresent() && ended.index() == 0 && ended.plan().brackets().size() == 1) {
+    if (contest.isPresent() && ended.index() == 0 && pace.hasOneWinner(ended.plan())) {
       StageRound joined = contest.get().withMixtures(ranked);
       if (joined.all().size() > ended.all().size()) {
         return joined;

@@ -49,7 +49,7 @@ final class FinalsField {
             yardstick,
             usual,
             pace,
-            contest.filter(any -> usual.brackets().size() == 1))
+            contest.filter(any -> pace.hasOneWinner(usual)))
         : withVariants(given, found, usual, pace);
   }
 
@@ -61,11 +61,12 @@ final class FinalsField {
       FinalsPace pace,
       Optional<DesignContest> contest) {
     List<Integer> sizes = new ArrayList<>();
+    boolean isAlone = contest.isPresent() && pace.limits().finalists() == 1;
     int least = 1;
     for (int i = 0; i < given.size(); i++) {
       int usable = given.get(i).size() + found.get(i).size();
       sizes.add(contest.map(own -> own.mostAmong(usable)).orElse(usable));
-      least = Math.max(least, given.get(i).size() + Math.min(1, found.get(i).size()));
+      least = Math.max(least, given.get(i).size() + Math.min(isAlone ? 0 : 1, found.get(i).size()));
     }
     FinalsPlan plan =
         pace.begin(usual.withBrackets(sizes), least, Collections.max(sizes), Variants.NONE);

@@ -26,7 +26,8 @@ record FinalsPace(
 
   // That round has so many minibatches, or else one of so many parts of the winner's.
   private static final int FIRST_ROUND = 250;
-  private static final int FIRST_PART = 20;
+  private static final int PART = 10;
+  private static final int PART_WITH_TIME = 20;
 
   /**
    * Returns the plan with which finals begin.
@@ -44,7 +45,10 @@ record FinalsPace(
           budget.hasTime()
               ? extend(usual.unplanned(count).trying(tried), Double.NaN, 1)
               : fixed(usual, count);
-      long wanted = hasDesigns ? Math.min(FIRST_ROUND, plan.total() / FIRST_PART) : 0;
+      long wanted =
+          hasDesigns
+              ? Math.min(FIRST_ROUND, plan.total() / (budget.hasTime() ? PART_WITH_TIME : PART))
+              : 0;
       if (count == least || plan.goal(0) >= Math.max(wanted, FinalsPlan.SHORTEST_ROUND)) {
         return plan;
       }
@@ -61,6 +65,11 @@ record FinalsPace(
       plan = plan.plus(new FinalsPlan.Stretch(plan.goal(round - 1) + steps, total), 0);
     }
     return plan.plus(new FinalsPlan.Stretch(total, total), 0);
+  }
+
+  /** Whether any architecture within the constraints may win, as it may not along a front. */
+  boolean hasOneWinner(FinalsPlan plan) {
+    return plan.brackets().size() == 1 && limits.front().bounds().isEmpty();
   }
 
   /** The share of the budget for a round that drops models. */

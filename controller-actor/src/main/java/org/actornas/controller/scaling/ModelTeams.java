@@ -67,21 +67,22 @@ final class ModelTeams {
   }
 
   /** Returns the work of each worker. */
-  List<Work> lease(Task.ModelTraining task, int workers, int period, long now) {
+  List<Work> lease(
+      Task.ModelTraining task, Work.TrainModel work, int workers, int period, long now) {
     running.put(task.id(), new Start(task, workers, period, now));
     if (task.stage() == Phase.FINALS && workers != loggedSize) {
       loggedSize = workers;
       log.teamsResized(workers);
     }
     if (workers == 1) {
-      return List.of(task.work());
+      return List.of(work);
     }
     if (loggedGradients != (period == DataParallel.EVERY_STEP)) {
       loggedGradients = !loggedGradients;
       log.averagingChanged(period);
     }
     return IntStream.range(0, workers)
-        .<Work>mapToObj(rank -> task.work().inTeam(new DataParallel(rank, workers, period)))
+        .<Work>mapToObj(rank -> work.inTeam(new DataParallel(rank, workers, period)))
         .toList();
   }
 

@@ -195,7 +195,12 @@ final class ParallelTraining implements Scaling {
   public List<Work> lease(Task task, List<String> holders, long now) {
     if (task instanceof Task.ModelTraining leg) {
       closing.leased(leg, DataParallel.cost(holders.size(), teamPeriod()), now);
-      return teams.lease(leg, holders.size(), teamPeriod(), now);
+      return teams.lease(
+          leg,
+          (Work.TrainModel) schedule.workFor(leg, false, false),
+          holders.size(),
+          teamPeriod(),
+          now);
     }
     speeds.leased(task, holders.get(0), now);
     if (task instanceof Task.Training) {

@@ -287,6 +287,7 @@ public final class SearchParts {
             space,
             config
                 .yardstickPoint()
+                .or(() -> config.startingPoints().stream().findFirst())
                 .map(StartingPoint::architecture)
                 .orElse(Architecture.of(new int[space.size()])),
             one -> bounds.stream().mapToDouble(bound -> bound.load(one)).max().orElse(0)));
