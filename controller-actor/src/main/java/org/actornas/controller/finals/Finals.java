@@ -83,7 +83,7 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
             .thenComparing(
                 contest
                     .map(own -> own.bestFirst(ended, pace.budget().hasTime()))
-                    .orElse((one, other) -> 0))
+                    .orElse(Comparator.comparingInt(any -> 0)))
             .thenComparing(
                 one -> pace.variants().selection().charged(one.trial()), objectives.bestFirst()));
     for (List<Finalist> rivals : Finalist.byBracket(ended.with(all).field().stream())) {
