@@ -434,8 +434,13 @@ public final class FinalStage {
     return !open.isEmpty() || round.field().isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new TrainedModels(
-                winners(), round.yardsticks().findFirst(), round.plan(), round.all(), origins()));
+            new TrainedModels(winners(), yardstick(), round.plan(), round.all(), origins()));
+  }
+
+  private Optional<Finalist> yardstick() {
+    return Stream.concat(
+            round.yardsticks(), winners().stream().filter(schedule::standsForYardstick))
+        .findFirst();
   }
 
   private Map<Long, String> origins() {

@@ -60,6 +60,11 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
       }
       ranked = joined;
     }
+    if (ended.index() + 1 == ended.plan().halvings()
+        && ranked.contenders().limit(1).anyMatch(this::standsForYardstick)) {
+      List<Finalist> candidates = ranked.all().stream().filter(one -> !one.yardstick()).toList();
+      ranked = new StageRound(ranked.plan().withYardstick(false), candidates, ranked.index());
+    }
     double slowing =
         slowness(new StageRound(ranked.plan(), ranked.all(), ended.index() + 1)) / slowness(ended);
     double yardstickPace =
@@ -67,6 +72,13 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
     FinalsPlan plan =
         ended.endsPlan() ? pace.extend(ranked.plan(), yardstickPace, slowing) : ranked.plan();
     return new StageRound(plan, ranked.all(), ended.index() + 1);
+  }
+
+  @Override
+  public boolean standsForYardstick(Finalist winner) {
+    return contest.isPresent()
+        && subject.finalsRules().yardstick().stream()
+            .anyMatch(own -> own.architecture().equals(winner.trial().architecture()));
   }
 
   private static double slowness(StageRound round) {

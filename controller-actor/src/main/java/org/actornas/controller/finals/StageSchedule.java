@@ -1,6 +1,7 @@
 package org.actornas.controller.finals;
 
 import java.util.List;
+import org.actornas.controller.task.Finalist;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.runs.plan.FinalsPlan;
 
@@ -19,4 +20,9 @@ interface StageSchedule {
 
   /** The steps that the busiest worker has yet to take. At first, the round has no models. */
   double stepsLeft(StageRound round, int workers);
+
+  /** Whether a winner is also the yardstick, which then needs no training of its own. */
+  default boolean standsForYardstick(Finalist winner) {
+    return false;
+  }
 }

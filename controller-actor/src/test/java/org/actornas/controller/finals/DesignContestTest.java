@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import org.actornas.controller.schedule.SmallSchedule;
+import org.actornas.controller.task.Finalist;
 import org.actornas.controller.task.FinalsRules;
 import org.actornas.controller.task.SearchEvent;
 import org.actornas.controller.task.SimpleDesigns;
@@ -51,6 +52,7 @@ class DesignContestTest {
   private Duration time = Duration.ofMinutes(10);
   private double slownessOfTwos = 1;
   private boolean overfits;
+  private Optional<StartingPoint> yardstick = Optional.empty();
   private double now;
 
   @ParameterizedTest
@@ -86,6 +88,18 @@ class DesignContestTest {
 
     assertThat(play(Map.of("1 1 1 1", lead)).winner().trial().architecture().decisions())
         .containsOnly(kind);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0 0 0 0, 35000, 50000", "1 1 1 1, 17000, 25000"})
+  void a_winner_that_is_the_yardstick_gets_its_time(String best, long least, long most) {
+    yardstick = Optional.of(new StartingPoint(SPACE, Map.of(), OWN, 4, Optional.empty(), ""));
+
+    TrainedModels end = play(Map.of(best, 0.1));
+
+    Finalist baseline = end.yardstick().orElseThrow();
+    assertThat(baseline.trial().architecture()).isEqualTo(OWN);
+    assertThat(end.winner().done()).isEqualTo(baseline.done()).isBetween(least, most);
   }
 
   @Test
@@ -126,13 +140,13 @@ class DesignContestTest {
             Objectives.REWARD,
             id -> new StreamCursor(id, 0, new float[0]),
             OptionalDouble.empty(),
-            Optional.of(new FinalsPlan(1, 50, 9000, 1000).withYardstick(false)),
+            Optional.of(new FinalsPlan(1, 50, 9000, 1000).withYardstick(yardstick.isPresent())),
             List.of(new StartingPoint(SPACE, Map.of(), OWN, 4, Optional.empty(), "")),
             SmallFinals.OF_PROGRAM,
             new FinalsRules(
                 new FinalsPlan.Limits(1, 0.4f, 8, 1000),
                 Variants.NONE,
-                Optional.empty(),
+                yardstick,
                 TaskSizes.UNKNOWN,
                 Optional.of(new SimpleDesigns(SPACE, OWN, any -> 0))));
     FinalStage finals = new FinalStage(subject, budget);
