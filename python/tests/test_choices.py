@@ -204,6 +204,17 @@ class FixedPartsTest(unittest.TestCase):
 
 
 class ImpossibleTest(unittest.TestCase):
+    def test_an_architecture_that_fails_only_backwards_is_skipped(self):
+        first, second = LayerChoice([nn.Identity(), nn.Sigmoid()]), LayerChoice([nn.Identity(), nn.ReLU(inplace=True)])
+        channel, impossible = mock.Mock(), {"1": 1, "2": 1}
+        server = job_of(nn.Sequential(nn.Linear(4, 4), first, second), X).server(channel)
+
+        server.handle({"type": "reset", "seed": 1})
+        server.handle({"type": "train", "steps": [{"step": 0, "rate": 1, "choices": impossible}]})
+        server.handle({"type": "evaluate", "choices": impossible, "batch": 0})
+
+        self.assertIn("inplace operation", channel.send.call_args.kwargs["impossible"])
+
     def test_an_architecture_that_pools_too_often_is_named_and_the_others_go_on(self):
         pools = [LayerChoice({"keep": nn.Identity(), "pool": nn.MaxPool1d(2)}) for _ in range(3)]
         model, channel = nn.Sequential(nn.Conv1d(1, 1, 1), *pools), mock.Mock()

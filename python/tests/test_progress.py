@@ -64,7 +64,7 @@ class StatusLineTest(SearchCase):
             open(device, "w") as terminal,
             contextlib.redirect_stderr(terminal),
             mock.patch.dict(os.environ, TERM="xterm"),
-            mock.patch("warnings.warn", lambda text, stacklevel: terminal.write(text)),
+            mock.patch("warnings.warn_explicit", lambda text, *_: terminal.write(text)),
         ):
             with status_line.step("x" * 200, quiet=False):
                 shown = os.read(screen, 1000)

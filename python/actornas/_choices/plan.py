@@ -17,7 +17,7 @@ ONLY_GIVEN = {
     "finals.candidates": 1,
 }
 """The keys with which only the first design trains."""
-_EPOCHS_SHARE, _SAMPLES_SHARE = 0.08, 0.04
+_EPOCHS_SHARE, _SAMPLES_SHARE = 0.05, 0.03
 _TRIALS_SHARE = 0.3  # of an epoch
 # Few long epochs let all options train before the controller learns from them.
 _LEAST_EPOCHS, _MOST_EPOCHS, _USUAL_EPOCH = 2, 4, 2000
@@ -29,7 +29,7 @@ _LAST_RATE = 0.3
 def within(steps: float, trial: float, validation: float) -> dict[str, Any]:
     """Returns the keys of a search that has time for so many steps."""
     samples = max(_LEAST_SAMPLES, min(_MOST_SAMPLES, round(_SAMPLES_SHARE * steps / validation)))
-    return _keys(_EPOCHS_SHARE * steps, trial, samples, halving_share=0.4)
+    return _keys(_EPOCHS_SHARE * steps, trial, samples, halving_share=0.35)
 
 
 def around(minibatches: int, trial: float) -> dict[str, Any]:

@@ -137,7 +137,7 @@ class Preparation:
         def fitted(count: int) -> dict[str, Estimate]:
             end = monotonic() + _PROBING_SECONDS
             while len(probes) < count and monotonic() < end:
-                if self._works(drawn := self.space.draw(self._source)):
+                if self._runs(drawn := self.space.draw(self._source)):
                     probes.append(self._probe(drawn))
             return {measure: Estimate(self.space, measure, probes) for measure in self._measures}
 
@@ -160,6 +160,10 @@ class Preparation:
             yield architecture
 
     def _works(self, architecture: Architecture) -> bool:
+        """A layer that works in place may spoil only the backward pass."""
+        return self._runs(architecture) and not self._net.failure(self.space.choices(architecture))
+
+    def _runs(self, architecture: Architecture) -> bool:
         try:
             self.space.select(architecture)
             with torch.no_grad():

@@ -5,6 +5,7 @@ from __future__ import annotations
 import copy
 import dataclasses
 import hashlib
+import math
 import re
 from collections.abc import Mapping
 from datetime import timedelta
@@ -75,7 +76,7 @@ class ModelSearch:
         keys["constraints"] = [*map(self._constraint, self._bounds), *keys.get("constraints", ())]
         if finds_rate:
             left = deadline and (deadline - monotonic()) / self._prepared.step_seconds
-            self._launch.fitted = self._rate(2 * keys["finals.minibatches"] if left is None else left)
+            self._launch.fitted = self._rate(2 * keys["finals.minibatches"] if left is None else max(0, left))
         else:  # an earlier call with this name may have found one
             keys.setdefault("supernet.rate-factor", 1.0)
         if deadline is None:
@@ -111,7 +112,7 @@ class ModelSearch:
 
     def _rate(self, steps: float) -> dict[str, Any]:
         """Returns the keys for the learning rate of a call that has time for so many steps."""
-        probe, rate = max(0, min(_LONGEST_PROBE, round(_PROBE_SHARE * steps))), USUAL
+        probe, rate = round(min(_LONGEST_PROBE, _PROBE_SHARE * steps, math.sqrt(steps))), USUAL
         if probe >= _SHORTEST_PROBE:
             with step("choosing the learning rate", self._quiet):
                 rate = self._prepared.learning_rate(probe)

@@ -48,8 +48,9 @@ class ChoiceServer(JobServer):
         return None
 
     def _evaluate(self, choices: Choices, batch: int | None) -> dict[str, Any]:
-        with self._unless_impossible(choices):
-            return self._with_costs(choices, batch)
+        if repr(choices) not in self._impossible:
+            with self._unless_impossible(choices):
+                return self._with_costs(choices, batch)
         return {"impossible": self._impossible[repr(choices)]}
 
     @contextlib.contextmanager
@@ -58,12 +59,11 @@ class ChoiceServer(JobServer):
         try:
             yield
         except Exception as error:
-            if repr(choices) not in self._impossible:
-                if not (cause := self._net.failure(choices)):
-                    raise RuntimeError(f"With the choices {choices}: {error!r}") from error
-                self._impossible[repr(choices)] = text = f"The model fails with the choices {choices!r:.400}: {cause!r:.200}"
-                if len(self._impossible) == 1:
-                    self._doubts[f"{text}. The search skips such architectures"] = None
+            if not (cause := self._net.failure(choices)):
+                raise RuntimeError(f"With the choices {choices}: {error!r}") from error
+            self._impossible[repr(choices)] = text = f"The model fails with the choices {choices!r:.400}: {cause!r:.200}"
+            if len(self._impossible) == 1:
+                self._doubts[f"{text}. The search skips such architectures"] = None
 
     def _with_costs(self, choices: Choices, batch: int | None) -> dict[str, Any]:
         job, net, is_trial = self._job, self._net, batch is not None

@@ -66,10 +66,7 @@ class Supernet:
         self.free()
         self.space = ModelSpace(self.space.copy_on(self._device))
         self.space.select(self.space.architecture({}))
-        if not self.space.model.training:  # as from_pretrained returns it
-            for module in self.space.model.train().modules():
-                if hasattr(module, "running_mean") and {one.requires_grad for one in module.parameters()} == {False}:
-                    module.eval()
+        _start_training(self.space.model)
         return self.space
 
     def select(self, choices: Choices) -> list[Branch]:
@@ -109,22 +106,29 @@ class Supernet:
     def slowness(self, choices: Choices) -> float:
         """Returns the time of a forward and a backward pass, as a multiple of that of the job's usual architecture."""
         if repr(choices) not in self._slowness:
-            [batch] = self._train.minibatches(0, [0], self._job.data.batch_size)
-
-            def run(model: Any) -> None:
-                torch.autograd.backward(torch.as_tensor(self.task.loss(model, to_device(batch, self._device))).float().requires_grad_())
-
-            self._selected = None
-            runs = [functools.partial(run, self.space.plain(self.space.architecture(one))) for one in (choices, self._job.usual or {})]
+            runs = [self._passes(one) for one in (choices, self._job.usual or {})]
             own, usual = seconds_of(runs, self._device, _TIMED_STEPS)
             self._slowness[repr(choices)] = own / usual
         return self._slowness[repr(choices)]
 
+    def _passes(self, choices: Choices) -> Callable[[], None]:
+        """Returns a forward and a backward pass through a copy of an architecture."""
+        [batch] = self._train.minibatches(0, [0], self._job.data.batch_size)
+        self._selected = None
+        model = self.space.plain(self.space.architecture(choices))
+        _start_training(model)
+
+        @torch.enable_grad()
+        def run() -> None:
+            loss = self.task.loss(model, to_device(batch, self._device))
+            torch.autograd.backward(torch.as_tensor(loss).float().requires_grad_())
+
+        return run
+
     def failure(self, choices: Choices) -> Exception | None:
         """Returns what a copy of an architecture raises on a batch that the first choices can read."""
         try:
-            self._selected = None
-            self._example(self.space.plain(self.space.architecture(choices)), self.rows)
+            self._passes(choices)()
         except Exception as error:  # noqa: BLE001 - a wrong size may raise anything in the user's code
             # Memory that is full, or a device that has failed, says nothing about the architecture.
             is_own = not isinstance(error, (MemoryError, torch.OutOfMemoryError)) and not (choices and self.failure({}))
@@ -136,3 +140,10 @@ class Supernet:
         _, call = self._example(self._with(model, choices), max(3, self.rows))
         files.write(Path(folder), self.space, choices, call, self.rows, self.rate)
         return files.read(Path(folder), self._job.model, self._device)
+
+
+def _start_training(model: Any) -> None:
+    if not model.training:  # as from_pretrained returns it
+        for module in model.train().modules():
+            if hasattr(module, "running_mean") and {one.requires_grad for one in module.parameters()} == {False}:
+                module.eval()
