@@ -86,7 +86,10 @@ class Contest:
         return found.load(), found.origin
 
     def optuna(self, rate: float) -> tuple[Any, str]:
-        """TPE begins with the first choices, and learns the bound as a constraint. No model beyond it trains."""
+        """TPE begins with the first choices, and learns the bound as a constraint. No model beyond it trains.
+
+        The last training has the rate of the most similar design.
+        """
         end, space = time.monotonic() + self._seconds, ModelSpace(self._network)
 
         def objective(trial: optuna.Trial) -> float:
@@ -108,7 +111,9 @@ class Contest:
         study = optuna.create_study(sampler=sampler, pruner=optuna.pruners.MedianPruner(2))
         study.enqueue_trial(space.choices(space.architecture({})))
         study.optimize(objective, timeout=TRIALS * self._seconds)
-        return self._trained(study.best_params, rate, end - time.monotonic())[1], f"{len(study.trials)} trials"
+        left, best = end - time.monotonic(), study.best_params
+        alike = [len(best.items() & space.choices(space.architecture(one)).items()) for one in self._task.designs]
+        return self._trained(best, self.rate(alike.index(max(alike))), left)[1], f"{len(study.trials)} trials"
 
 
 def main(method: str, contest: Contest) -> None:

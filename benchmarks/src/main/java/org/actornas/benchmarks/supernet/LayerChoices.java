@@ -5,12 +5,13 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.actornas.benchmarks.harness.NasCommand;
 import org.actornas.benchmarks.harness.Result;
 import org.actornas.benchmarks.harness.SupernetJobs;
@@ -18,13 +19,16 @@ import org.actornas.runs.FinalsResult;
 
 /**
  * Compares {@code actornas.search_model} with Optuna and with four designs by hand, on five tasks.
- * Two tasks run side by side, each with all its processes on one core.
+ * Two jobs run side by side, each with all its processes on one core.
  */
 public final class LayerChoices {
   private static final List<String> TASKS =
       List.of("signals", "letters", "bounded", "table", "holes");
   private static final List<String> DESIGNS = List.of("0", "1", "2", "3");
   private static final int CORES = 2;
+
+  /** A design with this many times the loss of another gets no further seeds. */
+  private static final double BEATEN = 1.1;
 
   private record Job(String task, String method, int seed) {
     String name() {
@@ -43,14 +47,16 @@ public final class LayerChoices {
         jobs.start(
             "corpus",
             List.of(NasCommand.OWN, "corpus", "--out=" + jobs.folder().resolve("glosses"))));
+    List<Job> first = new ArrayList<>();
+    tasks.forEach(task -> DESIGNS.forEach(one -> first.add(new Job(task, one, seeds.get(0)))));
+    run(jobs, first);
     List<Job> all = new ArrayList<>();
-    for (int seed : seeds) {
-      Stream.concat(DESIGNS.stream(), Stream.of("search", "optuna"))
-          .forEach(method -> tasks.forEach(task -> all.add(new Job(task, method, seed))));
+    for (String task : tasks) {
+      List<String> methods = new ArrayList<>(List.of("search", "optuna"));
+      methods.addAll(contenders(jobs, task, seeds.get(0)));
+      seeds.forEach(seed -> methods.forEach(method -> all.add(new Job(task, method, seed))));
     }
-    for (int first = 0; first < all.size(); first += CORES) {
-      run(jobs, all.subList(first, first + CORES));
-    }
+    run(jobs, all.stream().filter(one -> !first.contains(one)).toList());
     for (String task : tasks) {
       Map<String, Double> loss = new HashMap<>();
       int proposed = 0;
@@ -64,7 +70,7 @@ public final class LayerChoices {
       double search = loss.getOrDefault("search", Double.NaN);
       double byHand =
           DESIGNS.stream()
-              .mapToDouble(one -> loss.getOrDefault(one, Double.NaN))
+              .mapToDouble(one -> loss.getOrDefault(one, Double.POSITIVE_INFINITY))
               .min()
               .orElseThrow();
       results.accept(
@@ -77,7 +83,26 @@ public final class LayerChoices {
     }
   }
 
-  private static void run(SupernetJobs jobs, List<Job> sideBySide)
+  /** The designs that may be the best, by their results with one seed. */
+  private static List<String> contenders(SupernetJobs jobs, String task, int seed)
+      throws IOException {
+    Map<String, Double> loss = new TreeMap<>();
+    for (String one : DESIGNS) {
+      loss.put(one, read(jobs, new Job(task, one, seed).name()).required("test").asDouble());
+    }
+    double best = Collections.min(loss.values());
+    loss.values().removeIf(own -> own > BEATEN * best);
+    return List.copyOf(loss.keySet());
+  }
+
+  private static void run(SupernetJobs jobs, List<Job> all)
+      throws IOException, InterruptedException {
+    for (int first = 0; first < all.size(); first += CORES) {
+      runAtOnce(jobs, all.subList(first, Math.min(all.size(), first + CORES)));
+    }
+  }
+
+  private static void runAtOnce(SupernetJobs jobs, List<Job> sideBySide)
       throws IOException, InterruptedException {
     Map<String, Process> running = new LinkedHashMap<>();
     for (Job job : sideBySide) {
