@@ -37,6 +37,7 @@ class FoundModel:
     origin = ""
     _objective = "loss"
     _is_baseline = False
+    _is_unrivalled = False
     _warnings: Sequence[str] = ()
     _cluster: str | None = None
 
@@ -102,7 +103,7 @@ class FoundModel:
         ]
         room = screen.HEIGHT - len(lines) - len(steps)
         warned = screen.warnings(warnings, room - _LEAST_PLACES)
-        return "\n".join([*screen.first(_rows(places), room - len(warned), "place"), *lines, *warned, *steps])
+        return "\n".join([*screen.first(_rows(places), max(_LEAST_PLACES, room - len(warned)), "place"), *lines, *warned, *steps])
 
 
 def _rows(places: list[dict[str, str]]) -> list[str]:

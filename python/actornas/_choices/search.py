@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import copy
 import dataclasses
 import hashlib
 import math
@@ -60,7 +59,11 @@ class ModelSearch:
         self._designs: list[dict[str, Any]] = []
 
     def add_design(self, name: str, choices: Mapping[str, Any]) -> None:
-        if fault := self._prepared.fault_of(choices):
+        try:
+            fault = self._prepared.fault_of(choices)
+        except ConfigurationError as error:
+            raise ConfigurationError(f"The design {name!r} is wrong. {error}") from None
+        if fault:
             raise ConfigurationError(f"The design {name!r} {fault}.")
         self._designs.append({**self._space.choices(self._space.architecture(choices)), "nas": {"name": name}})
 
@@ -86,8 +89,7 @@ class ModelSearch:
             self._job.usual = self._space.choices(self._prepared.usual)
             keys["budget.time"] = timedelta(seconds=seconds)
             if self._is_too_short(given, seconds):
-                warn("The time is too short for a search, so a new run gives it all to the first choices.")
-                keys.pop("yardstick", None)
+                warn("The time is too short for a search. Unless this call continues one, only the first choices train.")
                 self._launch.fitted |= plan.ONLY_GIVEN
             else:
                 self._launch.fitted |= self._plan(keys, seconds)
@@ -104,10 +106,10 @@ class ModelSearch:
             _warn(found, f"The time has allowed only {counted(found.minibatches, 'minibatch')}. Give the call more time.")
         elif deadline and found.minibatches >= _OVERFITTED * found.kept:
             found._notes.append("Longer training has not helped. A call whose model overfits ends before its time.")
-        if found.baseline:
+        if found._is_unrivalled:
+            found._notes.append("No other architecture has competed. A search needs more time, and a new name if the run has one.")
+        elif found.baseline:
             self._compare(found, found.baseline, {"name": self._job.objective, "goal": "max"} in keys["objectives"])
-        elif baseline and found.choices == self._space.choices(self._space.architecture({})):
-            found.baseline = copy.copy(found)
         return found
 
     def _rate(self, steps: float) -> dict[str, Any]:
@@ -195,7 +197,9 @@ class ModelSearch:
 
         found = model(best, finals["winner"])
         found._warnings, found.origin = trials.doubts, entrant.get("name", "")
-        found._notes += filter(None, [trials._shown.get("worth")])
+        found._is_unrivalled = finals["finalists"] == 1 and found.origin == "your design"
+        # A long note would be cut off.
+        found._notes += filter(None, re.split(r"(?<=\.) (?=After )", trials._shown.get("worth") or ""))
         if LATENCY not in self._bounds:
             rows = found._description["latency_rows"]
             write_latency(best, rows, (first or found.numbers)[LATENCY], found.numbers[LATENCY])

@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import functools
 import math
+import re
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -16,6 +17,7 @@ from .._supernet.totals import Numbers
 from .setup import Setup
 from .supernet import Supernet
 
+_MOST_CAUSES = 3
 TRIALS_PER_BATCH = 20
 METRIC_BATCHES = 4
 """The batches of a trial if the objective is a number of evaluate, which is coarser than the loss."""
@@ -30,6 +32,7 @@ class ChoiceServer(JobServer):
         self._net = Supernet(job, job.device or worker_device(), splits, self._progress)
         self._scorer, self._fingerprints = self._net.scorer, job.data.fingerprints
         self._impossible: dict[str, str] = {}
+        self._causes: set[str] = set()
         self._costs: dict[str, float] = {}
         super().__init__(channel, self._net.recipe, splits)
         self._facts["frozen tensors"] = job.fixed_tensors()
@@ -61,8 +64,9 @@ class ChoiceServer(JobServer):
         except Exception as error:
             if not (cause := self._net.failure(choices)):
                 raise RuntimeError(f"With the choices {choices}: {error!r}") from error
-            self._impossible[repr(choices)] = text = f"The model fails with the choices {choices!r:.400}: {cause!r:.200}"
-            if len(self._impossible) == 1:
+            self._impossible[repr(choices)] = text = f"The model fails with the choices {choices!r:.400}: {cause!r:.300}"
+            if (kind := re.sub(r"\d+", "", repr(cause))) not in self._causes and len(self._causes) < _MOST_CAUSES:
+                self._causes.add(kind)
                 self._doubts[f"{text}. The search skips such architectures"] = None
 
     def _with_costs(self, choices: Choices, batch: int | None) -> dict[str, Any]:
