@@ -45,6 +45,8 @@ class SlowSearchModelTest(SearchCase):
             found = search(time="5s")
 
         self.assertEqual((found.origin, found.choices), ("your design", found.baseline.choices))
+        self.assertTrue(torch.equal(found.load()(X), found.baseline.load()(X)))
+        self.assertIn("No other architecture has competed", repr(found))
 
     def test_a_frozen_model_that_no_graph_can_express_gets_an_adapter(self):
         class Branching(nn.Sequential):

@@ -12,7 +12,10 @@ const GRID = { left: 6, right: 24, top: 16, bottom: 24, containLabel: true };
 
 /* run: the answer of api/run; timeline: that of api/timeline */
 export function TrainingCurves({ run, timeline: { losses, finalists } }) {
-  const tests = finalists.filter(one => one.points.length > 0);
+  const first = Math.min(...finalists.filter(one => !isBaseline(one.name)).map(one => one.points[0]?.[0] ?? Infinity));
+  // a baseline model first takes a few steps that only show its speed
+  const isTiming = one => isBaseline(one.name) && one.points.at(-1)[0] < first && first < Infinity;
+  const tests = finalists.filter(one => one.points.length > 0 && !isTiming(one));
   const tested = leaders(tests, run.objective.goal);
   const leading = leaders(losses, 'min').map((name, i) => tested[i] ?? name);
   return html`

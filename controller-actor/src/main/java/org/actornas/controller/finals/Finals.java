@@ -22,6 +22,9 @@ import org.actornas.runs.plan.FinalsPlan;
  */
 record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
     implements StageSchedule {
+  /** A yardstick that is more times slower than the leader may not catch up in time. */
+  private static final int SLOW = 4;
+
   /** The architectures of start-with enter whatever their rank is. */
   @Override
   public StageRound first(FinalsPlan plan, List<Trial> scored, List<Trial> ranked) {
@@ -67,11 +70,25 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
     }
     double slowing =
         slowness(new StageRound(ranked.plan(), ranked.all(), ended.index() + 1)) / slowness(ended);
-    double yardstickPace =
-        ranked.yardsticks().findFirst().map(Finalist::secondsPerStep).orElse(Double.NaN);
     FinalsPlan plan =
-        ended.endsPlan() ? pace.extend(ranked.plan(), yardstickPace, slowing) : ranked.plan();
+        ended.endsPlan()
+            ? pace.extend(ranked.plan(), yardstickPace(ranked), slowing)
+            : ranked.plan();
     return new StageRound(plan, ranked.all(), ended.index() + 1);
+  }
+
+  /** Its timing is rough. That must shorten no comparison, unless it is a slow finalist too. */
+  private double yardstickPace(StageRound ended) {
+    boolean keepsUp =
+        ended.index() + 1 < ended.plan().halvings()
+            && ended
+                .contenders()
+                .filter(this::standsForYardstick)
+                .anyMatch(
+                    one -> one.hints().slowness() <= SLOW * ended.all().get(0).hints().slowness());
+    return keepsUp
+        ? Double.NaN
+        : ended.yardsticks().findFirst().map(Finalist::secondsPerStep).orElse(Double.NaN);
   }
 
   @Override

@@ -53,6 +53,7 @@ class DesignContestTest {
   private double slownessOfTwos = 1;
   private boolean overfits;
   private Optional<StartingPoint> yardstick = Optional.empty();
+  private double firstDelay;
   private double now;
 
   @ParameterizedTest
@@ -100,6 +101,16 @@ class DesignContestTest {
     Finalist baseline = end.yardstick().orElseThrow();
     assertThat(baseline.trial().architecture()).isEqualTo(OWN);
     assertThat(end.winner().done()).isEqualTo(baseline.done()).isBetween(least, most);
+  }
+
+  @Test
+  void a_slow_start_of_the_yardstick_does_not_shorten_the_first_round() {
+    yardstick = Optional.of(new StartingPoint(SPACE, Map.of(), OWN, 4, Optional.empty(), ""));
+    long usual = play(Map.of("0 0 0 0", 0.1)).plan().goal(0);
+    now = 0;
+    firstDelay = 20;
+
+    assertThat(play(Map.of("0 0 0 0", 0.1)).plan().goal(0)).isGreaterThan(usual * 9 / 10);
   }
 
   @Test
@@ -159,6 +170,7 @@ class DesignContestTest {
             .mapToObj(i -> Trial.of(i, candidates.get(i), Report.of(i, List.of())))
             .toList());
     long next = finals.plan(0).size();
+    spend(budget, firstDelay);
     while (finals.result().isEmpty()) {
       Task.ModelTraining task = finals.openTasks().get(0);
       String text = task.finalist().trial().architecture().text();
