@@ -15,6 +15,7 @@ from .learner import signature
 from .recipe import Choices, Recipe, as_number
 from .torch_batch_norm import Statistics
 from .torch_gradients import without_training
+from .torch_guard import Guard, NotFiniteError
 from .torch_optimizer import OptimizerState, Parameters, Several
 from .torch_saved import SavedModel, save
 from .torch_tensors import (
@@ -26,6 +27,7 @@ from .torch_tensors import (
     to_device,
     worker_device,
 )
+from .torch_used import Used, clear_gradients
 from .weights_file import check_types
 
 
@@ -50,19 +52,14 @@ class TorchLearner:
         self._doubles = [weight for weight in self.weights.values() if weight.dtype == torch.float64]
         self._round()
         self._statistics = Statistics(model, recipe.batch_size, doubt)
-        # An embedding with max_norm changes its weights in the forward pass.
-        self._renormed = [
-            module
-            for module in self._modules
-            if isinstance(module, (torch.nn.Embedding, torch.nn.EmbeddingBag)) and module.max_norm is not None
-        ]
+        self._latest: tuple[Choices, Used] | None = None
         self._parameters = Parameters(model)
         made = recipe.optimizer(self._parameters)
         self._optimizer = Several(made) if isinstance(made, (list, tuple)) else made
         self._state = OptimizerState(self._optimizer, self._parameters)
-        # As a hook, the check also guards a step that the user wrote.
-        self._optimizer.register_step_pre_hook(functools.partial(_check_and_clip, recipe.max_gradient_norm))
-        _clear_gradients(self._parameters)
+        self._guard = Guard(recipe.max_gradient_norm)
+        self._optimizer.register_step_pre_hook(self._guard)
+        clear_gradients(self._parameters)
         self.facts = {"optimizer": type(self._optimizer).__name__}
 
     def layout(self) -> dict[str, str]:
@@ -95,22 +92,23 @@ class TorchLearner:
             self._state.write(name, data)
 
     def train(self, choices: Choices, batch: Any, rate: float) -> float:
-        before = self._snapshot(choices)
+        used = self._used(choices)
+        restore = used.snapshot()
         self._state.set_rate(rate)
-        with self._narrowed(choices) as parameters:
+        with used.alone() if self._recipe.used else contextlib.nullcontext():
             try:
                 loss = self._step(choices, to_device(batch, self._device))
-            except _GradientNotFinite:
+            except NotFiniteError:
                 loss = math.nan
-            _clear_gradients(parameters)
+        clear_gradients(used.parameters)
         if not math.isfinite(loss):
-            _restore(before)
+            restore()
         self._round()
         return loss
 
     @contextmanager
     def evaluating(self, choices: Choices, calibration: Callable[[], Iterable[Any]]) -> Iterator[None]:
-        before = self._snapshot(choices)
+        restore = self._used(choices).snapshot()
         modes = [module.training for module in self._modules]
         marks = self._marks(choices)
         self._model.eval()
@@ -124,8 +122,8 @@ class TorchLearner:
                 yield
         finally:
             self._train_in(modes)
-            _restore(before)
-        _clear_gradients(self._parameters)
+            restore()
+        clear_gradients(self._parameters)
         for name, mark in self._marks(choices).items():
             if mark != marks[name]:
                 raise RuntimeError(f"evaluate or extract changed the weight {name}. Change a copy instead.")
@@ -153,11 +151,13 @@ class TorchLearner:
                 return as_number(without_training(step), "The result of step")
         assert self._recipe.loss
         compute = functools.partial(self._recipe.loss, self._model, choices, batch)
-        number = as_number(loss := compute(), "The result of loss")
-        if math.isfinite(number) and getattr(loss, "requires_grad", False):
+        loss = compute()
+        if getattr(loss, "requires_grad", False) and loss.numel() == 1:
             loss.backward()
+            self._guard.loss = loss.detach()
             self._optimizer.step()
-        elif math.isfinite(number):
+            return float(self._guard.loss)
+        if math.isfinite(number := as_number(loss, "The result of loss")):
             without_training(compute)
         return number
 
@@ -168,90 +168,32 @@ class TorchLearner:
                 module.training = mode
 
     def _rehearse(self, choices: Choices, modes: list[bool], batch: Any, context: AbstractContextManager[Any]) -> None:
-        before = self._snapshot(choices)
+        restore = self._used(choices).snapshot()
         self._train_in(modes)
         # Without loss, evaluate stands in, which may not accept a training batch. The statistics then count as frozen.
         with torch.enable_grad(), contextlib.suppress(*[] if self._recipe.loss else [Exception]), context:
             (self._recipe.loss or self._recipe.evaluate)(self._model, choices, to_device(batch, self._device))
         self._model.eval()
-        _restore(before)
+        restore()
 
-    def _used(self, choices: Choices) -> list[Any]:
-        return self._recipe.used(choices) if self._recipe.used else self._modules
-
-    @contextmanager
-    def _narrowed(self, choices: Choices) -> Iterator[list[Any]]:
-        """Hides the parameters of unused modules from the optimizer, whose loops over them would slow a small model."""
-        if not self._recipe.used:
-            yield self._parameters
-            return
-        used = {id(p): p for module in self._used(choices) for p in module._parameters.values() if p is not None}
-        _clear_gradients(used.values())  # a penalty on all parameters has also reached them while they were unused
-        whole = [(group, group["params"]) for group in self._optimizer.param_groups]
-        for group, parameters in whole:
-            group["params"] = [p for p in parameters if id(p) in used]
-        try:
-            yield list(used.values())
-        finally:
-            for group, parameters in whole:
-                group["params"] = parameters
+    def _used(self, choices: Choices) -> Used:
+        if self._latest is None or (self._recipe.used and self._latest[0] != choices):
+            modules = self._recipe.used(choices) if self._recipe.used else self._modules
+            self._latest = dict(choices), Used(modules, self._optimizer)
+        return self._latest[1]
 
     def _marks(self, choices: Choices) -> dict[str, tuple[int, int]]:
         """Returns numbers that change with each parameter. Its version alone misses edits through .data."""
-        restored = {module.weight for module in self._renormed}
-        guarded = {p for module in self._used(choices) for p in module._parameters.values()} - restored
+        used = self._used(choices)
+        guarded = {*used.parameters} - {module.weight for module in used.renormed}
         named = {name: p for name, p in self._parameters.named.items() if p in guarded}
         sums = read_at_once([checksum(p) for p in named.values()])
         return {name: (p._version, total) for (name, p), total in zip(named.items(), sums)}
-
-    def _snapshot(self, choices: Choices) -> list[tuple[Any, str, Any, Any]]:
-        """Copies the tensors of the state_dict that a forward pass may change."""
-        return [
-            (module._buffers, name, buffer, buffer.clone())
-            for module in self._used(choices)
-            for name, buffer in module._buffers.items()
-            if buffer is not None and name not in module._non_persistent_buffers_set
-        ] + [(module._parameters, "weight", module.weight, module.weight.detach().clone()) for module in self._renormed]
 
     def _round(self) -> None:
         """Drops the bits that the store lacks, so that a restart changes nothing."""
         for weight in self._doubles:
             assign(weight, weight.detach().float())
-
-
-class _GradientNotFinite(Exception):
-    """Ends a step before the optimizer has changed anything."""
-
-
-def _check_and_clip(max_norm: float | None, optimizer: Any, *_: Any) -> None:
-    used = [p for group in optimizer.param_groups for p in group["params"] if p.grad is not None]
-    if not used:
-        return
-    if max_norm is None:
-        # A sum is finite only if all of its terms are, and it needs no copy.
-        gradients = (p.grad._values() if p.grad.is_sparse else p.grad for p in used)
-        total = torch.stack([gradient.sum(dtype=torch.float32) for gradient in gradients]).sum()
-    elif any(p.grad.is_sparse for p in used):
-        gradients = (p.grad.coalesce().values() if p.grad.is_sparse else p.grad for p in used)
-        total = torch.stack([gradient.float().norm() for gradient in gradients]).norm()
-        for parameter in used:
-            parameter.grad.mul_((max_norm / (total + 1e-6)).clamp(max=1))
-    else:
-        total = torch.nn.utils.clip_grad_norm_(used, max_norm)
-    if not math.isfinite(total.item()):
-        raise _GradientNotFinite
-
-
-def _clear_gradients(parameters: Iterable[Any]) -> None:
-    # With a gradient of zero, momentum and weight decay would move the blocks that an architecture does not use.
-    for parameter in parameters:
-        parameter.grad = None
-
-
-def _restore(snapshot: list[tuple[Any, str, Any, Any]]) -> None:
-    for owner, name, tensor, values in snapshot:
-        assign(tensor, values)
-        owner[name] = tensor
 
 
 def _check(model: Any) -> None:
