@@ -47,21 +47,18 @@ public final class LayerChoices {
         jobs.start(
             "corpus",
             List.of(NasCommand.OWN, "corpus", "--out=" + jobs.folder().resolve("glosses"))));
-    List<Job> first = new ArrayList<>();
-    tasks.forEach(task -> DESIGNS.forEach(one -> first.add(new Job(task, one, seeds.get(0)))));
-    run(jobs, first);
-    List<Job> all = new ArrayList<>();
     for (String task : tasks) {
+      List<Job> first = DESIGNS.stream().map(one -> new Job(task, one, seeds.get(0))).toList();
+      run(jobs, first);
+      List<Job> all = new ArrayList<>();
       List<String> methods = new ArrayList<>(List.of("search", "optuna"));
       methods.addAll(contenders(jobs, task, seeds.get(0)));
       seeds.forEach(seed -> methods.forEach(method -> all.add(new Job(task, method, seed))));
-    }
-    run(jobs, all.stream().filter(one -> !first.contains(one)).toList());
-    for (String task : tasks) {
+      run(jobs, all.stream().filter(one -> !first.contains(one)).toList());
       Map<String, Double> loss = new HashMap<>();
       int proposed = 0;
       double longest = 0;
-      for (Job job : all.stream().filter(one -> one.task.equals(task)).toList()) {
+      for (Job job : all) {
         JsonNode measured = read(jobs, job.name());
         loss.merge(job.method, measured.required("test").asDouble() / seeds.size(), Double::sum);
         longest = Math.max(longest, measured.required("seconds").asDouble());
