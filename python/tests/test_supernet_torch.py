@@ -184,6 +184,12 @@ class TrainingTest(unittest.TestCase):
             self.assertEqual(program.train(0, scale=math.inf)["dropped"], 1)
             self.assertEqual(program.sent, [])
 
+    def test_a_loss_that_is_not_finite_is_dropped_even_if_its_backward_pass_raises(self):
+        program = worker()
+        with torch.autograd.set_detect_anomaly(True), self.assertWarnsRegex(UserWarning, "Error detected"):
+            self.assertEqual(program.train(0, scale=math.inf)["dropped"], 1)
+        self.assertEqual(program.sent, [])
+
     def test_a_trained_model_is_freed_before_the_next_is_built(self):
         alive, counts = weakref.WeakSet(), []
 

@@ -22,14 +22,23 @@ class Guard:
         self.loss: Any = 0.0
         """A tensor here is replaced by its value. So a step waits only once for the device."""
 
+    def backward(self, loss: Any) -> None:
+        self.loss = loss.detach()
+        try:
+            loss.backward()
+        except Exception as error:  # anomaly detection, or a hook of the user's, may reject a NaN
+            if math.isfinite(self.loss):
+                raise
+            raise NotFiniteError from error
+
     def __call__(self, optimizer: Any, *_: Any) -> None:
         used = [p for group in optimizer.param_groups for p in group["params"] if p.grad is not None]
-        if not used:
-            return
-        size = _size([p.grad for p in used]) if self._max_norm is None else _clip(used, self._max_norm)
-        if torch.is_tensor(self.loss):
-            size, self.loss = read_at_once([size, self.loss.squeeze()])
-        if not math.isfinite(float(size) + self.loss):
+        size: Any = 0.0
+        if used:
+            size = _size([p.grad for p in used]) if self._max_norm is None else _clip(used, self._max_norm)
+            if torch.is_tensor(self.loss):
+                size, self.loss = read_at_once([size, self.loss.squeeze()])
+        if not (math.isfinite(size) and math.isfinite(self.loss)):
             raise NotFiniteError
 
 

@@ -153,8 +153,7 @@ class TorchLearner:
         compute = functools.partial(self._recipe.loss, self._model, choices, batch)
         loss = compute()
         if getattr(loss, "requires_grad", False) and loss.numel() == 1:
-            loss.backward()
-            self._guard.loss = loss.detach()
+            self._guard.backward(loss)
             self._optimizer.step()
             return float(self._guard.loss)
         if math.isfinite(number := as_number(loss, "The result of loss")):
