@@ -50,7 +50,8 @@ class NasWarnings:
         for entry in self._new_entries():
             event = entry.get("event")
             if event == "setting-doubtful":
-                self._raise(entry["reason"], f"{entry['setting']}: {entry['reason']}")
+                # The package has set the command itself.
+                self._raise(entry["reason"], f"{entry['setting']}: {entry['reason']}".removeprefix("evaluation.command: "))
             elif event and event not in _SUMMARIZED:
                 self._raise(event, _sentences(entry))
 

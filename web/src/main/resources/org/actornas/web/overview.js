@@ -15,8 +15,8 @@ import { Empty } from './parts.js';
 export function Overview({ detail: run, query }) {
   const { answer: timeline, error } = useAnswer(url('api/timeline', { run: run.run }), { run: run.run });
   const notes = run.notes.filter(note => note.kind !== 'bad');
-  const placed = [isStopped(run) && 'training-unfinished', 'chosen', 'model-contains-text']; // beside their subjects
-  const [unfinished, caption, caution] = placed.map(code => notes.find(note => note.code === code)?.text);
+  const placed = [isStopped(run) && 'training-unfinished', 'chosen', 'model-contains-text', 'search-worth']; // beside their subjects
+  const [unfinished, caption, caution, worth] = placed.map(code => notes.find(note => note.code === code)?.text);
   const places = run.tables.find(table => ['choices', 'widths'].includes(table.name));
   return html`
     <${Progress} ...${{ run, unfinished }} />
@@ -26,6 +26,7 @@ export function Overview({ detail: run, query }) {
       <${Best} ...${{ run, caption, caution, places }} training=${timeline?.training} />
       <div class="results">
         <${Models} run=${run} tables=${run.tables.filter(table => table !== places)} />
+        ${worth && html`<section class="panel"><h2>What the search has gained</h2><p>${worth}</p></section>`}
         <${Notes} notes=${notes.filter(note => !placed.includes(note.code))} />
       </div>
       ${(run.by_program || timeline || error) && html`<${Charts} ...${{ run, query, timeline }} />`}

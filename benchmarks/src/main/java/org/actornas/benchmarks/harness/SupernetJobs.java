@@ -91,6 +91,8 @@ public record SupernetJobs(Path folder, boolean smoke) {
                 "1",
                 "MKL_NUM_THREADS",
                 "1",
+                "NAS_HOME", // or else the package would start ./nas, whose first start is slow
+                Path.of(NasCommand.OWN, "../..").normalize().toString(),
                 "PYTHONPATH",
                 EXAMPLES + ":" + PEERS.resolve("../../python")));
     return builder.start();

@@ -22,7 +22,7 @@ import org.actornas.runs.plan.FinalsPlan;
  */
 record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
     implements StageSchedule {
-  /** A yardstick that is more times slower than the leader may not catch up in time. */
+  /** A yardstick that is slower than the leader by more than this factor may not catch up. */
   private static final int SLOW = 4;
 
   /** The architectures of start-with enter whatever their rank is. */
@@ -77,7 +77,7 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
     return new StageRound(plan, ranked.all(), ended.index() + 1);
   }
 
-  /** Its timing is rough. That must shorten no comparison, unless it is a slow finalist too. */
+  /** The yardstick's rough timing must shorten no comparison, unless it is a slow finalist too. */
   private double yardstickPace(StageRound ended) {
     boolean keepsUp =
         ended.index() + 1 < ended.plan().halvings()
