@@ -1,8 +1,9 @@
 """Gives one method some seconds for a task of choice_tasks.py. The last line of the output is JSON.
 
-    python choice_suite.py TASK search|optuna|0|1|2|3 SEED SECONDS FOLDER
+    python choice_suite.py TASK search|optuna|N|aloneN SEED SECONDS FOLDER
 
-A number is a design by hand. The rivals get a tuned learning rate at no cost in time.
+N is the number of a design by hand. It and Optuna get a tuned learning rate at no cost in time. aloneN lets search_model
+train that design without a search.
 """
 
 import copy
@@ -17,7 +18,9 @@ from typing import Any
 import actornas
 import optuna
 import torch
+from actornas._choices.plan import ONLY_GIVEN
 from actornas._choices.space import ModelSpace
+from actornas.nn import LayerChoice
 from choice_tasks import TASKS, Choices, loss, mean_loss
 
 RATES = 1e-3, 3e-3, 1e-2, 3e-2, 1e-1
@@ -70,7 +73,12 @@ class Contest:
     def design(self, number: int, rate: float) -> tuple[Any, str]:
         return self._trained(self._task.designs[number], rate, self._seconds)[1], "by hand"
 
-    def search(self) -> tuple[Any, str]:
+    def alone(self, number: int) -> tuple[Any, str]:
+        design = actornas.freeze(self._network, self._task.designs[number])
+        self._network = torch.nn.Sequential(design, LayerChoice([torch.nn.Identity(), torch.nn.Identity()]))
+        return self.search(ONLY_GIVEN)
+
+    def search(self, settings: dict[str, Any]) -> tuple[Any, str]:
         found = actornas.search_model(
             self._network,
             loss=loss,
@@ -81,7 +89,7 @@ class Contest:
             batch_size=self._task.batch_size,
             baseline=False,
             seed=self._seed,
-            settings={"run.directory": str(self._folder / "runs")},
+            settings={"run.directory": str(self._folder / "runs"), **settings},
         )
         return found.load(), found.origin
 
@@ -117,12 +125,14 @@ class Contest:
 
 
 def main(method: str, contest: Contest) -> None:
-    rate = 0 if method == "search" else contest.rate(0 if method == "optuna" else int(method))
+    rate = 0 if method.startswith(("search", "alone")) else contest.rate(0 if method == "optuna" else int(method))
     start = time.monotonic()
     if method.isdecimal():
         model, origin = contest.design(int(method), rate)
+    elif method.startswith("alone"):
+        model, origin = contest.alone(int(method[-1]))
     else:
-        model, origin = contest.optuna(rate) if rate else contest.search()
+        model, origin = contest.optuna(rate) if rate else contest.search({})
     print(json.dumps({"seconds": time.monotonic() - start, "test": mean_loss(model, contest.test), "origin": origin}))
 
 

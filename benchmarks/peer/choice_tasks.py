@@ -1,4 +1,4 @@
-"""Five tasks for search_model, each with four designs by hand. Tune only on the first three.
+"""Six tasks for search_model, each with four designs by hand. Tune only on the first four.
 
 The images are Fashion-MNIST (Xiao, Rasul and Vollgraf, 2017; copyright Zalando SE, MIT licence). The table is Letter
 Recognition (Slate, 1991; CC BY 4.0). Debian has them in dataset-fashion-mnist and opencv-doc.
@@ -127,6 +127,16 @@ def letter_network() -> nn.Module:
     return nn.Sequential(nn.Embedding(len(ALPHABET) + 1, WIDTH), *sequence_layers(), nn.Linear(WIDTH, len(ALPHABET) + 1))
 
 
+def strips(folder: Path) -> list[Rows]:
+    """Each image is a sequence of half rows. Only 8,000 are for training, so models overfit."""
+    x, y = images(folder)[0]
+    return divided(x[:15_000].reshape(-1, LENGTH, 8), y[:15_000], 1000, 6000)
+
+
+def strip_network() -> nn.Module:
+    return nn.Sequential(nn.Linear(8, WIDTH), *sequence_layers(), nn.AvgPool2d((LENGTH, 1)), nn.Linear(WIDTH, 10))
+
+
 # ---- images
 
 
@@ -201,4 +211,5 @@ TASKS = {
     "bounded": Task(images, bounded_network, BOUNDED_DESIGNS, 64, 260_000),
     "table": Task(table, table_network, TABLE_DESIGNS, 128),
     "holes": Task(with_holes, filling_network, FILLING_DESIGNS, 16),
+    "strips": Task(strips, strip_network, SEQUENCE_DESIGNS, 32),
 }

@@ -19,6 +19,8 @@ _WARMING_SHARE = 0.1
 # A long training does better with a share of a short one's rate, the more so if it repeats little data.
 _MOST_SHARE, _LEAST_SHARE = 0.5, 0.1
 _LOW_ENOUGH = 1e-3
+# A short training with SOAP tolerates rates that are too noisy for a long one.
+_MOST_WITH_SOAP = 6e-3
 
 
 def found(net: Supernet, splits: Mapping[str, Split], choices: Choices, steps: int) -> float:
@@ -39,5 +41,6 @@ def found(net: Supernet, splits: Mapping[str, Split], choices: Choices, steps: i
 
     passes = max(1, steps / train.batches_per_pass(recipe.batch_size))
     share = max(_LEAST_SHARE, _MOST_SHARE / math.sqrt(passes))
-    best = best_rate(loss_at, USUAL)
-    return float(f"{min(_MOST_SHARE * best, max(share * best, _LOW_ENOUGH)):.2g}")
+    most = _MOST_WITH_SOAP if net.matrix_steps.soap_size else math.inf
+    best = best_rate(lambda rate: loss_at(rate) if share * rate <= 2 * most else math.inf, USUAL)
+    return float(f"{min(most, _MOST_SHARE * best, max(share * best, _LOW_ENOUGH)):.2g}")

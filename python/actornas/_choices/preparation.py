@@ -26,6 +26,7 @@ from ..nn import _Choice
 from . import files, learning_rate
 from .costs import FLOPS, LATENCY, PARAMETERS, Estimate, Probe
 from .job import Job
+from .matrix_steps import affordable_size
 from .space import Architecture, ModelSpace, holds
 from .supernet import Supernet
 
@@ -263,10 +264,17 @@ class Preparation:
         self.validation_seconds = seconds * valid.size / len(valid.rows_of(0, 0, size))
         self.validation_seconds *= 2 if self._job.task.evaluate else 1
 
-    def learning_rate(self, steps: int) -> float:
+    def soap_size(self) -> int:
+        """On a GPU, the eigenvectors could take longer than the steps."""
+        flops, parameters = (self.estimates[measure].of(self.usual) for measure in (FLOPS, PARAMETERS))
+        rows = len(self.splits["train"].rows_of(0, 0, self._job.data.batch_size))
+        return affordable_size(rows * flops / 2 / max(1, parameters)) if self._device.type == "cpu" else 0
+
+    def learning_rate(self, steps: int, soap_size: int) -> float:
         """Tries rates for some steps each. A large architecture within the bounds does that, as it diverges first."""
         drawn = (self._descend(self.space.draw(self._source), 1) for _ in range(_DRAWS_FOR_RATE))
         largest = max([self.usual, *filter(self._works, drawn)], key=self.estimates[FLOPS].of)
+        self._net.matrix_steps.soap_size = soap_size
         return learning_rate.found(self._net, self.splits, self.space.choices(largest), steps)
 
     @torch.no_grad()

@@ -79,7 +79,7 @@ class ModelSearch:
         keys["constraints"] = [*map(self._constraint, self._bounds), *keys.get("constraints", ())]
         if finds_rate:
             left = deadline and (deadline - monotonic()) / self._prepared.step_seconds
-            self._launch.fitted = self._rate(2 * keys["finals.minibatches"] if left is None else max(0, left))
+            self._launch.fitted = self._optimizer(keys, 2 * keys["finals.minibatches"] if left is None else max(0, left))
         else:  # an earlier call with this name may have found one
             keys.setdefault("supernet.rate-factor", 1.0)
         if deadline is None:
@@ -112,13 +112,19 @@ class ModelSearch:
             self._compare(found, found.baseline, {"name": self._job.objective, "goal": "max"} in keys["objectives"])
         return found
 
-    def _rate(self, steps: float) -> dict[str, Any]:
-        """Returns the keys for the learning rate of a call that has time for so many steps."""
+    def _optimizer(self, keys: Mapping[str, Any], steps: float) -> dict[str, Any]:
+        """Returns the keys for the optimizer of a call that has time for so many steps."""
+        if not isinstance(size := keys.get("supernet.soap-size"), int):
+            size = self._prepared.soap_size() if self._is_local else 0
         probe, rate = round(min(_LONGEST_PROBE, _PROBE_SHARE * steps, math.sqrt(steps))), USUAL
         if probe >= _SHORTEST_PROBE:
             with step("choosing the learning rate", self._quiet):
-                rate = self._prepared.learning_rate(probe)
-        return {"supernet.rate-factor": round(rate / USUAL, 6), "supernet.warm-up": 0 if self._job.schedule else probe // 2}
+                rate = self._prepared.learning_rate(probe, size)
+        return {
+            "supernet.rate-factor": round(rate / USUAL, 6),
+            "supernet.warm-up": 0 if self._job.schedule else probe // 2,
+            "supernet.soap-size": size,
+        }
 
     def _keys(self, baseline: bool) -> dict[str, Any]:
         first = self._space.choices(self._space.architecture({}))

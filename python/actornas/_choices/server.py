@@ -9,15 +9,19 @@ import re
 from collections.abc import Callable, Iterator
 from typing import Any
 
+from torch import nn
+
 from .._job.server import JobServer
 from .._runtime.channel import Channel
 from .._supernet.recipe import Choices
 from .._supernet.torch_tensors import worker_device
 from .._supernet.totals import Numbers
+from .matrix_steps import strong_decay
 from .setup import Setup
 from .supernet import Supernet
 
 _MOST_CAUSES = 3
+_WORTH_OF_IMAGES = 6
 TRIALS_PER_BATCH = 20
 METRIC_BATCHES = 4
 """The batches of a trial if the objective is a number of evaluate, which is coarser than the loss."""
@@ -43,6 +47,16 @@ class ChoiceServer(JobServer):
 
     def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
         return 1 if is_trial else self._recipe.calibration_batches
+
+    def _worth_of_batch(self) -> int:
+        norms = (one for one in self._job.model.modules() if hasattr(one, "running_var"))
+        return _WORTH_OF_IMAGES if all(isinstance(one, (nn.BatchNorm2d, nn.BatchNorm3d)) for one in norms) else 1
+
+    def _train(self, steps: list[dict[str, Any]]) -> dict[str, Any]:
+        rate, matrices = self._job.rate * self._request.get("rate", 0), self._net.matrix_steps
+        matrices.soap_size = self._request.get("soap_size", 0)
+        matrices.decay = strong_decay(rate, self._pass) if rate and self._request.get("memorizes") else 0
+        return super()._train(steps)
 
     def _train_step(self, choices: Choices, batch: Any, rate: float) -> float | None:
         if repr(choices) not in self._impossible:

@@ -18,6 +18,7 @@ from .._supernet.split import Split
 from .._supernet.torch_tensors import to_device
 from . import files
 from .costs import Meter
+from .matrix_steps import MatrixSteps
 from .setup import Setup
 from .space import Branch, ModelSpace
 
@@ -35,6 +36,7 @@ class Supernet:
         self._job, self._device, self._train = job, device, splits["train"]
         self.task, self.scorer = job.task, Scorer(job.task, progress)
         self.rate = 0.0
+        self.matrix_steps = MatrixSteps()
         self._slowness: dict[str, float] = {}
         self.has_gradient = False
         self.rows = job.latency_rows or len(self._train.rows_of(0, 0, job.data.batch_size))
@@ -56,6 +58,7 @@ class Supernet:
             device=device,
             used=lambda choices: [module for branch in self.select(choices) for module in branch.modules],
             schedule=job.schedule,
+            before_step=self.matrix_steps if job.rate else None,
         )
 
     def free(self) -> None:

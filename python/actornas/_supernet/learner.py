@@ -35,6 +35,12 @@ class Learner(Protocol):
     def train(self, choices: Choices, batch: Any, rate: float) -> float:
         """Takes one step and returns its loss, which is not finite if the step was skipped."""
 
+    def add_to_average(self, choices: Choices, share: float) -> None:
+        """Moves the average of the weights by this share towards them, if the learner keeps one."""
+
+    def averaged(self) -> AbstractContextManager[None]:
+        """Replaces the weights by their average, and restores them afterwards."""
+
     def evaluating(self, choices: Choices, calibration: Callable[[], Iterable[Any]]) -> AbstractContextManager[None]:
         """Prepares the model for `evaluate` and `export`, and restores it afterwards."""
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 import os
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from typing import Any
 
 import numpy as np
@@ -57,6 +57,12 @@ class NumpyLearner:
             return loss
         self._restore(before)
         return math.nan
+
+    def add_to_average(self, choices: Choices, share: float) -> None:
+        """Keeps no average, because the arrays may be statistics or the state of the user's optimizer."""
+
+    def averaged(self) -> AbstractContextManager[None]:
+        return nullcontext()
 
     @contextmanager
     def evaluating(self, choices: Choices, calibration: Callable[[], Iterable[Any]]) -> Iterator[None]:

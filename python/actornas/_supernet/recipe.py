@@ -32,6 +32,8 @@ class Recipe:
     used: Callable[[Choices], list[Any]] | None = None
     """Returns the modules that an architecture runs. The others do not train, and need no guard against changes."""
     schedule: Callable[[float], float] | None = None
+    before_step: Callable[..., None] | None = None
+    """A hook of the optimizer, which gets only checked gradients."""
 
     def __post_init__(self) -> None:
         for name, example in {

@@ -13,7 +13,6 @@ import tempfile
 import time
 import weakref
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import AbstractContextManager
 from typing import Any
 
 from .._runtime.channel import Channel
@@ -240,6 +239,8 @@ class Server:
             self.choices = step["choices"]
             if (loss := self._train_step(step["choices"], batch, self._rate(step))) is not None:
                 losses.append(loss)
+                if share := step.get("average"):
+                    self._learner.add_to_average(step["choices"], share)
             self._progress()
         self._check_layout()
         self._send_changes()
@@ -317,16 +318,25 @@ class Server:
             ] = None
         return evaluate, found if batch == 0 else self._measure(evaluate, "valid", None)
 
-    def _evaluating(self, choices: Choices, is_trial: bool) -> AbstractContextManager[None]:
+    @contextlib.contextmanager
+    def _evaluating(self, choices: Choices, is_trial: bool) -> Iterator[None]:
         steps = list(range(self._calibration_batches(choices, is_trial)))
         if steps and not is_trial and (trained := self._request.get("trained")):
             per_batch, most = _IN_EXPORT if self._request["type"] == "export" else _IN_VALIDATION
-            count = min(self._pass, max(len(steps), min(most, trained // per_batch)))
+            count = min(self._pass, max(len(steps), min(most, trained // per_batch) // self._worth_of_batch()))
             steps = [self._pass * one // count for one in range(count)]  # the data may be sorted
-        return self._learner.evaluating(choices, lambda: self._calibration(steps))
+        with (
+            self._learner.averaged() if self._request.get("averaged") else contextlib.nullcontext(),
+            self._learner.evaluating(choices, lambda: self._calibration(steps)),
+        ):
+            yield
 
     def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
         return self._recipe.calibration_batches
+
+    def _worth_of_batch(self) -> int:
+        """Returns the batches of a table that give statistics as good as one of this model's batches."""
+        return 1
 
     def _calibration(self, steps: list[int]) -> Iterator[Any]:
         for batch in self._splits["train"].minibatches(self._seed, steps, self._recipe.batch_size):

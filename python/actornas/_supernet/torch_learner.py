@@ -13,6 +13,7 @@ import torch
 
 from .learner import signature
 from .recipe import Choices, Recipe, as_number
+from .torch_average import Average
 from .torch_batch_norm import Statistics
 from .torch_gradients import without_training
 from .torch_guard import Guard, NotFiniteError
@@ -51,6 +52,7 @@ class TorchLearner:
         self.weights = {name: tensor for name, tensor in self._tensors.items() if tensor.requires_grad}
         self._doubles = [weight for weight in self.weights.values() if weight.dtype == torch.float64]
         self._round()
+        self._average = Average(self.weights)
         self._statistics = Statistics(model, recipe.batch_size, doubt)
         self._latest: tuple[Choices, Used] | None = None
         self._parameters = Parameters(model)
@@ -59,6 +61,8 @@ class TorchLearner:
         self._state = OptimizerState(self._optimizer, self._parameters)
         self._guard = Guard(recipe.max_gradient_norm)
         self._optimizer.register_step_pre_hook(self._guard)
+        if recipe.before_step:
+            self._optimizer.register_step_pre_hook(recipe.before_step)
         clear_gradients(self._parameters)
         self.facts = {"optimizer": type(self._optimizer).__name__}
 
@@ -76,9 +80,11 @@ class TorchLearner:
         return {name: tensor.data_ptr() for name, tensor in self._tensors.items()}
 
     def blocks(self) -> list[str]:
-        return [*self._tensors, *self._state.blocks()]
+        return [*self._tensors, *self._average.blocks, *self._state.blocks()]
 
     def read(self, name: str) -> memoryview:
+        if name in self._average.blocks:
+            return bytes_of(self._average.blocks[name])
         if name not in self._tensors:
             return self._state.read(name)
         tensor = self._tensors[name]
@@ -88,6 +94,8 @@ class TorchLearner:
         if name in self._tensors:
             tensor = self._tensors[name]
             assign(tensor, from_bytes(data, torch.float32 if name in self.weights else tensor.dtype, tensor.shape))
+        elif name in self._average.weights:
+            self._average.write(name, data)
         else:
             self._state.write(name, data)
 
@@ -105,6 +113,12 @@ class TorchLearner:
             restore()
         self._round()
         return loss
+
+    def add_to_average(self, choices: Choices, share: float) -> None:
+        self._average.add(self._used(choices).parameters, share)
+
+    def averaged(self) -> AbstractContextManager[None]:
+        return self._average.in_model()
 
     @contextmanager
     def evaluating(self, choices: Choices, calibration: Callable[[], Iterable[Any]]) -> Iterator[None]:

@@ -5,30 +5,29 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.actornas.benchmarks.harness.NasCommand;
 import org.actornas.benchmarks.harness.Result;
 import org.actornas.benchmarks.harness.SupernetJobs;
 import org.actornas.runs.FinalsResult;
 
 /**
- * Compares {@code actornas.search_model} with Optuna and with four designs by hand, on five tasks.
+ * Compares {@code actornas.search_model} with Optuna and with four designs by hand, on six tasks.
  * Two jobs run side by side, each with all its processes on one core.
  */
 public final class LayerChoices {
   private static final List<String> TASKS =
-      List.of("signals", "letters", "bounded", "table", "holes");
+      List.of("signals", "letters", "bounded", "table", "holes", "strips");
   private static final List<String> DESIGNS = List.of("0", "1", "2", "3");
   private static final int CORES = 2;
 
-  /** A design with this many times the loss of another gets no further seeds. */
-  private static final double BEATEN = 1.1;
+  /** The seed that tunes the rates of the designs, and chooses the best design. */
+  private static final int CHOOSING_SEED = 1;
 
   private record Job(String task, String method, int seed) {
     String name() {
@@ -40,7 +39,7 @@ public final class LayerChoices {
 
   public static void measure(SupernetJobs jobs, Consumer<Result> results)
       throws IOException, InterruptedException {
-    List<Integer> seeds = jobs.smoke() ? List.of(1) : List.of(1, 2, 3);
+    List<Integer> seeds = jobs.smoke() ? List.of(4) : List.of(4, 5, 6);
     List<String> tasks = jobs.smoke() ? TASKS.subList(0, CORES) : TASKS;
     jobs.await(
         "corpus",
@@ -48,13 +47,13 @@ public final class LayerChoices {
             "corpus",
             List.of(NasCommand.OWN, "corpus", "--out=" + jobs.folder().resolve("glosses"))));
     for (String task : tasks) {
-      List<Job> first = DESIGNS.stream().map(one -> new Job(task, one, seeds.get(0))).toList();
-      run(jobs, first);
+      String design = bestDesign(jobs, task);
       List<Job> all = new ArrayList<>();
-      List<String> methods = new ArrayList<>(List.of("search", "optuna"));
-      methods.addAll(contenders(jobs, task, seeds.get(0)));
-      seeds.forEach(seed -> methods.forEach(method -> all.add(new Job(task, method, seed))));
-      run(jobs, all.stream().filter(one -> !first.contains(one)).toList());
+      for (int seed : seeds) {
+        List.of("search", "optuna", design).forEach(method -> all.add(new Job(task, method, seed)));
+      }
+      Job alone = new Job(task, "alone" + design, seeds.get(0));
+      run(jobs, Stream.concat(Stream.of(alone), all.stream()).toList());
       Map<String, Double> loss = new HashMap<>();
       int proposed = 0;
       double longest = 0;
@@ -65,31 +64,32 @@ public final class LayerChoices {
         proposed += measured.required("origin").asText().equals(FinalsResult.SAMPLE) ? 1 : 0;
       }
       double search = loss.getOrDefault("search", Double.NaN);
-      double byHand =
-          DESIGNS.stream()
-              .mapToDouble(one -> loss.getOrDefault(one, Double.POSITIVE_INFINITY))
-              .min()
-              .orElseThrow();
       results.accept(
           Result.of("Choices in a model", task)
               .with("test loss", search)
-              .with("search / best design", search / byHand)
+              .with("search / best design", search / loss.getOrDefault(design, Double.NaN))
               .with("search / Optuna", search / loss.getOrDefault("optuna", Double.NaN))
+              .with(
+                  "search / design in search_model",
+                  testLoss(jobs, all.get(0)) / testLoss(jobs, alone))
               .with("models from the controller", proposed)
               .with("most seconds", longest));
     }
   }
 
-  /** The designs that may be the best, by their results with one seed. */
-  private static List<String> contenders(SupernetJobs jobs, String task, int seed)
-      throws IOException {
-    Map<String, Double> loss = new TreeMap<>();
-    for (String one : DESIGNS) {
-      loss.put(one, read(jobs, new Job(task, one, seed).name()).required("test").asDouble());
+  private static String bestDesign(SupernetJobs jobs, String task)
+      throws IOException, InterruptedException {
+    List<Job> all = DESIGNS.stream().map(one -> new Job(task, one, CHOOSING_SEED)).toList();
+    run(jobs, all);
+    Job best = all.get(0);
+    for (Job job : all) {
+      best = testLoss(jobs, job) < testLoss(jobs, best) ? job : best;
     }
-    double best = Collections.min(loss.values());
-    loss.values().removeIf(own -> own > BEATEN * best);
-    return List.copyOf(loss.keySet());
+    return best.method;
+  }
+
+  private static double testLoss(SupernetJobs jobs, Job job) throws IOException {
+    return read(jobs, job.name()).required("test").asDouble();
   }
 
   private static void run(SupernetJobs jobs, List<Job> all)

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.controller.task.Finalist;
 import org.actornas.controller.task.SimpleDesigns;
@@ -29,6 +30,9 @@ record DesignContest(
 
   /** Longer training gains less, so a slow model loses only this share of the latest gain. */
   private static final double LATER_GAIN = 0.5;
+
+  /** The factor on a speed that is beyond the noise of its measurement. */
+  private static final double FASTER = 1.25;
 
   /** The designs among the final candidates. The strategy keeps a quarter of the free places. */
   List<Architecture> required() {
@@ -106,6 +110,19 @@ record DesignContest(
                     - (arePastBest && given.contains(one.trial().architecture())
                         ? one.hints().noise()
                         : 0));
+  }
+
+  /**
+   * The first round cannot tell what further steps are worth. So the best model that is clearly
+   * faster than the leader gets the second place.
+   */
+  static void promoteFaster(List<Finalist> ranked) {
+    Finalist leader = ranked.get(0);
+    IntStream.range(1, ranked.size())
+        .filter(place -> ranked.get(place).done() == leader.done())
+        .filter(place -> FASTER * ranked.get(place).hints().slowness() < leader.hints().slowness())
+        .findFirst()
+        .ifPresent(place -> ranked.add(1, ranked.remove(place)));
   }
 
   /** What a doubling of the steps has gained in a round; 0 for the first one. */

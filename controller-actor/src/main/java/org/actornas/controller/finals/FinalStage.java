@@ -22,10 +22,8 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.protocol.work.ComparisonHints;
 import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
-import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.FinalStageRules;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Variants;
@@ -225,15 +223,6 @@ public final class FinalStage {
       }
     }
     return tasks;
-  }
-
-  public Work workOf(Task.ModelTraining task) {
-    boolean isCompared =
-        contest.isPresent()
-            && isOpen(task.id())
-            && round.index() < round.plan().halvings()
-            && task.until() == round.goal();
-    return isCompared ? task.work().with(List.of(ComparisonHints.WANTED)) : task.work();
   }
 
   private boolean isLastRound() {

@@ -443,7 +443,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     } else if (task instanceof Task.Evaluation evaluation) {
       return evaluation.work();
     } else if (task instanceof Task.ModelTraining leg) {
-      return finalStage.workOf(leg);
+      return leg.work();
     }
     return new Work.Score(task.architectures());
   }

@@ -105,7 +105,8 @@ public final class SimpleDesigns {
       for (int[] better : leaders.subList(0, second)) {
         mixed.addAll(
             List.of(joined(better, leaders.get(second)), inTurns(better, leaders.get(second))));
-        reversed.add(inTurns(leaders.get(second), better));
+        reversed.addAll(
+            List.of(joined(leaders.get(second), better), inTurns(leaders.get(second), better)));
       }
     }
     return within(

@@ -51,6 +51,7 @@ class DesignContestTest {
 
   private Duration time = Duration.ofMinutes(10);
   private double slownessOfTwos = 1;
+  private double ownSlowness = 1;
   private boolean overfits;
   private Optional<StartingPoint> yardstick = Optional.empty();
   private double firstDelay;
@@ -101,6 +102,25 @@ class DesignContestTest {
     Finalist baseline = end.yardstick().orElseThrow();
     assertThat(baseline.trial().architecture()).isEqualTo(OWN);
     assertThat(end.winner().done()).isEqualTo(baseline.done()).isBetween(least, most);
+  }
+
+  @Test
+  void a_fast_design_survives_a_first_round_in_which_it_is_last() {
+    ownSlowness = 0.25;
+
+    assertThat(play(Map.of("0 0 0 0", -0.02)).winner().trial().architecture()).isEqualTo(OWN);
+  }
+
+  @Test
+  void a_leader_that_has_changed_everything_takes_over_the_change_of_another() {
+    SearchSpace space =
+        new SearchSpace(
+            List.of(
+                SPACE.decisions().get(0), new SearchSpace.Decision("width", List.of(8, 16, 24))));
+    List<Architecture> leaders = List.of(Architecture.of(2, 2), Architecture.of(1, 0));
+
+    assertThat(new SimpleDesigns(space, Architecture.of(0, 0), any -> 0).mixtures(leaders))
+        .containsExactly(Architecture.of(1, 2));
   }
 
   @Test
@@ -174,7 +194,8 @@ class DesignContestTest {
     while (finals.result().isEmpty()) {
       Task.ModelTraining task = finals.openTasks().get(0);
       String text = task.finalist().trial().architecture().text();
-      double slowness = text.equals("2 2 2 2") ? slownessOfTwos : 1;
+      double slowness =
+          text.equals("2 2 2 2") ? slownessOfTwos : text.equals(OWN.text()) ? ownSlowness : 1;
       spend(budget, STEP * slowness * (task.until() - task.finalist().done()));
       Report report =
           Report.of(

@@ -23,16 +23,20 @@ final class BestWeights {
   private static final int PATIENCE = 4;
   private static final double FALL = 0.2;
 
+  /** A model memorizes if it stalls at a validation loss of this many times its training loss. */
+  private static final double GAP = 1.5;
+
   /**
    * The best validation.
    *
    * @param laterLoss the training loss before the next validation; NaN until then
+   * @param memorizes whether any validation so far has shown that
    */
-  record Validation(long minibatches, Report report, double laterLoss) {}
+  record Validation(long minibatches, Report report, double laterLoss, boolean memorizes) {}
 
   private final Objectives objectives;
   private final Runnable progress;
-  private Validation best = new Validation(0, Report.failed("no validation"), Double.NaN);
+  private Validation best = new Validation(0, Report.failed("no validation"), Double.NaN, false);
   private Map<BlockName, float[]> blocks = Map.of();
   private long latest;
   private double latestLoss;
@@ -52,11 +56,20 @@ final class BestWeights {
     latest = minibatches;
     latestLoss = loss;
     if (!report.hasFailed() && !objectives.keepsEarlier(best.report, report)) {
-      best = new Validation(minibatches, report, Double.NaN);
+      best = new Validation(minibatches, report, Double.NaN, best.memorizes);
       keep(current);
-    } else if (Double.isNaN(best.laterLoss)) {
-      best = new Validation(best.minibatches, best.report, loss);
+    } else {
+      best =
+          new Validation(
+              best.minibatches,
+              best.report,
+              Double.isNaN(best.laterLoss) ? loss : best.laterLoss,
+              best.memorizes || (loss >= 0 && report.number("loss") > GAP * loss));
     }
+  }
+
+  boolean memorizes() {
+    return best.memorizes;
   }
 
   private void keep(Map<BlockName, float[]> all) {

@@ -37,11 +37,28 @@ final class ProgramModel {
    * One step of training. The choices are JSON.
    *
    * @param progress the share that is done of a model's own training; NaN for shared weights
+   * @param average the share by which the average of the weights then moves towards them
    */
-  record Step(long number, double rate, double progress, String choices) {}
+  record Step(long number, double rate, double progress, double average, String choices) {}
 
-  /** The training that weights have had alone, and the factor on its highest learning rate. */
-  record OwnTraining(long minibatches, double rate, boolean wantsHints) {}
+  /** The training that weights have had alone. docs/protocol.md explains its keys. */
+  record OwnTraining(
+      long minibatches,
+      double rate,
+      boolean wantsHints,
+      boolean isAveraged,
+      boolean memorizes,
+      int soapSize) {
+    void addTo(ObjectNode request) {
+      request
+          .put("trained", minibatches)
+          .put("rate", rate)
+          .put("hints", wantsHints)
+          .put("averaged", isAveraged)
+          .put("memorizes", memorizes)
+          .put("soap_size", soapSize);
+    }
+  }
 
   /** The mean loss of some steps, and how many of them the program skipped. */
   record Losses(double mean, int dropped) {}
@@ -143,11 +160,16 @@ final class ProgramModel {
    *
    * @param changed receives each block that has changed, in a new array
    */
-  Losses train(List<Step> steps, BiConsumer<BlockName, float[]> changed) {
+  Losses train(
+      List<Step> steps, Optional<OwnTraining> own, BiConsumer<BlockName, float[]> changed) {
     ObjectNode request = SupernetChannel.message("train");
+    own.ifPresent(one -> one.addTo(request));
     ArrayNode list = request.putArray("steps");
     for (Step step : steps) {
       ObjectNode one = list.addObject().put("step", step.number()).put("rate", step.rate());
+      if (step.average() > 0) {
+        one.put("average", step.average());
+      }
       with(
           Double.isNaN(step.progress()) ? one : one.put("progress", step.progress()),
           step.choices());
@@ -206,12 +228,7 @@ final class ProgramModel {
 
   private static ObjectNode request(String type, String choices, Optional<OwnTraining> own) {
     ObjectNode request = with(SupernetChannel.message(type), choices);
-    own.ifPresent(
-        one ->
-            request
-                .put("trained", one.minibatches())
-                .put("rate", one.rate())
-                .put("hints", one.wantsHints()));
+    own.ifPresent(one -> one.addTo(request));
     return request;
   }
 

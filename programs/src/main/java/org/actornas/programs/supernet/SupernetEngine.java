@@ -119,6 +119,7 @@ public final class SupernetEngine implements Engine {
     ProgramModel.Losses losses =
         model.train(
             steps(work),
+            Optional.empty(),
             (name, trained) -> {
               BlockValue old = before.get(name);
               if (model.description().isState(name)) {
@@ -155,7 +156,7 @@ public final class SupernetEngine implements Engine {
       long number = work.firstStep() + steps.size();
       double own = rate * settings.training().rules().rateAfter(number);
       steps.add(
-          new ProgramModel.Step(number, own, Double.NaN, settings.json().apply(architecture)));
+          new ProgramModel.Step(number, own, Double.NaN, 0, settings.json().apply(architecture)));
     }
     return steps;
   }

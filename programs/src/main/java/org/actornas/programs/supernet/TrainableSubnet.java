@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.weights.BlockName;
-import org.actornas.protocol.work.ComparisonHints;
 import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
@@ -80,9 +79,6 @@ final class TrainableSubnet implements Trainable {
     long steps = team.map(own -> own.steps(work.until() - from)).orElse(work.until() - from);
     long period = team.map(DataParallel::period).orElse(STEPS_PER_REQUEST);
     Optional<JointWeights> joint = team.map(any -> join());
-    Optional<MeanWeights> averaged =
-        best.filter(any -> work.settings().contains(ComparisonHints.WANTED))
-            .map(any -> new MeanWeights(work.from(), work.until()));
     long dropped = 0;
     long taken = 0;
     double loss = Double.NaN;
@@ -91,15 +87,18 @@ final class TrainableSubnet implements Trainable {
       long first = taken;
       long due =
           best.isEmpty() ? work.until() : model.validations().after(minibatchesAfter(first, steps));
-      long pause = Math.min(due, averaged.map(own -> own.after(from + first)).orElse(due));
       // the workers of a team have common weights only when they have met
-      long end = Math.min(Math.min(steps, first + period), team.isEmpty() ? pause - from : steps);
+      long end = Math.min(Math.min(steps, first + period), team.isEmpty() ? due - from : steps);
       List<ProgramModel.Step> list =
           LongStream.range(first, end).mapToObj(step -> step(step, steps)).toList();
       Map<BlockName, float[]> changed = new HashMap<>();
       ProgramModel.Losses losses;
       try {
-        losses = model.train(list, joint.isPresent() ? changed::put : blocks::put);
+        losses =
+            model.train(
+                list,
+                Optional.of(ownTraining(minibatchesAfter(first, steps))),
+                joint.isPresent() ? changed::put : blocks::put);
       } catch (ProgramModel.DivergedException e) {
         joint.ifPresent(weights -> weights.meet(from + end, Map.of()));
         return Report.failed(String.valueOf(e.getMessage()));
@@ -122,9 +121,8 @@ final class TrainableSubnet implements Trainable {
       long done = minibatchesAfter(end, steps);
       untrained = worker.endsEarly() && done > work.from() ? work.until() - done : 0;
       worker.stepped(new StepMeter.Steps(done, list.size(), 0, loss, Double.NaN, end == steps));
-      averaged.ifPresent(own -> own.add(done, blocks, model.description()::isState));
       if (done >= due && end < steps && untrained == 0) {
-        validate(done, loss, blocks);
+        validate(done, loss);
         worker.stepsBegin();
       }
     }
@@ -134,26 +132,33 @@ final class TrainableSubnet implements Trainable {
     if (work.assists()) {
       return Report.of(0, List.of());
     }
-    Map<BlockName, float[]> weights =
-        averaged.filter(any -> untrained == 0).map(MeanWeights::blocks).orElse(blocks);
-    model.hold(weights);
-    Report last = validate(work.until() - untrained, loss, weights);
+    Report last = validate(work.until() - untrained, loss);
     return best.isEmpty() || last.hasFailed()
         ? last
         : best.get().report(model.validations().pass());
   }
 
-  private Report validate(long done, double loss, Map<BlockName, float[]> weights) {
+  private Report validate(long done, double loss) {
     Report report =
         model.evaluate(
             choices, Optional.empty(), best.map(any -> ownTraining(done)), settings::report);
-    best.ifPresent(own -> own.offer(done, report, loss, weights));
+    best.ifPresent(own -> own.offer(done, report, loss, blocks));
     return report;
   }
 
   private ProgramModel.OwnTraining ownTraining(long minibatches) {
     return new ProgramModel.OwnTraining(
-        minibatches, work.rateFactor() * rules.rateFactor(), rules.designs());
+        minibatches,
+        work.rateFactor() * rules.rateFactor(),
+        rules.designs(),
+        // at the end, the rate has fallen and the weights are as steady as their average
+        averages() && minibatches < work.total(),
+        rules.designs() && best.filter(BestWeights::memorizes).isPresent(),
+        rules.soapSize());
+  }
+
+  private boolean averages() {
+    return rules.designs() && best.isPresent();
   }
 
   @Override
@@ -178,7 +183,8 @@ final class TrainableSubnet implements Trainable {
         work.team().map(own -> (from + index) * own.workers() + own.rank()).orElse(from + index);
     long done = minibatchesAfter(index, steps);
     double rate = work.rateFactor() * work.cooling(done) * rules.rateAfter(done);
-    return new ProgramModel.Step(number, rate, (double) done / work.total(), choices);
+    double average = averages() ? TrainingRules.shareInAverage(from + index) : 0;
+    return new ProgramModel.Step(number, rate, (double) done / work.total(), average, choices);
   }
 
   @Override

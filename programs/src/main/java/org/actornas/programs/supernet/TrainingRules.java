@@ -8,9 +8,27 @@ package org.actornas.programs.supernet;
  * @param warmUp the minibatches in which the rate of each training rises from 0
  * @param uniformShare the share of the shared training in which all options take turns
  * @param designs whether simple designs and their mixtures enter the finals
+ * @param soapSize the longest side of a matrix that search_model rotates in a model's own training
  */
 public record TrainingRules(
-    boolean keepsBest, float rateFactor, int warmUp, float uniformShare, boolean designs) {
+    boolean keepsBest,
+    float rateFactor,
+    int warmUp,
+    float uniformShare,
+    boolean designs,
+    int soapSize) {
+  // The moving average of the weights covers one of so many parts of a training, in about so many
+  // samples.
+  private static final int AVERAGED_PART = 10;
+  private static final int SAMPLES = 12;
+
+  /** How far the average moves towards the weights after a step; 0 between two samples. */
+  static double shareInAverage(long step) {
+    long window = Math.max(1, step / AVERAGED_PART);
+    long distance = Long.highestOneBit(Math.max(1, window / SAMPLES));
+    return step % distance == 0 ? (double) distance / window : 0;
+  }
+
   /** The factor on the learning rate after some minibatches. */
   double rateAfter(long minibatches) {
     return rateFactor * Math.min(1, (minibatches + 1.0) / (warmUp + 1));

@@ -33,6 +33,29 @@ class BestWeightsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"0.7, 0.5, true", "0.9, 0.5, false", "0.7, 0.9, false", "0.7, -1, false"})
+  void a_model_that_has_stalled_far_above_its_training_loss_memorizes(
+      double reward, double loss, boolean memorizes) {
+    BestWeights best = new BestWeights(Objectives.REWARD, () -> {});
+    best.offer(100, Report.of(0.8, List.of()), 2, Map.of());
+    best.offer(200, Report.of(reward, List.of(new Report.NamedNumber("loss", 1))), loss, Map.of());
+    best.offer(300, Report.of(1, List.of()), 2, Map.of());
+
+    assertThat(best.memorizes()).isEqualTo(memorizes);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100", "5000", "1000000"})
+  void the_average_lags_by_a_tenth_of_the_training(int steps) {
+    double mean = 0;
+    for (int step = 0; step <= steps; step++) {
+      mean += TrainingRules.shareInAverage(step) * (step - mean);
+    }
+
+    assertThat(mean / steps).isBetween(0.88, 0.93);
+  }
+
+  @ParameterizedTest
   @CsvSource({"0.5, 5, 5", "16, 900, 960", "30, 3, 30"})
   void validations_begin_early_and_take_a_small_share(double cost, double pass, long first) {
     ValidationSteps steps = new ValidationSteps(cost, pass);

@@ -94,7 +94,9 @@ final class CountingProgram {
                               : String.valueOf(
                                   block(request.at("/choices/use").asText()).getFloat(0)),
                       block("state").limit(),
-                      request.path("batch")));
+                      has("averages")
+                          ? (Object) request.path("averaged").asInt()
+                          : request.path("batch")));
       default -> {
         Files.writeString(Path.of(request.path("folder").asText(), "weights.safetensors"), "model");
         Files.writeString(

@@ -23,7 +23,6 @@ import org.actornas.protocol.weights.BlockDelta;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.OpenSupernet;
-import org.actornas.protocol.work.ComparisonHints;
 import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
@@ -45,7 +44,7 @@ class SupernetEngineTest {
       new SearchSpace(List.of(new SearchSpace.Decision("use", List.of("a", "b"))));
 
   @TempDir private Path folder;
-  private TrainingRules rules = new TrainingRules(false, 1, 0, 0, false);
+  private TrainingRules rules = new TrainingRules(false, 1, 0, 0, false, 0);
   private Duration timeout = Duration.ofMinutes(1);
 
   @Test
@@ -282,7 +281,7 @@ class SupernetEngineTest {
   @ParameterizedTest
   @CsvSource({"15", "20", "150"})
   void a_finalist_ends_with_its_best_weights_wherever_a_lease_ends(int pause) throws IOException {
-    rules = new TrainingRules(true, 1, 0, 0, false);
+    rules = new TrainingRules(true, 1, 0, 0, false, 0);
     try (Engine engine = engine("overfits")) {
       Report last = Report.failed("no lease");
       for (int from : List.of(0, pause)) {
@@ -302,23 +301,17 @@ class SupernetEngineTest {
   }
 
   @Test
-  void a_finalist_is_compared_by_its_mean_weights_and_goes_on_with_its_last_ones()
-      throws IOException {
-    rules = new TrainingRules(true, 1, 0, 0, true);
-    try (Engine engine = engine("")) {
-      Work.TrainModel work =
-          new Work.TrainModel(
-              List.of(A), "finals-0", false, 0, 0, 2, 4, List.of(ComparisonHints.WANTED));
-
-      assertThat(engine.trainModel(work, () -> {}).reports().get(0).reward())
-          .isEqualTo((1 + 1.75) / 2);
-      assertThat(leg(engine, 0, 2, 4).reward()).isEqualTo(2.5);
+  void a_finalist_is_validated_with_its_average_until_its_last_step() throws IOException {
+    rules = new TrainingRules(true, 1, 0, 0, true, 0);
+    try (Engine engine = engine("averages")) {
+      assertThat(leg(engine, 0, 0, 2).number("batch")).isEqualTo(1);
+      assertThat(leg(engine, 0, 2, 4).number("batch")).isZero();
     }
   }
 
   @Test
   void shared_weights_and_finalists_warm_up_to_the_factor_on_the_rate() throws IOException {
-    rules = new TrainingRules(false, 64, 63, 0, false);
+    rules = new TrainingRules(false, 64, 63, 0, false, 0);
     try (Engine engine = engine("")) {
       train(engine, engine.initialValues(), false);
 

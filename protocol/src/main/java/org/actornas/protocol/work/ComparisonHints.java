@@ -8,9 +8,6 @@ package org.actornas.protocol.work;
  * @param noise the difference in the objective that the validation data cannot tell from chance
  */
 public record ComparisonHints(double slowness, double noise) {
-  /** The setting of a lease that ends in a comparison. */
-  public static final Report.NamedNumber WANTED = new Report.NamedNumber("compared", 1);
-
   static final String SLOWNESS = "nas.slowness";
   static final String NOISE = "nas.noise";
 

@@ -233,11 +233,6 @@ public sealed interface Work {
           architectures, name, yardstick, restarts, from, until, total, settings, team, true);
     }
 
-    public TrainModel with(List<Report.NamedNumber> others) {
-      return new TrainModel(
-          architectures, name, yardstick, restarts, from, until, total, others, team, continues);
-    }
-
     /** Whether this worker only trains, and another one measures and saves the model. */
     public boolean assists() {
       return team.filter(own -> own.rank() > 0).isPresent();

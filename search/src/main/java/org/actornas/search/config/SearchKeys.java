@@ -402,7 +402,8 @@ final class SearchKeys {
               real("supernet.rate-factor", Range.POSITIVE),
               whole("supernet.warm-up", 0, 1_000_000_000),
               real("supernet.uniform-share", Range.BELOW_ONE),
-              flag("supernet.designs")),
+              flag("supernet.designs"),
+              whole("supernet.soap-size", 0, 4096)),
           choice("run.caller", List.of(Caller.values()), Caller::function),
           ClusterKeys.ALL,
           reader -> Optional.of(reader.texts())); // must be last: it collects the keys read above
