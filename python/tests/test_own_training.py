@@ -4,6 +4,7 @@ import functools
 import unittest
 
 import torch
+from actornas._choices import soap
 from actornas._choices.job import Job
 from actornas._choices.preparation import Preparation
 from actornas._job.task import Data, Task, optimizer
@@ -47,9 +48,9 @@ class Finalist(Worker):
 
 class OwnTrainingTest(unittest.TestCase):
     def test_soap_learns_from_correlated_inputs_much_faster_than_adamw(self):
-        adamw, soap = (Finalist(job()).trained(range(100), soap_size=size).evaluate()["loss"] for size in (0, 8))
+        adamw, rotated = (Finalist(job()).trained(range(100), soap_size=size).evaluate()["loss"] for size in (0, 8))
 
-        self.assertLess(soap, adamw / 3)
+        self.assertLess(rotated, adamw / 3)
 
     def test_another_process_continues_bit_for_bit(self):
         first, second = Finalist(job()).trained(range(25), soap_size=8), Finalist(job())
@@ -67,6 +68,14 @@ class OwnTrainingTest(unittest.TestCase):
         one = Finalist(job(model, torch.arange(256) % 6)).trained(range(60), soap_size=12)
 
         self.assertEqual(one.tensor(one.first("weight")).view(12, 8)[3].tolist(), [0] * 8)
+
+    def test_a_dead_unit_leaves_no_subnormal_numbers(self):
+        weight, state = torch.zeros(2, 4), {}
+        for step in range(1300):
+            weight.grad = torch.ones(2, 4) * (step == 0)
+            soap.step([weight], state, 0.01, 2)
+
+        self.assertEqual([one["mean"].count_nonzero() for one in state.values()], [0])
 
     def test_only_the_matrices_of_a_model_that_memorizes_decay_faster(self):
         usual, strong = (Finalist(job()).trained([0], memorizes=flag) for flag in (False, True))

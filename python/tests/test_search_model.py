@@ -32,8 +32,8 @@ class SearchModelTest(SearchCase):
         with mock.patch.object(ChoiceServer, "handle", autospec=True, side_effect=ChoiceServer.handle) as handle:
             found = search(model, flops=1200, designs={"second": {"half_used": 1}}, evaluate=lambda *_: {"noise": torch.rand(())})
 
-        requests = " ".join(one.args[1]["type"] + "-own" * ("trained" in one.args[1]) for one in handle.call_args_list)
-        self.assertTrue("block evaluate-own" in requests, "finalists get their mean weights before a comparison")
+        requests = [one.args[1] for one in handle.call_args_list]
+        self.assertTrue(any(one.get("name", "").startswith("average:") for one in requests), "a finalist gets its average back")
         plain = found.load()
         self.assertTrue(torch.equal(model(X), before))
         self.assertIs(type(plain), Net)

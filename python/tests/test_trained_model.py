@@ -86,7 +86,7 @@ class TrainingTest(unittest.TestCase):
             data = Data({"train": (X, y), "valid": (X, y)}, 16, None)
             job = Job(mlp(), Task(loss, None, None), data, lambda own: optimizer(own, 3e-3), None, None)
             job.model[1].candidates[1] = nn.ReLU()
-            return Preparation(job, torch.device("cpu"), {}, True).learning_rate(20)
+            return Preparation(job, torch.device("cpu"), {}, True).learning_rate(20, 0)
 
         self.assertLess(30 * rate(mlp()(X).detach() + 0.003), rate(5 * Y))
 

@@ -85,7 +85,7 @@ class FoundModel:
         kept = [f"{one.kept:,} for the {name}" for name, one in named[::-1] if one and one.kept < one.minibatches]
         notes = [
             f"Trained for {counted(self.minibatches, 'minibatch')}{rate}. FLOPs are per row. Latency is for a batch of {rows}.",
-            *[f"The best weights were kept: of minibatch {', and '.join(kept)}."] * bool(kept),
+            *[f"The best weights are from minibatch {', and '.join(kept)}."] * bool(kept),
             *self._notes,
             *[f"There is no model.pt2, because {failure}"] * bool(failure),
         ]

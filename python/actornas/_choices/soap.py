@@ -8,7 +8,7 @@ from typing import Any
 import torch
 
 _MOMENTUM, _MEMORY = 0.93, 0.99
-_EPSILON, _DAMPING = 1e-8, 1e-6
+_EPSILON, _DAMPING, _NEGLIGIBLE = 1e-8, 1e-6, 1e-25
 # The steps between two updates of the covariances, and of the bases. These change fast in the first steps.
 _PER_COVARIANCE, _PER_BASIS, _PER_EARLY_BASIS, _EARLY = 2, 50, 10, 100
 
@@ -69,6 +69,9 @@ def _rotated(stack: Any, bases: dict[int, Any]) -> Any:
 
 def _renew_bases(state: dict[str, Any]) -> None:
     """Also carries Adam's moments over to the new bases."""
+    # The averages of a dead unit would decay into subnormal numbers, which slow a CPU down.
+    for one in state["mean"], state["square"], *state["covariances"].values():
+        one.copy_(one.hardshrink(_NEGLIGIBLE))
     bases = {side: _eigenvectors(one) for side, one in state["covariances"].items()}
     turns = {side: torch.bmm(old.mT, bases[side]) for side, old in state["bases"].items()}
     state["bases"], state["mean"] = bases, _rotated(state["mean"], turns)
@@ -80,7 +83,7 @@ def _eigenvectors(covariances: Any) -> Any:
     scaled.diagonal(dim1=1, dim2=2).add_(_DAMPING)
     try:
         vectors = torch.linalg.eigh(scaled).eigenvectors
-    except torch._C._LinAlgError:  # any orthogonal basis works
+    except RuntimeError:  # it has not converged, and any orthogonal basis works
         vectors = torch.eye(scaled.shape[1]).expand_as(scaled)
     # Restored state is contiguous, and another layout would round differently.
     return vectors.contiguous().to(covariances.device)

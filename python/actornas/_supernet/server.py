@@ -210,9 +210,10 @@ class Server:
         for name, data in self._borrowed.items():
             if _digest(self._learner.read(name)) != _digest(data):
                 self._learner.write(name, data)
-        old = weakref.WeakValueDictionary(self._learner.weights)
+        # A weak collection has callbacks, in which Python would ignore a Ctrl-C.
+        old = [weakref.ref(one) for one in self._learner.weights.values()]
         del self._learner
-        if old:
+        if any(one() is not None for one in old):
             gc.collect()
         self._learner = self._build()
 

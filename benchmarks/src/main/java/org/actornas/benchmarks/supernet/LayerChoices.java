@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.actornas.benchmarks.harness.NasCommand;
 import org.actornas.benchmarks.harness.Result;
 import org.actornas.benchmarks.harness.SupernetJobs;
@@ -50,10 +49,10 @@ public final class LayerChoices {
       String design = bestDesign(jobs, task);
       List<Job> all = new ArrayList<>();
       for (int seed : seeds) {
-        List.of("search", "optuna", design).forEach(method -> all.add(new Job(task, method, seed)));
+        List.of("search", "optuna", design, "alone" + design)
+            .forEach(method -> all.add(new Job(task, method, seed)));
       }
-      Job alone = new Job(task, "alone" + design, seeds.get(0));
-      run(jobs, Stream.concat(Stream.of(alone), all.stream()).toList());
+      run(jobs, all);
       Map<String, Double> loss = new HashMap<>();
       int proposed = 0;
       double longest = 0;
@@ -71,7 +70,7 @@ public final class LayerChoices {
               .with("search / Optuna", search / loss.getOrDefault("optuna", Double.NaN))
               .with(
                   "search / design in search_model",
-                  testLoss(jobs, all.get(0)) / testLoss(jobs, alone))
+                  search / loss.getOrDefault("alone" + design, Double.NaN))
               .with("models from the controller", proposed)
               .with("most seconds", longest));
     }

@@ -72,6 +72,12 @@ final class BestWeights {
     return best.memorizes;
   }
 
+  /** Whether the model of a saved state memorizes. */
+  static boolean memorizesIn(Path state) throws IOException {
+    Path file = state.resolve(VALIDATION);
+    return Files.exists(file) && JSON.readValue(file.toFile(), Validation.class).memorizes;
+  }
+
   private void keep(Map<BlockName, float[]> all) {
     blocks = new TreeMap<>(all);
     blocks.keySet().removeIf(name -> name.text().startsWith(OwnOptimizer.PREFIX));

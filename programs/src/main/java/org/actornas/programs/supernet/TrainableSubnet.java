@@ -45,6 +45,7 @@ final class TrainableSubnet implements Trainable {
   private long from;
 
   private long untrained;
+  private boolean teamMemorizes;
 
   TrainableSubnet(
       ProgramModel model,
@@ -68,6 +69,7 @@ final class TrainableSubnet implements Trainable {
     if (best.isPresent()) {
       best.get().load(state, saved);
     }
+    teamMemorizes = work.assists() && BestWeights.memorizesIn(state);
     blocks.putAll(saved);
     from = work.from();
   }
@@ -153,7 +155,7 @@ final class TrainableSubnet implements Trainable {
         rules.designs(),
         // at the end, the rate has fallen and the weights are as steady as their average
         averages() && minibatches < work.total(),
-        rules.designs() && best.filter(BestWeights::memorizes).isPresent(),
+        rules.designs() && best.map(BestWeights::memorizes).orElse(teamMemorizes),
         rules.soapSize());
   }
 

@@ -2,12 +2,15 @@ package org.actornas.programs.supernet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,12 +38,14 @@ class BestWeightsTest {
   @ParameterizedTest
   @CsvSource({"0.7, 0.5, true", "0.9, 0.5, false", "0.7, 0.9, false", "0.7, -1, false"})
   void a_model_that_has_stalled_far_above_its_training_loss_memorizes(
-      double reward, double loss, boolean memorizes) {
+      double reward, double loss, boolean memorizes, @TempDir Path state) throws IOException {
     BestWeights best = new BestWeights(Objectives.REWARD, () -> {});
     best.offer(100, Report.of(0.8, List.of()), 2, Map.of());
     best.offer(200, Report.of(reward, List.of(new Report.NamedNumber("loss", 1))), loss, Map.of());
     best.offer(300, Report.of(1, List.of()), 2, Map.of());
+    best.save(state, Map.of());
 
+    assertThat(BestWeights.memorizesIn(state)).isEqualTo(memorizes);
     assertThat(best.memorizes()).isEqualTo(memorizes);
   }
 
