@@ -52,8 +52,12 @@ class ChoiceServer(JobServer):
         norms = (one for one in self._job.model.modules() if hasattr(one, "running_var"))
         return _WORTH_OF_IMAGES if all(isinstance(one, (nn.BatchNorm2d, nn.BatchNorm3d)) for one in norms) else 1
 
+    def _highest_rate(self) -> float:
+        """Returns 0 for shared weights, and for the user's optimizer."""
+        return float(self._job.rate * self._request.get("rate", 0))
+
     def _train(self, steps: list[dict[str, Any]]) -> dict[str, Any]:
-        rate, matrices = self._job.rate * self._request.get("rate", 0), self._net.matrix_steps
+        rate, matrices = self._highest_rate(), self._net.matrix_steps
         matrices.soap_size = self._request.get("soap_size", 0)
         matrices.decay = strong_decay(rate, self._pass) if rate and self._request.get("memorizes") else 0
         return super()._train(steps)
@@ -111,7 +115,7 @@ class ChoiceServer(JobServer):
         return super()._validated_batches() * (2 if self._job.task.evaluate else 1)
 
     def _export(self, choices: Choices, folder: str) -> dict[str, Any]:
-        self._net.rate = self._job.rate * self._request.get("rate", 0)
+        self._net.rate = self._highest_rate()
         return super()._export(choices, folder)
 
     def _cost(self, measure: str, choices: Choices) -> float:
