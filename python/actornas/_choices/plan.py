@@ -24,12 +24,16 @@ _LEAST_EPOCHS, _MOST_EPOCHS, _USUAL_EPOCH = 2, 4, 2000
 _SHORTEST_EPOCH, _LONGEST_EPOCH, _MOST_TRIALS = 10, 100_000, 400
 _LEAST_SAMPLES, _MOST_SAMPLES = 6, 20
 _LAST_RATE = 0.3
+# A model gains little after so many passes and steps. The comparisons get the spare time, between two shares.
+_ENOUGH_PASSES, _ENOUGH_STEPS = 60, 3000
+_LEAST_HALVING, _MOST_HALVING = 0.35, 0.7
 
 
-def within(steps: float, trial: float, validation: float) -> dict[str, Any]:
-    """Returns the keys of a search that has time for so many steps."""
+def within(steps: float, trial: float, validation: float, one_pass: int, models: int) -> dict[str, Any]:
+    """Returns the keys of a search that has time for so many steps, and trains so many models to the end."""
     samples = max(_LEAST_SAMPLES, min(_MOST_SAMPLES, round(_SAMPLES_SHARE * steps / validation)))
-    return _keys(_EPOCHS_SHARE * steps, trial, samples, halving_share=0.35)
+    spare = round(1 - models * max(_ENOUGH_STEPS, _ENOUGH_PASSES * one_pass) / max(1, steps), 2)
+    return _keys(_EPOCHS_SHARE * steps, trial, samples, max(_LEAST_HALVING, min(_MOST_HALVING, spare)))
 
 
 def around(minibatches: int, trial: float) -> dict[str, Any]:

@@ -160,7 +160,9 @@ class ModelSearch:
             planned = plan.around(keys["finals.minibatches"], trial)
         else:
             validation = self._prepared.validation_seconds / step
-            planned = plan.within(self._steps_in(keys, seconds), trial + _CONTROLLER_SECONDS / step, validation)
+            one_pass = self._prepared.splits["train"].batches_per_pass(self._job.data.batch_size)
+            steps, models = self._steps_in(keys, seconds), 1 + ("yardstick" in keys)
+            planned = plan.within(steps, trial + _CONTROLLER_SECONDS / step, validation, one_pass, models)
         planned["search.final-samples"] += len(keys["start-with"]) - 1
         return planned | ({"finals.candidates": 4} if keys.get("finals.rounds") else {})
 

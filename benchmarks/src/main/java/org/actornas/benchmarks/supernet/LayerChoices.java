@@ -38,7 +38,7 @@ public final class LayerChoices {
 
   public static void measure(SupernetJobs jobs, Consumer<Result> results)
       throws IOException, InterruptedException {
-    List<Integer> seeds = jobs.smoke() ? List.of(4) : List.of(4, 5, 6);
+    List<Integer> seeds = jobs.smoke() ? List.of(7) : List.of(7, 8, 9);
     List<String> tasks = jobs.smoke() ? TASKS.subList(0, CORES) : TASKS;
     jobs.await(
         "corpus",

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.controller.task.Finalist;
 import org.actornas.controller.task.SimpleDesigns;
@@ -29,7 +28,7 @@ record DesignContest(
   private static final int PER_SAMPLE = 6;
 
   /** Longer training gains less, so a slow model loses only this share of the latest gain. */
-  private static final double LATER_GAIN = 0.5;
+  private static final double LATER_GAIN = 0.2;
 
   /** The factor on a speed that is beyond the noise of its measurement. */
   private static final double FASTER = 1.25;
@@ -116,13 +115,16 @@ record DesignContest(
    * The first round cannot tell what further steps are worth. So the best model that is clearly
    * faster than the leader gets the second place.
    */
-  static void promoteFaster(List<Finalist> ranked) {
+  StageRound withFasterSecond(StageRound round) {
+    List<Finalist> ranked = new ArrayList<>(round.all());
     Finalist leader = ranked.get(0);
-    IntStream.range(1, ranked.size())
-        .filter(place -> ranked.get(place).done() == leader.done())
-        .filter(place -> FASTER * ranked.get(place).hints().slowness() < leader.hints().slowness())
+    round
+        .contenders()
+        .filter(one -> objectives.violation(one.trial().result()) == 0)
+        .filter(one -> FASTER * one.hints().slowness() < leader.hints().slowness())
         .findFirst()
-        .ifPresent(place -> ranked.add(1, ranked.remove(place)));
+        .ifPresent(one -> ranked.add(1, ranked.remove(ranked.indexOf(one))));
+    return round.with(ranked);
   }
 
   /** What a doubling of the steps has gained in a round; 0 for the first one. */

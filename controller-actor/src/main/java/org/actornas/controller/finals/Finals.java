@@ -61,7 +61,7 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
       if (joined.all().size() > ended.all().size()) {
         return joined;
       }
-      ranked = joined;
+      ranked = pace.budget().hasTime() ? contest.get().withFasterSecond(joined) : joined;
     }
     if (ended.index() + 1 == ended.plan().halvings()
         && ranked.contenders().limit(1).anyMatch(this::standsForYardstick)) {
@@ -115,9 +115,6 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
                     .orElse(Comparator.comparingInt(any -> 0)))
             .thenComparing(
                 one -> pace.variants().selection().charged(one.trial()), objectives.bestFirst()));
-    if (contest.isPresent() && ended.index() == 0 && pace.budget().hasTime()) {
-      DesignContest.promoteFaster(all);
-    }
     for (List<Finalist> rivals : Finalist.byBracket(ended.with(all).field().stream())) {
       double best = objectives.of(rivals.get(0).trial());
       all.replaceAll(one -> rivals.contains(one) ? one.ledBy(best) : one);

@@ -24,6 +24,9 @@ record FinalsPace(
    */
   private static final double FIRST_SHARE = 0.5;
 
+  /** Beyond this share of a budget, time helps more in the rounds among the leaders. */
+  private static final double MOST_FOR_FIRST = 0.2;
+
   // That round has so many minibatches, or else one of so many parts of the winner's.
   private static final int FIRST_ROUND = 250;
   private static final int PART = 10;
@@ -75,8 +78,9 @@ record FinalsPace(
   /** The share of the budget for a round that drops models. */
   private double share(FinalsPlan plan, int round) {
     if (hasDesigns && plan.halvings() > 1) {
-      return limits.halvingShare()
-          * (round == 0 ? FIRST_SHARE : (1 - FIRST_SHARE) / (plan.halvings() - 1));
+      double first =
+          Math.min(FIRST_SHARE * limits.halvingShare(), budget.hasTime() ? MOST_FOR_FIRST : 1);
+      return round == 0 ? first : (limits.halvingShare() - first) / (plan.halvings() - 1);
     }
     return limits.halvingShare() / plan.halvings();
   }

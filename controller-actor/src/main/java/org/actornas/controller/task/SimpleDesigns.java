@@ -94,7 +94,8 @@ public final class SimpleDesigns {
 
   /**
    * Mixes the first three of some architectures. A mixture either has all their changes to the
-   * user's design, or lets two of them take turns in like places.
+   * user's design, or lets two of them take turns in like places. Then the first one gets the
+   * changes of each other one.
    */
   public List<Architecture> mixtures(List<Architecture> bestFirst) {
     List<int[]> leaders = bestFirst.stream().limit(LEADERS).map(this::continued).toList();
@@ -109,6 +110,7 @@ public final class SimpleDesigns {
             List.of(joined(leaders.get(second), better), inTurns(leaders.get(second), better)));
       }
     }
+    bestFirst.forEach(other -> reversed.add(joined(continued(other), leaders.get(0))));
     return within(
         Stream.concat(mixed.stream(), reversed.stream())
             .map(space::architecture)

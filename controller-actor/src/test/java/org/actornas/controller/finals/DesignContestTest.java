@@ -55,6 +55,7 @@ class DesignContestTest {
   private boolean overfits;
   private Optional<StartingPoint> yardstick = Optional.empty();
   private double firstDelay;
+  private float halvingShare = 0.4f;
   private double now;
 
   @ParameterizedTest
@@ -112,12 +113,43 @@ class DesignContestTest {
   }
 
   @Test
+  void a_fast_design_that_is_last_does_not_count_as_a_leader() {
+    ownSlowness = 0.25;
+
+    TrainedModels end =
+        play(Map.of("0 0 0 0", -1.0, "1 1 1 1", 0.3, "2 2 2 2", 0.2, "3 3 3 3", 0.1));
+
+    assertThat(end.all())
+        .filteredOn(one -> FinalsResult.MIXTURE.equals(end.origins().get(one.number())))
+        .map(one -> one.trial().architecture().text())
+        .containsExactlyInAnyOrder("1 2 1 2", "1 3 1 3");
+  }
+
+  @Test
+  void spare_time_goes_to_the_later_rounds() {
+    FinalsPlan usual = play(Map.of()).plan();
+    now = 0;
+    halvingShare = 0.7f;
+
+    FinalsPlan ample = play(Map.of()).plan();
+
+    assertThat(ample.goal(0)).isEqualTo(usual.goal(0));
+    assertThat(ample.goal(2)).isGreaterThan(usual.goal(2) * 3 / 2);
+    assertThat(now).isBetween(585.0, 605.0);
+  }
+
+  @Test
   void a_leader_that_has_changed_everything_takes_over_the_change_of_another() {
     SearchSpace space =
         new SearchSpace(
             List.of(
                 SPACE.decisions().get(0), new SearchSpace.Decision("width", List.of(8, 16, 24))));
-    List<Architecture> leaders = List.of(Architecture.of(2, 2), Architecture.of(1, 0));
+    List<Architecture> leaders =
+        List.of(
+            Architecture.of(2, 2),
+            Architecture.of(2, 1),
+            Architecture.of(2, 0),
+            Architecture.of(1, 0));
 
     assertThat(new SimpleDesigns(space, Architecture.of(0, 0), any -> 0).mixtures(leaders))
         .containsExactly(Architecture.of(1, 2));
@@ -175,7 +207,7 @@ class DesignContestTest {
             List.of(new StartingPoint(SPACE, Map.of(), OWN, 4, Optional.empty(), "")),
             SmallFinals.OF_PROGRAM,
             new FinalsRules(
-                new FinalsPlan.Limits(1, 0.4f, 8, 1000),
+                new FinalsPlan.Limits(1, halvingShare, 8, 1000),
                 Variants.NONE,
                 yardstick,
                 TaskSizes.UNKNOWN,
