@@ -105,5 +105,5 @@ class Rule:
 
 if __name__ == "__main__":
     recorded = Curves(sys.argv[1], int(sys.argv[2]), Path(sys.argv[4]))
-    for settings in itertools.product((2, 4), (1, 2, 3), ("raw", "averaged"), (0, 0.5)):
+    for settings in itertools.product((2, 4), (1, 2, 3), ("raw", "averaged"), (0, 0.2)):
         print(rule := Rule(*settings), *rule.play(recorded, float(sys.argv[3])), flush=True)

@@ -77,8 +77,9 @@ record DesignContest(
     Trial leader = present.get(0).trial();
     int count = present.size();
     for (Architecture mixture :
-        designs.mixtures(present.stream().map(one -> one.trial().architecture()).toList())) {
-      if (count < round.plan().finalists()) {
+        designs.mixtures(usable(round).map(one -> one.trial().architecture()).toList())) {
+      if (count < round.plan().finalists()
+          && present.stream().noneMatch(one -> one.trial().architecture().equals(mixture))) {
         Trial.Position position =
             new Trial.Position(leader.stage(), leader.epoch(), (long) candidates + count);
         Trial trial =
@@ -118,13 +119,15 @@ record DesignContest(
   StageRound withFasterSecond(StageRound round) {
     List<Finalist> ranked = new ArrayList<>(round.all());
     Finalist leader = ranked.get(0);
-    round
-        .contenders()
-        .filter(one -> objectives.violation(one.trial().result()) == 0)
+    usable(round)
         .filter(one -> FASTER * one.hints().slowness() < leader.hints().slowness())
         .findFirst()
         .ifPresent(one -> ranked.add(1, ranked.remove(ranked.indexOf(one))));
     return round.with(ranked);
+  }
+
+  private Stream<Finalist> usable(StageRound round) {
+    return round.contenders().filter(one -> objectives.violation(one.trial().result()) == 0);
   }
 
   /** What a doubling of the steps has gained in a round; 0 for the first one. */

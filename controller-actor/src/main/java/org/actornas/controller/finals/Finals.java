@@ -23,7 +23,7 @@ import org.actornas.runs.plan.FinalsPlan;
 record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
     implements StageSchedule {
   /** A yardstick that is slower than the leader by more than this factor may not catch up. */
-  private static final int SLOW = 4;
+  private static final int SLOW = 3;
 
   /** The architectures of start-with enter whatever their rank is. */
   @Override

@@ -24,13 +24,14 @@ record FinalsPace(
    */
   private static final double FIRST_SHARE = 0.5;
 
-  /** Beyond this share of a budget, time helps more in the rounds among the leaders. */
-  private static final double MOST_FOR_FIRST = 0.2;
+  /** A round of designs takes at most this share of the time, so a yardstick can catch up. */
+  private static final double MOST_FOR_ROUND = 0.2;
 
-  // That round has so many minibatches, or else one of so many parts of the winner's.
+  // The first round has so many minibatches, or else one of so many parts of the winner's. With
+  // a budget of time, these are parts of what it would get without any rival.
   private static final int FIRST_ROUND = 250;
   private static final int PART = 10;
-  private static final int PART_WITH_TIME = 20;
+  private static final int PART_WITH_TIME = 31;
 
   /**
    * Returns the plan with which finals begin.
@@ -48,10 +49,8 @@ record FinalsPace(
           budget.hasTime()
               ? extend(usual.unplanned(count).trying(tried), Double.NaN, 1)
               : fixed(usual, count);
-      long wanted =
-          hasDesigns
-              ? Math.min(FIRST_ROUND, plan.total() / (budget.hasTime() ? PART_WITH_TIME : PART))
-              : 0;
+      double parts = budget.hasTime() ? PART_WITH_TIME * winnersShare(plan, 0) : PART;
+      long wanted = hasDesigns ? Math.min(FIRST_ROUND, (long) (plan.total() / parts)) : 0;
       if (count == least || plan.goal(0) >= Math.max(wanted, FinalsPlan.SHORTEST_ROUND)) {
         return plan;
       }
@@ -77,12 +76,19 @@ record FinalsPace(
 
   /** The share of the budget for a round that drops models. */
   private double share(FinalsPlan plan, int round) {
+    double most = hasDesigns && budget.hasTime() ? MOST_FOR_ROUND : 1;
     if (hasDesigns && plan.halvings() > 1) {
-      double first =
-          Math.min(FIRST_SHARE * limits.halvingShare(), budget.hasTime() ? MOST_FOR_FIRST : 1);
-      return round == 0 ? first : (limits.halvingShare() - first) / (plan.halvings() - 1);
+      double first = Math.min(most, FIRST_SHARE * limits.halvingShare());
+      return round == 0
+          ? first
+          : Math.min(most, (limits.halvingShare() - first) / (plan.halvings() - 1));
     }
-    return limits.halvingShare() / plan.halvings();
+    return Math.min(most, limits.halvingShare() / plan.halvings());
+  }
+
+  /** The share that the rounds from one on leave to the winner. */
+  private double winnersShare(FinalsPlan plan, int first) {
+    return 1 - IntStream.range(first, plan.halvings()).mapToDouble(one -> share(plan, one)).sum();
   }
 
   /**
@@ -114,13 +120,7 @@ record FinalsPace(
             : pace * steps(plan, last, done, plan.total(), workers);
     double share = round < plan.halvings() ? share(plan, round) : 0;
     // the minibatches that fit into the rounds of the winner, one after another
-    double room =
-        left
-            / pace
-            * (1
-                - IntStream.range(round, plan.halvings())
-                    .mapToDouble(one -> share(plan, one))
-                    .sum());
+    double room = left / pace * winnersShare(plan, round);
     double further =
         (room - steps(plan, last, done, done, workers, slowness))
             / steps(plan, last, 0, 1, workers, slowness);

@@ -56,6 +56,7 @@ class DesignContestTest {
   private Optional<StartingPoint> yardstick = Optional.empty();
   private double firstDelay;
   private float halvingShare = 0.4f;
+  private int finalists = 8;
   private double now;
 
   @ParameterizedTest
@@ -74,8 +75,8 @@ class DesignContestTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.11, 1", "0.9, 2"})
-  void a_slow_design_wins_only_with_a_large_lead_and_ends_in_time(double quality, int kind) {
+  @CsvSource({"0.11, 1", "0.15, 2", "0.9, 2"})
+  void a_slow_design_wins_only_with_a_clear_lead_and_ends_in_time(double quality, int kind) {
     slownessOfTwos = 4;
 
     TrainedModels end = play(Map.of("1 1 1 1", 0.1, "2 2 2 2", quality));
@@ -125,8 +126,23 @@ class DesignContestTest {
         .containsExactlyInAnyOrder("1 2 1 2", "1 3 1 3");
   }
 
-  @Test
-  void spare_time_goes_to_the_later_rounds() {
+  @ParameterizedTest
+  @CsvSource({"2, 1", "4, 3", "8, 3", "8, 4"})
+  void the_yardstick_catches_up_with_long_comparisons_in_time(int count, double slowness) {
+    yardstick = Optional.of(new StartingPoint(SPACE, Map.of(), OWN, 4, Optional.empty(), ""));
+    halvingShare = 0.7f;
+    finalists = count;
+    ownSlowness = slowness;
+
+    play(Map.of("0 0 0 0", -1.0));
+
+    assertThat(now).isBetween(585.0, 612.0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"600", "80"})
+  void spare_time_goes_to_the_later_rounds(int seconds) {
+    time = Duration.ofSeconds(seconds);
     FinalsPlan usual = play(Map.of()).plan();
     now = 0;
     halvingShare = 0.7f;
@@ -135,7 +151,6 @@ class DesignContestTest {
 
     assertThat(ample.goal(0)).isEqualTo(usual.goal(0));
     assertThat(ample.goal(2)).isGreaterThan(usual.goal(2) * 3 / 2);
-    assertThat(now).isBetween(585.0, 605.0);
   }
 
   @Test
@@ -207,7 +222,7 @@ class DesignContestTest {
             List.of(new StartingPoint(SPACE, Map.of(), OWN, 4, Optional.empty(), "")),
             SmallFinals.OF_PROGRAM,
             new FinalsRules(
-                new FinalsPlan.Limits(1, halvingShare, 8, 1000),
+                new FinalsPlan.Limits(1, halvingShare, finalists, 1000),
                 Variants.NONE,
                 yardstick,
                 TaskSizes.UNKNOWN,
