@@ -105,7 +105,7 @@ class ModelSearch:
         if deadline and found.minibatches < _HARDLY_TRAINED:
             _warn(found, f"The time has allowed only {counted(found.minibatches, 'minibatch')}. Give the call more time.")
         elif deadline and found.minibatches >= _OVERFITTED * found.kept:
-            found._notes.append("Longer training has not helped. A call whose model overfits ends before its time.")
+            found._notes.append("Longer training has not helped. Try more data or more regularization.")
         if found._is_unrivalled:
             found._notes.append("No other architecture has competed. A search needs more time, and a new name if the run has one.")
         elif found.baseline:
