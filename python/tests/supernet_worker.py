@@ -41,6 +41,9 @@ class Worker:
     def send(self, kind, **keys):
         self.messages.append(json.loads(json.dumps({"type": kind, **keys}, allow_nan=False)))
 
+    def has_message(self):
+        return False
+
     def send_block(self, name, data):
         self.sent.append(name)
         self.store[name] = bytes(data)

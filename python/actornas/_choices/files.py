@@ -27,14 +27,21 @@ from .space import ModelSpace
 _TARGETS = {"labels", "start_positions", "end_positions", "next_sentence_label"}
 
 
-def write(folder: Path, space: ModelSpace, choices: Choices, call: Call | None, latency_rows: int, rate: float = 0) -> None:
-    """`rate` is the highest learning rate of the model's training, or 0 for the user's optimizer."""
-    architecture = space.architecture(choices)
-    module = copy_of(space.plain(architecture), torch.Tensor.cpu)
-    configs.update(module)
+def write_module(folder: Path, space: ModelSpace, choices: Choices) -> Any:
+    """Writes what `read` needs. Returns the module, on the CPU."""
+    module = space.plain(space.architecture(choices), "cpu").eval()
     write_weights(str(folder / FILE), module.state_dict(), bytes_of)
     if constants := constants_of(module):
         write_weights(str(folder / CONSTANTS), constants, bytes_of)
+    (folder / CHOICES).write_text(json.dumps({"choices": choices}, indent=2) + "\n", encoding="utf-8")
+    return module
+
+
+def write(folder: Path, space: ModelSpace, choices: Choices, call: Call | None, latency_rows: int, rate: float = 0) -> None:
+    """`rate` is the highest learning rate of the model's training, or 0 for the user's optimizer."""
+    architecture = space.architecture(choices)
+    module = write_module(folder, space, choices)
+    configs.update(module)
     is_moved = not next(space.model.parameters()).is_cpu
     call = call and call.each(lambda one: one.cpu().clone())
     description = {

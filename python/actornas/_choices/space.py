@@ -6,7 +6,7 @@ import copy
 import dataclasses
 import json
 import random
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Any
 
 import torch
@@ -152,15 +152,21 @@ class ModelSpace:
                 vars(site.choice)["_chosen"] = site.choice._options.index(options[architecture[site.decision]])
         return [one for one in self.branches if holds(one.when, architecture)]
 
-    def plain(self, architecture: Architecture) -> Any:
+    def plain(self, architecture: Architecture, device: Any = None) -> Any:
         """Returns a copy of the model in which the chosen layers replace each choice."""
         running = self.select(architecture)
-        memo = _copied_tensors(self.model, None)
+        memo = _copied_tensors(self.model, device, self._idle_parameters(running))
         for site in reversed(self._sites):
             if site.branch in running and id(site.choice) not in memo:
                 made = memo[id(site.choice)] = site.choice._plain(lambda module: copy.deepcopy(module, memo))
                 made.training &= site.choice.training
         return copy.deepcopy(self.model, memo)
+
+    def _idle_parameters(self, running: list[Branch]) -> set[Any]:
+        def of(branches: list[Branch]) -> set[Any]:
+            return {one for branch in branches for module in branch.modules for one in module._parameters.values()}
+
+        return of(self.branches) - of(running)
 
     def copy_on(self, device: Any) -> Any:
         """Returns a copy of the model with all its choices, and with the modes of its modules."""
@@ -180,6 +186,6 @@ class ModelSpace:
         ]
 
 
-def _copied_tensors(model: Any, device: Any) -> dict[int, Any]:
+def _copied_tensors(model: Any, device: Any, omitted: Collection[Any] = frozenset()) -> dict[int, Any]:
     # deepcopy itself rejects a tensor that has a gradient function, such as a stored attention map.
-    return {id(one): like(one, one.detach().to(device, copy=True)) for one in tensors_in(model)}
+    return {id(one): like(one, one.detach().to(device, copy=True)) for one in tensors_in(model) if one not in omitted}

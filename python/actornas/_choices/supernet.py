@@ -31,7 +31,7 @@ class Supernet:
     """Turns a job into the arguments of a supernet. They select the choices, which the user's functions do not get."""
 
     def __init__(
-        self, job: Setup, device: Any, splits: Mapping[str, Split], progress: Callable[[], None] = lambda: None
+        self, job: Setup, device: Any, splits: Mapping[str, Split], progress: Callable[[], Any] = lambda: None
     ) -> None:
         self._job, self._device, self._train = job, device, splits["train"]
         self.task, self.scorer = job.task, Scorer(job.task, progress)
@@ -55,6 +55,7 @@ class Supernet:
             max_gradient_norm=job.max_gradient_norm,
             evaluate_saved=self.scorer.of_batch,
             save=self._save,
+            save_weights=lambda _, choices, folder: files.write_module(Path(folder), self.space, choices),
             device=device,
             used=lambda choices: [module for branch in self.select(choices) for module in branch.modules],
             schedule=job.schedule,

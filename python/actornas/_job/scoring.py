@@ -26,7 +26,7 @@ class Scorer:
         averaged: the other numbers of the latest measurement that are means over several batches.
     """
 
-    def __init__(self, task: Task, progress: Callable[[], None] = lambda: None) -> None:
+    def __init__(self, task: Task, progress: Callable[[], Any] = lambda: None) -> None:
         self.averaged: set[str] = set()
         self._task, self._progress = task, progress
         self._add: Callable[[Any, Any], Any] | None = None

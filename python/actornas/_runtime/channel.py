@@ -6,6 +6,7 @@ import contextlib
 import json
 import math
 import os
+import select
 import socket
 from collections.abc import Iterator
 from types import TracebackType
@@ -31,6 +32,7 @@ class Channel:
         self._socket.settimeout(None)
         self._socket.connect(path)
         self._reader = self._socket.makefile("rb")
+        self.is_over = False
         self.send("hello", protocol=PROTOCOL, role=role)
 
     def __enter__(self) -> Self:
@@ -38,27 +40,47 @@ class Channel:
 
     def __exit__(
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
-    ) -> None:
+    ) -> bool:
         if isinstance(error, Exception):
             with contextlib.suppress(OSError):
                 self.send("error", message=f"{type(error).__name__}: {error}"[:10_000].removesuffix(": "))
         self._reader.close()
         self._socket.close()
+        return self.is_over and isinstance(error, (ConnectionError, EOFError))  # as at each stop of a search
 
     def __iter__(self) -> Iterator[dict[str, Any]]:
-        return map(json.loads, self._reader)
+        with self._watched():
+            yield from map(json.loads, self._reader)
+
+    def has_message(self) -> bool:
+        """Whether the worker has sent something during a request, or has closed the socket."""
+        waiting = select.poll()
+        waiting.register(self._socket, select.POLLIN)
+        return bool(waiting.poll(0))
 
     def send(self, kind: str, /, **keys: object) -> None:
-        self._socket.sendall(json.dumps(_finite({"type": kind, **keys})).encode() + b"\n")
+        with self._watched():
+            self._socket.sendall(json.dumps(_finite({"type": kind, **keys})).encode() + b"\n")
 
     def send_block(self, name: str, buffer: bytes | bytearray | memoryview) -> None:
         self.send("block", name=name, bytes=memoryview(buffer).nbytes)
-        self._socket.sendall(buffer)
+        with self._watched():
+            self._socket.sendall(buffer)
 
     def read_into(self, buffer: bytearray | memoryview) -> None:
         """Fills a buffer with the bytes that follow the line of a block."""
-        if self._reader.readinto(buffer) != memoryview(buffer).nbytes:
-            raise EOFError("the worker has ended in the middle of a block")
+        with self._watched():
+            if self._reader.readinto(buffer) != memoryview(buffer).nbytes:
+                raise EOFError("the worker has ended in the middle of a block")
+
+    @contextlib.contextmanager
+    def _watched(self) -> Iterator[None]:
+        """Tells the end of the worker from a broken connection in the user's code."""
+        try:
+            yield
+        except (ConnectionError, EOFError):
+            self.is_over = True
+            raise
 
 
 def _finite(value: object) -> object:

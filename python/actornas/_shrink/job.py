@@ -128,6 +128,7 @@ class _Server(JobServer):
             max_gradient_norm=None,
             evaluate_saved=self._scorer.of_batch,
             save=self._save,
+            save_weights=job.write,
             device=self._device,
         )
         super().__init__(channel, recipe, job.data.splits())

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Callable, Iterable
 from contextlib import AbstractContextManager
 from typing import Any, Protocol
@@ -29,11 +30,17 @@ class Learner(Protocol):
     def read(self, name: str) -> memoryview:
         """Returns a block's bytes, which are valid until the model changes."""
 
+    def digest(self, name: str) -> bytes:
+        """Returns a few bytes that change with a block."""
+
     def write(self, name: str, data: bytearray) -> None:
         """Replaces a block."""
 
     def train(self, choices: Choices, batch: Any, rate: float) -> float:
         """Takes one step and returns its loss, which is not finite if the step was skipped."""
+
+    def learning_rate(self) -> float | None:
+        """Returns that of the latest step, if it is known."""
 
     def add_to_average(self, choices: Choices, share: float) -> None:
         """Moves the average of the weights by this share towards them, if the learner keeps one."""
@@ -47,12 +54,22 @@ class Learner(Protocol):
     def evaluate(self, choices: Choices, batch: Any) -> Any:
         """Returns the result of the user's function."""
 
+    def save(self, choices: Choices, folder: str) -> None:
+        """Writes the architecture's weights, without the checks and the further files of `export`."""
+
     def export(self, choices: Choices, folder: str) -> Callable[[Any], Any]:
         """Writes the architecture's model, reads it again, and returns a function that evaluates it on a batch."""
 
 
 class UnmeasurableError(Exception):
     """The user's `evaluate` does not work with the result of `extract`."""
+
+
+def digest(*parts: bytes | bytearray | memoryview) -> bytes:
+    hashed = hashlib.sha1(usedforsecurity=False)
+    for part in parts:
+        hashed.update(part)
+    return hashed.digest()
 
 
 def signature(tensor: Any) -> str:

@@ -10,7 +10,7 @@ from typing import Any
 
 import numpy as np
 
-from .learner import UnmeasurableError, signature
+from .learner import UnmeasurableError, digest, signature
 from .recipe import Choices, Recipe, as_number
 from .weights_file import FILE, check_types, read_weights, write_weights
 
@@ -45,6 +45,9 @@ class NumpyLearner:
         array = self._arrays[name]
         return _bytes_of(array.astype("<f4", copy=False) if name in self.weights else array)
 
+    def digest(self, name: str) -> bytes:
+        return digest(self.read(name))
+
     def write(self, name: str, data: bytearray) -> None:
         array = self._arrays[name]
         array[...] = np.frombuffer(data, "<f4" if name in self.weights else array.dtype).reshape(array.shape)
@@ -57,6 +60,9 @@ class NumpyLearner:
             return loss
         self._restore(before)
         return math.nan
+
+    def learning_rate(self) -> None:
+        """Only the user's step knows it."""
 
     def add_to_average(self, choices: Choices, share: float) -> None:
         """Keeps no average, because the arrays may be statistics or the state of the user's optimizer."""
@@ -73,11 +79,17 @@ class NumpyLearner:
     def evaluate(self, choices: Choices, batch: Any) -> Any:
         return self._recipe.evaluate(self._arrays, choices, batch)
 
-    def export(self, choices: Choices, folder: str) -> Callable[[Any], Any]:
-        recipe, path = self._recipe, os.path.join(folder, FILE)
-        arrays = recipe.extract(self._arrays, choices) if recipe.extract else self._arrays
+    def save(self, choices: Choices, folder: str) -> None:
+        write_weights(os.path.join(folder, FILE), self._extracted(choices), _bytes_of)
+
+    def _extracted(self, choices: Choices) -> dict[str, Any]:
+        arrays = self._recipe.extract(self._arrays, choices) if self._recipe.extract else self._arrays
         if not isinstance(arrays, dict):
             raise TypeError(f"extract returned {arrays!r:.80}. It must return a dict of arrays.")
+        return arrays
+
+    def export(self, choices: Choices, folder: str) -> Callable[[Any], Any]:
+        recipe, path, arrays = self._recipe, os.path.join(folder, FILE), self._extracted(choices)
         write_weights(path, arrays, _bytes_of)
         read = {
             name: np.frombuffer(data, arrays[name].dtype).reshape(shape) for name, shape, data in read_weights(path)

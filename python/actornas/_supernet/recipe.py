@@ -34,6 +34,8 @@ class Recipe:
     schedule: Callable[[float], float] | None = None
     before_step: Callable[..., None] | None = None
     """A hook of the optimizer, which gets only checked gradients."""
+    save_weights: Callable[[Any, Choices, str], Any] | None = None
+    """Goes with `save`: writes only what `restore` needs, which is quick enough for each validation."""
 
     def __post_init__(self) -> None:
         for name, example in {

@@ -5,7 +5,6 @@ from __future__ import annotations
 import contextlib
 import functools
 import gc
-import hashlib
 import math
 import os
 import sys
@@ -18,7 +17,7 @@ from typing import Any
 from .._runtime.channel import Channel
 from .._runtime.randomness import seed_all
 from . import leakage
-from .learner import Learner, UnmeasurableError
+from .learner import Learner, UnmeasurableError, digest
 from .recipe import Choices, Recipe
 from .split import Job, Split
 from .totals import Numbers, Totals, differ, mean
@@ -102,7 +101,7 @@ def supernet(
             for message in channel:
                 server.handle(message)
         except Exception:
-            if server.choices is not None:
+            if server.choices is not None and not channel.is_over:
                 print(f"The error below occurred with the choices {server.choices}", file=sys.stderr)
             raise
 
@@ -146,6 +145,8 @@ class Server:
         if kind == "block":
             self._receive(message["name"], message["bytes"])
             return
+        if kind == "stop":  # its training has ended
+            return
         if kind in ("train", "evaluate") and not self._is_export_tried:
             self.choices = (message["steps"][0] if kind == "train" else message)["choices"]
             self._try_export(self.choices)
@@ -154,6 +155,8 @@ class Server:
         elif kind == "dump":
             self._digests.clear()
             self._send_changes()
+        elif kind == "changes":
+            self._send_changes(message["of"])
         elif kind == "train":
             answer = self._train(message["steps"])
         elif kind == "evaluate":
@@ -162,7 +165,7 @@ class Server:
             answer = self._export(message["choices"], message["folder"])
         else:
             raise ValueError(f"The request {kind!r} is unknown. Use the package actornas that came with this nas.")
-        if self._doubts and kind not in ("reset", "dump"):
+        if self._doubts and kind not in ("reset", "dump", "changes"):
             answer["doubts"] = list(self._doubts)
         self._channel.send("done", **answer)
 
@@ -186,8 +189,8 @@ class Server:
         learner = self._learner
         self._layout = learner.layout()
         # All state counts as changed: a frozen random tensor may differ in the process that continues a finalist.
-        self._digests = {name: _digest(learner.read(name)) for name in learner.weights}
-        layout = _digest(repr(sorted(self._layout.items())).encode()).hex()[:12]
+        self._digests = {name: learner.digest(name) for name in learner.weights}
+        layout = digest(repr(sorted(self._layout.items())).encode()).hex()[:12]
         return {
             "weights": {name: list(weight.shape) or [1] for name, weight in learner.weights.items()},
             "facts": {
@@ -208,7 +211,7 @@ class Server:
     def _replace_model(self) -> None:
         """Builds an untrained model, even if training has changed pretrained tensors that it uses without a copy."""
         for name, data in self._borrowed.items():
-            if _digest(self._learner.read(name)) != _digest(data):
+            if digest(self._learner.read(name)) != digest(data):
                 self._learner.write(name, data)
         # A weak collection has callbacks, in which Python would ignore a Ctrl-C.
         old = [weakref.ref(one) for one in self._learner.weights.values()]
@@ -222,31 +225,43 @@ class Server:
         self._channel.read_into(memoryview(data))
         self._learner.write(name, data)
         # A weight of half precision has been rounded, which is no change to send back.
-        self._digests[name] = _digest(self._learner.read(name) if name in self._learner.weights else data)
+        self._digests[name] = self._learner.digest(name)
 
-    def _send_changes(self) -> None:
+    def _send_changes(self, wanted: str = "all") -> None:
         # Only the bytes reveal every change: PyTorch's version counters miss edits through .data.
         for name in self._learner.blocks():
-            with self._learner.read(name) as data:
-                digest = _digest(data)
-                if digest != self._digests.get(name):
+            is_wanted = {"weights": name in self._learner.weights, "model": not name.startswith("optimizer:"), "all": True}
+            if is_wanted[wanted] and (found := self._learner.digest(name)) != self._digests.get(name):
+                with self._learner.read(name) as data:
                     self._channel.send_block(name, data)
-                    self._digests[name] = digest
+                self._digests[name] = found
 
     def _train(self, steps: list[dict[str, Any]]) -> dict[str, Any]:
-        losses = []
+        losses: list[float] = []
         batches = self._splits["train"].minibatches(self._seed, [one["step"] for one in steps], self._recipe.batch_size)
-        for step, batch in zip(steps, batches):
+        count = 0
+        for count, (step, batch) in enumerate(zip(steps, batches), 1):
             self.choices = step["choices"]
             if (loss := self._train_step(step["choices"], batch, self._rate(step))) is not None:
                 losses.append(loss)
                 if share := step.get("average"):
                     self._learner.add_to_average(step["choices"], share)
-            self._progress()
+            # The only message that can come now is stop.
+            if self._progress(functools.partial(self._tally, count, losses)) and self._channel.has_message():
+                break
         self._check_layout()
-        self._send_changes()
+        if not (keeps := bool(self._request.get("keep"))):
+            self._send_changes()
+        return {**self._tally(count, losses), "kept": keeps}
+
+    def _tally(self, steps: int, losses: list[float]) -> dict[str, Any]:
         finite = [*filter(math.isfinite, losses)]
-        return {"loss": mean(finite, [1] * len(finite)), "dropped": len(losses) - len(finite)}
+        return {
+            "steps": steps,
+            "loss": mean(finite, [1] * len(finite)),
+            "dropped": len(losses) - len(finite),
+            "learning_rate": self._learner.learning_rate(),
+        }
 
     def _train_step(self, choices: Choices, batch: Any, rate: float) -> float | None:
         """Returns the loss, or None for an architecture that cannot run."""
@@ -331,6 +346,8 @@ class Server:
             self._learner.evaluating(choices, lambda: self._calibration(steps)),
         ):
             yield
+            if self._request["type"] == "evaluate" and "folder" in self._request and not is_trial:
+                self._learner.save(choices, self._request["folder"])
 
     def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
         return self._recipe.calibration_batches
@@ -367,11 +384,12 @@ class Server:
                     "build each tensor at its largest size, and use slices or copies of it."
                 )
 
-    def _progress(self) -> None:
-        # A background thread would also report progress while the user's code hangs.
-        if time.monotonic() - self._last_progress >= _PROGRESS_SECONDS:
-            self._channel.send("progress")
+    def _progress(self, keys: Callable[[], dict[str, Any]] = dict) -> bool:
+        """Returns whether a message was due. A background thread would also send one while the user's code hangs."""
+        if is_due := time.monotonic() - self._last_progress >= _PROGRESS_SECONDS:
+            self._channel.send("progress", **keys())
             self._last_progress = time.monotonic()
+        return is_due
 
 
 def _common_blocks(first: Learner, second: Learner) -> dict[str, bytearray]:
@@ -380,7 +398,3 @@ def _common_blocks(first: Learner, second: Learner) -> dict[str, bytearray]:
         if first.weights.get(name) is weight:
             raise ValueError(f"model returned the same {name} twice. It must build new weights at each call.")
     return {name: bytearray(second.read(name)) for name, _ in first.addresses().items() & second.addresses().items()}
-
-
-def _digest(data: bytes | bytearray | memoryview) -> bytes:
-    return hashlib.sha1(data, usedforsecurity=False).digest()

@@ -11,20 +11,21 @@ from typing import Any
 
 import torch
 
-from .learner import signature
+from .learner import digest, signature
 from .recipe import Choices, Recipe, as_number
 from .torch_average import Average
 from .torch_batch_norm import Statistics
 from .torch_gradients import without_training
 from .torch_guard import Guard, NotFiniteError
 from .torch_optimizer import OptimizerState, Parameters, Several
-from .torch_saved import SavedModel, save
+from .torch_saved import SavedModel, save, save_weights
 from .torch_tensors import (
     assign,
     bytes_of,
     checksum,
     from_bytes,
     read_at_once,
+    summary,
     to_device,
     worker_device,
 )
@@ -55,6 +56,8 @@ class TorchLearner:
         self._average = Average(self.weights)
         self._statistics = Statistics(model, recipe.batch_size, doubt)
         self._latest: tuple[Choices, Used] | None = None
+        self._digests: dict[str, bytes] = {}
+        self._trained: set[Used] = set()
         self._parameters = Parameters(model)
         made = recipe.optimizer(self._parameters)
         self._optimizer = Several(made) if isinstance(made, (list, tuple)) else made
@@ -90,7 +93,25 @@ class TorchLearner:
         tensor = self._tensors[name]
         return bytes_of(tensor.float() if name in self.weights else tensor)
 
+    def digest(self, name: str) -> bytes:
+        """Remembers the digests of options, and of their state, until a step uses them."""
+        if self._trained:
+            changed = {one for used in self._trained for one in used.parameters}
+            self._digests = {block: one for block, one in self._digests.items() if self._owner(block) not in changed}
+            self._trained.clear()
+        if name in self._digests:
+            return self._digests[name]
+        tensor = self._average.blocks.get(name, self._tensors.get(name))
+        found = self._state.digest(name) if tensor is None else digest(summary(tensor))
+        if self._recipe.used and self._owner(name) is not None:
+            self._digests[name] = found
+        return found
+
+    def _owner(self, block: str) -> Any:
+        return self.weights.get(block.removeprefix("optimizer:").removeprefix("average:"))
+
     def write(self, name: str, data: bytearray) -> None:
+        self._digests.pop(name, None)
         if name in self._tensors:
             tensor = self._tensors[name]
             assign(tensor, from_bytes(data, torch.float32 if name in self.weights else tensor.dtype, tensor.shape))
@@ -102,6 +123,8 @@ class TorchLearner:
     def train(self, choices: Choices, batch: Any, rate: float) -> float:
         used = self._used(choices)
         restore = used.snapshot()
+        if self._digests:
+            self._trained.add(used)
         self._state.set_rate(rate)
         with used.alone() if self._recipe.used else contextlib.nullcontext():
             try:
@@ -113,6 +136,10 @@ class TorchLearner:
             restore()
         self._round()
         return loss
+
+    def learning_rate(self) -> float | None:
+        rate = self._optimizer.param_groups[0].get("lr")
+        return None if rate is None else float(rate)
 
     def add_to_average(self, choices: Choices, share: float) -> None:
         self._average.add(self._used(choices).parameters, share)
@@ -144,6 +171,9 @@ class TorchLearner:
 
     def evaluate(self, choices: Choices, batch: Any) -> Any:
         return self._recipe.evaluate(self._model, choices, to_device(batch, self._device))
+
+    def save(self, choices: Choices, folder: str) -> None:
+        (self._recipe.save_weights or functools.partial(save_weights, self._recipe))(self._model, choices, folder)
 
     def export(self, choices: Choices, folder: str) -> Callable[[Any], Any]:
         recipe = self._recipe

@@ -8,13 +8,13 @@ from __future__ import annotations
 
 import copy
 import json
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import Any
 
 import torch
 
-from .learner import type_name
-from .torch_tensors import bytes_of, from_bytes
+from .learner import digest, type_name
+from .torch_tensors import bytes_of, from_bytes, summary
 
 _COMMON = "optimizer:"
 
@@ -87,9 +87,15 @@ class OptimizerState:
 
     def read(self, name: str) -> memoryview:
         """Encodes a block."""
+        return memoryview(b"".join(self._parts(name, bytes_of)))
+
+    def digest(self, name: str) -> bytes:
+        return digest(*self._parts(name, summary))
+
+    def _parts(self, name: str, read: Callable[[Any], memoryview]) -> list[bytes | memoryview]:
         parts: list[memoryview] = []
-        text = json.dumps(_encode(self._state(name), parts)).encode()
-        return memoryview(b"".join([len(text).to_bytes(8, "little"), text, *parts]))
+        text = json.dumps(_encode(self._state(name), parts, read)).encode()
+        return [len(text).to_bytes(8, "little"), text, *parts]
 
     def write(self, name: str, data: bytearray) -> None:
         """Replaces the state with that of a block."""
@@ -133,22 +139,22 @@ def _differ(value: Any, initial: Any) -> bool:
     return isinstance(value, list) or torch.is_tensor(value) or bool(value != initial)
 
 
-def _encode(value: Any, parts: list[memoryview]) -> Any:
+def _encode(value: Any, parts: list[memoryview], read: Callable[[Any], memoryview]) -> Any:
     if value is None or isinstance(value, (bool, int, float, str)):
         return value
     if torch.is_tensor(value) and value.layout == torch.strided:
         start = sum(map(len, parts))
-        parts.append(bytes_of(value))
+        parts.append(read(value))
         return {"tensor": [type_name(value), list(value.shape), start, start + len(parts[-1])]}
     if torch.is_tensor(value) and value.is_sparse:
         # Not coalesced, because the order of a sum changes its last bits.
-        return {"sparse": _encode([value._indices(), value._values(), list(value.shape), value.is_coalesced()], parts)}
+        return {"sparse": _encode([value._indices(), value._values(), list(value.shape), value.is_coalesced()], parts, read)}
     if isinstance(value, list):
-        return [_encode(item, parts) for item in value]
+        return [_encode(item, parts, read) for item in value]
     if isinstance(value, tuple):
-        return {"tuple": _encode(list(value), parts)}
+        return {"tuple": _encode(list(value), parts, read)}
     if isinstance(value, dict):
-        return {"dict": [[_encode(key, parts), _encode(item, parts)] for key, item in value.items()]}
+        return {"dict": [[_encode(key, parts, read), _encode(item, parts, read)] for key, item in value.items()]}
     found = f"{value.layout} tensor" if torch.is_tensor(value) else type(value).__name__
     raise TypeError(f"The optimizer's state has a {found}. It may have tensors, numbers, texts, lists and dicts.")
 

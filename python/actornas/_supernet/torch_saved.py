@@ -17,15 +17,20 @@ from .torch_tensors import assign, bytes_of, from_bytes
 from .weights_file import FILE, read_types, read_weights, write_weights
 
 
+def save_weights(recipe: Recipe, model: Any, choices: Choices, folder: str) -> Any:
+    """Returns the module whose weights it has written."""
+    module = _extracted(recipe, model, choices)
+    write_weights(os.path.join(folder, FILE), plain_state(module), bytes_of)
+    return module
+
+
 def save(recipe: Recipe, model: Any, choices: Choices, folder: str) -> Any:
     """Writes the weights, and returns a newly built module that has read them."""
     path = os.path.join(folder, FILE)
-    module = _extracted(recipe, model, choices)
-    written = plain_state(module)
-    write_weights(path, written, bytes_of)
+    module = save_weights(recipe, model, choices, folder)
     loaded = _extracted(recipe, recipe.model().to(next(model.parameters()).device).eval(), choices)
     state = plain_state(loaded)
-    if _signatures(state) != _signatures(written):
+    if _signatures(state) != _signatures(plain_state(module)):
         # The structure depends on the trained values, as when extract prunes by magnitude.
         loaded = copy.deepcopy(module)
         state = plain_state(loaded)

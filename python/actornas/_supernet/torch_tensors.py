@@ -14,6 +14,8 @@ import torch
 
 from .split import like
 
+_SUMMED_COLUMNS = 512
+
 
 def worker_device() -> Any:
     """Returns the device that the worker was given."""
@@ -57,6 +59,20 @@ def bytes_of(tensor: Any) -> memoryview:
     memory: Any = (ctypes.c_ubyte * (dense.numel() * dense.element_size())).from_address(dense.data_ptr())
     memory.owner = dense  # keeps the memory alive as long as the view
     return memoryview(memory).cast("B")
+
+
+def summary(tensor: Any) -> memoryview:
+    """Returns bytes that change with a tensor. Those of a large one are sums, so it need not leave its device.
+
+    Its bits form a table of integers. The sums of both rows and columns also change if two elements swap places.
+    """
+    row = 8 * _SUMMED_COLUMNS
+    if tensor.numel() * tensor.element_size() < 16 * row:
+        return bytes_of(tensor)
+    data = tensor.detach().resolve_conj().reshape(-1).contiguous().view(torch.uint8)
+    whole = len(data) // row * row
+    table = (data.clone() if data.storage_offset() % 8 else data)[:whole].view(torch.int64).view(-1, _SUMMED_COLUMNS)
+    return bytes_of(torch.cat([table.sum(0).view(torch.uint8), table.sum(1).view(torch.uint8), data[whole:]]))
 
 
 def checksum(tensor: Any) -> Any:
