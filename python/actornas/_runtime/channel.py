@@ -30,6 +30,8 @@ class Channel:
             )
         self._socket = socket.socket(socket.AF_UNIX)
         self._socket.settimeout(None)
+        with contextlib.suppress(OSError):  # a large block then needs fewer switches between the processes
+            self._socket.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 4 << 20)
         self._socket.connect(path)
         self._reader = self._socket.makefile("rb")
         self.is_over = False

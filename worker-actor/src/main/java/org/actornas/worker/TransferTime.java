@@ -24,6 +24,11 @@ final class TransferTime {
     }
   }
 
+  /** Adds the time in which the engine has moved weights to its device and back. */
+  void add(Duration moving) {
+    waited += moving.toNanos();
+  }
+
   /** Returns the time since the last call. */
   Duration take() {
     Duration time = Duration.ofNanos(waited);

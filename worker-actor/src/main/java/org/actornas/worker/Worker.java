@@ -104,7 +104,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
 
   private record Initialized(LeasedTask task, List<BlockValue> blocks) implements Command {}
 
-  private record Trained(LeasedTask task, Engine.Training training, Effort effort)
+  private record Trained(LeasedTask task, Engine.Training training, Effort effort, Duration moving)
       implements Command {}
 
   private record Evaluated(LeasedTask task, Outcome.Evaluated outcome, double loss, Effort effort)
@@ -231,6 +231,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
 
   private void onTrained(Trained done) {
     logDone(done.task().lease(), done.effort(), done.training().outcome().loss());
+    transfer.add(done.moving());
     core.onTrained(done.task(), done.training());
   }
 
@@ -365,7 +366,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private void compute(WorkerAction.Compute compute) {
 
     Work work = compute.work(); // read here, because tasks are not thread-safe
-    Engine.Listener listener =
+    TaskListener listener =
         new TaskListener(
             compute.task(),
             new EngineMailbox(getContext().getSelf(), partners),
@@ -416,7 +417,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   }
 
   private Command call(
-      Engine engine, Work work, WorkerAction.Compute compute, Engine.Listener listener) {
+      Engine engine, Work work, WorkerAction.Compute compute, TaskListener listener) {
     long began = partners.nanoTime().getAsLong();
     AtomicLong progress = partners.meters().progress();
     long before = progress.get();
@@ -424,7 +425,9 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
     long version = compute.pulled().storeVersion();
     if (work instanceof Work.TrainShared train) {
       Engine.Training training = engine.train(train, compute.base(), listener);
-      return new Trained(compute.task(), training, effort(began, progress.get() - before));
+      Duration moving =
+          listener.movingIn(Duration.ofNanos(partners.nanoTime().getAsLong() - began));
+      return new Trained(compute.task(), training, effort(began, progress.get() - before), moving);
     }
     Outcome.Evaluated outcome = engine.assess(work, version, listener);
     // an engine that reads no tokens increases its progress only to keep its lease

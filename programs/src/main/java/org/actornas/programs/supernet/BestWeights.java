@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.work.KeptWeights;
@@ -50,14 +51,15 @@ final class BestWeights {
    * Keeps validated weights, unless the earlier ones beat them.
    *
    * @param loss the recent training loss
-   * @param current their arrays must not change
+   * @param current is called only if they are kept. Their arrays must not change
    */
-  void offer(long minibatches, Report report, double loss, Map<BlockName, float[]> current) {
+  void offer(
+      long minibatches, Report report, double loss, Supplier<Map<BlockName, float[]>> current) {
     latest = minibatches;
     latestLoss = loss;
     if (!report.hasFailed() && !objectives.keepsEarlier(best.report, report)) {
       best = new Validation(minibatches, report, Double.NaN, best.memorizes);
-      keep(current);
+      keep(current.get());
     } else {
       best =
           new Validation(

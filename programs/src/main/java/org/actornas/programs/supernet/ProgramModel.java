@@ -17,9 +17,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.actornas.protocol.log.Labelled;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.work.Course;
@@ -60,8 +64,31 @@ final class ProgramModel {
     }
   }
 
-  /** The mean loss of some steps, and how many of them the program skipped. */
-  record Losses(double mean, int dropped) {}
+  /**
+   * The first steps of a request.
+   *
+   * @param mean their mean loss
+   * @param dropped how many of them the program has skipped
+   * @param rate the learning rate of the last one; NaN if it is unknown
+   */
+  record Losses(int steps, double mean, int dropped, double rate) {
+    static final Losses NONE = new Losses(0, Double.NaN, 0, Double.NaN);
+
+    /** The mean loss of the steps after some earlier ones. */
+    double meanAfter(Losses earlier) {
+      int before = earlier.steps - earlier.dropped;
+      int all = steps - dropped;
+      return before == 0 ? mean : (all * mean - before * earlier.mean) / (all - before);
+    }
+  }
+
+  /** The blocks that a program may keep until the worker asks for them. */
+  enum Changes implements Labelled {
+    WEIGHTS,
+    /** All but those of the optimizer. */
+    MODEL,
+    ALL
+  }
 
   /** The program has sent weights that are not finite. */
   static final class DivergedException extends ExplainedFailureException {
@@ -84,6 +111,10 @@ final class ProgramModel {
 
   private final Set<String> doubts = new LinkedHashSet<>();
   private ValidationSteps validations = UNKNOWN_DATA;
+
+  /** Whether the program may have changed blocks without sending them. */
+  private boolean keepsChanges;
+
   private @Nullable ModelDescription description;
   private Optional<ModelDescription> expected = Optional.empty();
 
@@ -112,8 +143,9 @@ final class ProgramModel {
    * @throws UnfitEngineException if the program has another model than the search
    */
   void hold(Map<BlockName, float[]> blocks) {
-    if (program.start() || !blocks.keySet().containsAll(held.keySet())) {
+    if (program.start() || keepsChanges || !blocks.keySet().containsAll(held.keySet())) {
       held.clear();
+      keepsChanges = false;
       JsonNode answer = ask(SupernetChannel.message("reset").put("seed", seed));
       description = valid(() -> ModelDescription.of(answer));
       validations =
@@ -127,6 +159,11 @@ final class ProgramModel {
           "the program differs from the one that began the search: %s. Use the same code and data, or start a new search"
               .formatted(difference.get()));
     }
+    replace(blocks);
+  }
+
+  /** Replaces some blocks of a training that is under way. */
+  void replace(Map<BlockName, float[]> blocks) {
     blocks.forEach(this::send);
   }
 
@@ -145,7 +182,7 @@ final class ProgramModel {
   /** Returns all blocks. */
   Map<BlockName, float[]> dump() {
     Map<BlockName, float[]> blocks = new TreeMap<>();
-    ask(SupernetChannel.message("dump"), blocks::put);
+    ask(SupernetChannel.message("dump"), blocks::put, progress -> {});
     for (String name : description().weights().keySet()) {
       if (!blocks.containsKey(new BlockName(name))) {
         throw program.failure(
@@ -158,11 +195,17 @@ final class ProgramModel {
   /**
    * Trains the model.
    *
-   * @param changed receives each block that has changed, in a new array
+   * @param stops receives the steps so far, if the program reports them, and returns whether it
+   *     should leave the rest
+   * @param changed receives each block that has changed, in a new array, unless the program keeps
+   *     it for {@link #fetch}
    */
   Losses train(
-      List<Step> steps, Optional<OwnTraining> own, BiConsumer<BlockName, float[]> changed) {
-    ObjectNode request = SupernetChannel.message("train");
+      List<Step> steps,
+      Optional<OwnTraining> own,
+      Predicate<Losses> stops,
+      BiConsumer<BlockName, float[]> changed) {
+    ObjectNode request = SupernetChannel.message("train").put("keep", true);
     own.ifPresent(one -> one.addTo(request));
     ArrayNode list = request.putArray("steps");
     for (Step step : steps) {
@@ -174,25 +217,64 @@ final class ProgramModel {
           Double.isNaN(step.progress()) ? one : one.put("progress", step.progress()),
           step.choices());
     }
-    JsonNode done = ask(request, changed);
-    int dropped = done.path("dropped").asInt();
-    if (!done.has("loss") || dropped < 0 || dropped > steps.size()) {
-      throw unexpected(done, "a loss, and at most %d dropped steps".formatted(steps.size()));
+    AtomicBoolean isStopped = new AtomicBoolean();
+    JsonNode done =
+        ask(
+            request,
+            changed,
+            progress -> {
+              int taken = progress.path("steps").asInt();
+              if (progress.has("loss")
+                  && taken > 0
+                  && taken < steps.size()
+                  && stops.test(losses(progress, taken))
+                  && !isStopped.getAndSet(true)) {
+                program.send(SupernetChannel.message("stop"));
+              }
+            });
+    keepsChanges |= done.path("kept").asBoolean();
+    int taken = isStopped.get() ? done.path("steps").asInt(steps.size()) : steps.size();
+    if (taken < 1 || taken > steps.size()) {
+      throw unexpected(done, "1 to %d steps".formatted(steps.size()));
     }
-    return new Losses(done.path("loss").asDouble(Double.NaN), dropped);
+    return losses(done, taken);
+  }
+
+  private Losses losses(JsonNode message, int steps) {
+    int dropped = message.path("dropped").asInt();
+    if (!message.has("loss") || dropped < 0 || dropped > steps) {
+      throw unexpected(message, "a loss, and at most %d dropped steps".formatted(steps));
+    }
+    return new Losses(
+        steps,
+        message.path("loss").asDouble(Double.NaN),
+        dropped,
+        message.path("learning_rate").asDouble(Double.NaN));
+  }
+
+  /** Receives the changed blocks that the program has kept. */
+  void fetch(Changes wanted, BiConsumer<BlockName, float[]> changed) {
+    if (keepsChanges) {
+      ask(SupernetChannel.message("changes").put("of", wanted.label()), changed, progress -> {});
+      keepsChanges = wanted != Changes.ALL;
+    }
   }
 
   /**
    * Measures an architecture.
    *
    * @param batch empty for all validation data
+   * @param folder gets the model as it is measured
    */
   Report evaluate(
       String choices,
       Optional<Long> batch,
       Optional<OwnTraining> own,
+      Optional<Path> folder,
       Function<Map<String, Double>, Report> report) {
-    JsonNode done = ask(request("evaluate", choices, own).put("batch", batch.orElse(null)));
+    ObjectNode request = request("evaluate", choices, own).put("batch", batch.orElse(null));
+    folder.ifPresent(one -> request.put("folder", one.toString()));
+    JsonNode done = ask(request);
     return done.hasNonNull("impossible")
         ? Report.failed(printable(done.get("impossible"))).asInvalid()
         : report.apply(numbers(done, "numbers"));
@@ -253,11 +335,12 @@ final class ProgramModel {
     return requireDone(program.receive());
   }
 
-  private JsonNode ask(ObjectNode request, BiConsumer<BlockName, float[]> blocks) {
+  private JsonNode ask(
+      ObjectNode request, BiConsumer<BlockName, float[]> blocks, Consumer<JsonNode> progress) {
     program.send(request);
     Set<BlockName> received = new HashSet<>();
     while (true) {
-      JsonNode message = program.receive();
+      JsonNode message = program.receive(progress);
       if (!message.path("type").asText().equals("block")) {
         return requireDone(message);
       }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
 import org.actornas.programs.Program;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.files.TrialFiles;
@@ -157,6 +158,11 @@ public final class SupernetChannel implements AutoCloseable {
 
   /** Returns the next message that is neither progress nor an error. */
   public JsonNode receive() {
+    return receive(progress -> {});
+  }
+
+  /** Also passes on each message of progress. */
+  public JsonNode receive(Consumer<JsonNode> progress) {
     while (true) {
       List<JsonNode> received = new ArrayList<>();
       exchange(socket -> received.add(socket.receive()));
@@ -167,6 +173,7 @@ public final class SupernetChannel implements AutoCloseable {
       } else if (!type.equals("progress")) {
         return message;
       }
+      progress.accept(message);
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.actornas.programs.output.MetricAccumulator;
@@ -63,6 +64,10 @@ public final class SupernetEngine implements Engine {
   private final ProgramModel model;
   private final Settings settings;
   private final OwnOptimizer optimizer;
+  private final ValidatedModel validated;
+
+  /** The model of the latest lease, whose next one need not load it. */
+  private Optional<TrainableSubnet.Kept> kept = Optional.empty();
 
   /** The shared weights. The arrays are those of the worker's replica, so they cost no memory. */
   private final Map<BlockName, float[]> shared = new TreeMap<>();
@@ -71,6 +76,7 @@ public final class SupernetEngine implements Engine {
     this.program = program;
     this.model = new ProgramModel(program, settings.training().seed());
     this.settings = settings;
+    this.validated = new ValidatedModel(program.folder().resolve("model"));
     this.optimizer = new OwnOptimizer(settings.training().ownOptimizers());
   }
 
@@ -99,14 +105,15 @@ public final class SupernetEngine implements Engine {
   @Override
   public Training train(Work.TrainShared work, List<BlockValue> base, Listener listener) {
     try {
-      return train(work, base);
+      return trainShared(work, base, listener);
     } catch (RuntimeException e) {
       optimizer.forget();
       throw e;
     }
   }
 
-  private Training train(Work.TrainShared work, List<BlockValue> base) {
+  private Training trainShared(Work.TrainShared work, List<BlockValue> base, Listener listener) {
+    kept = Optional.empty();
     program.sendOutput();
     shared.clear(); // it may have new state blocks of a push that never arrived
     install(base);
@@ -116,24 +123,25 @@ public final class SupernetEngine implements Engine {
         base.stream().collect(Collectors.toMap(BlockValue::name, block -> block));
     List<BlockDelta> deltas = new ArrayList<>();
     List<BlockValue> values = new ArrayList<>();
-    ProgramModel.Losses losses =
-        model.train(
-            steps(work),
-            Optional.empty(),
-            (name, trained) -> {
-              BlockValue old = before.get(name);
-              if (model.description().isState(name)) {
-                optimizer
-                    .changed(work, name, trained)
-                    .ifPresent(stored -> values.add(replacement(stored, before, trained)));
-              } else if (old != null && Arrays.equals(old.values(), trained)) {
-                return;
-              } else if (old != null && work.inRound()) {
-                deltas.add(BlockDelta.between(old, trained, model.description().columnsOf(name)));
-              } else {
-                values.add(replacement(name, before, trained));
-              }
-            });
+    BiConsumer<BlockName, float[]> changed =
+        (name, trained) -> {
+          BlockValue old = before.get(name);
+          if (model.description().isState(name)) {
+            optimizer
+                .changed(work, name, trained)
+                .ifPresent(stored -> values.add(replacement(stored, before, trained)));
+          } else if (old != null && Arrays.equals(old.values(), trained)) {
+            return;
+          } else if (old != null && work.inRound()) {
+            deltas.add(BlockDelta.between(old, trained, model.description().columnsOf(name)));
+          } else {
+            values.add(replacement(name, before, trained));
+          }
+        };
+    listener.stepsBegin();
+    ProgramModel.Losses losses = model.train(steps(work), Optional.empty(), any -> false, changed);
+    listener.stepsEnd();
+    model.fetch(ProgramModel.Changes.ALL, changed);
     deltas.forEach(delta -> shared.remove(delta.name()));
     install(values);
     Outcome.Trained outcome =
@@ -181,7 +189,11 @@ public final class SupernetEngine implements Engine {
               architecture,
               one ->
                   model.evaluate(
-                      settings.json().apply(one), batch, Optional.empty(), settings::report)));
+                      settings.json().apply(one),
+                      batch,
+                      Optional.empty(),
+                      Optional.empty(),
+                      settings::report)));
     }
     return new Outcome.Evaluated(reports.stream().map(model::signed).toList(), 0, weightsVersion);
   }
@@ -189,20 +201,29 @@ public final class SupernetEngine implements Engine {
   @Override
   public Outcome.Evaluated trainModel(Work.TrainModel work, Listener listener) {
     program.sendOutput();
+    Optional<TrainableSubnet.Kept> own = kept.filter(one -> one.suits(work));
+    kept = Optional.empty();
+    if (own.isEmpty()) {
+      validated.clear();
+    }
     TrainableSubnet subnet =
         new TrainableSubnet(
             model,
+            validated,
+            own,
             settings,
             work.withRetrainingLength(settings.training().retrainMinibatches()),
             listener);
     ResumableTraining training =
         new ResumableTraining(settings.shelf(), program.folder(), settings.progress());
-    return Outcome.Evaluated.of(List.of(model.signed(training.run(work, subnet))))
-        .leaving(subnet.untrained());
+    Report report = training.run(work, subnet);
+    kept = subnet.kept();
+    return Outcome.Evaluated.of(List.of(model.signed(report))).leaving(subnet.untrained());
   }
 
   @Override
   public void close() {
     program.close();
+    validated.clear();
   }
 }

@@ -92,6 +92,17 @@ public final class SupernetPresentation implements Presentation {
     return Optional.of(data(trial.stage()));
   }
 
+  @Override
+  public boolean offersUnfinishedModel() {
+    return true;
+  }
+
+  private String unfinished() {
+    return caller == Caller.NONE
+        ? "The training is unfinished. nas show --model names the folder with the best weights so far."
+        : "The training is unfinished. actornas.restore loads the best weights so far.";
+  }
+
   private String data(Phase stage) {
     return (stage == Phase.CONTROLLER ? "one validation minibatch, " : "the validation data, ")
         + weights(stage);
@@ -117,6 +128,7 @@ public final class SupernetPresentation implements Presentation {
     if (winner.isEmpty() && run.state() == RunState.FINISHED) {
       notes.add(missingWinner(run));
     }
+    run.leader().ifPresent(any -> notes.add(Diagnostic.note("training-unfinished", unfinished())));
     for (Constraint one : run.objectives().constraints()) {
       if (winner.isPresent() && one.violation(one.of(winner.get().result())) > 0) {
         notes.add(
@@ -188,7 +200,9 @@ public final class SupernetPresentation implements Presentation {
                         ? new ValueTable.Row(
                             "best", summary.bestValue(), words.shared() + ", on one minibatch")
                         : new ValueTable.Row(
-                            "chosen model", summary.bestValue(), weights(best.stage()))));
+                            RunSnapshot.isInterim(best) ? "model so far" : "chosen model",
+                            summary.bestValue(),
+                            weights(best.stage()))));
     run.compared()
         .best()
         .ifPresent(
@@ -218,13 +232,17 @@ public final class SupernetPresentation implements Presentation {
                     .best()
                     .map(
                         best ->
-                            "On %s, the architecture has %s. There is no trained model%s."
+                            "On %s, the architecture has %s. %s"
                                 .formatted(
                                     data(best.stage()),
                                     SupernetWinner.list(
                                         SupernetWinner.withObjective(
                                             summary.result(), best.result().numbers())),
-                                    summary.run().complete() ? "" : " yet")))
+                                    RunSnapshot.isInterim(best)
+                                        ? unfinished()
+                                        : summary.run().complete()
+                                            ? "There is no trained model."
+                                            : "There is no trained model yet.")))
         .map(sentence -> Map.of("Result", List.of(sentence)))
         .orElse(Map.of());
   }

@@ -1,5 +1,8 @@
 package org.actornas.programs.supernet;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +20,7 @@ import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.weights.Supernet;
+import org.actornas.protocol.work.Work;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.Presentation;
 import org.actornas.runs.plan.FinalsPlan;
@@ -102,6 +106,29 @@ public record SupernetProblem(
   @Override
   public boolean trainsJointly() {
     return true;
+  }
+
+  @Override
+  public Optional<StateExporter> stateExporter() {
+    return Optional.of(
+        new StateExporter() {
+          @Override
+          public void export(Work.TrainModel work, Path state, Path folder) throws IOException {
+            ValidatedModel.copy(state, folder);
+            if (Files.notExists(folder.resolve(RunFile.WINNER_WEIGHTS.fileName()))) {
+              throw new IOException(
+                  "the program wrote no weights when it validated the model. Resume the search with the package actornas of this nas");
+            }
+            Files.writeString(
+                folder.resolve(RunFile.BEST_ARCHITECTURE.fileName()),
+                json(work.architectures().get(0)) + "\n");
+          }
+
+          @Override
+          public boolean copies() {
+            return true;
+          }
+        });
   }
 
   @Override

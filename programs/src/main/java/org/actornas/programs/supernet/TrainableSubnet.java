@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.programs.supernet.ProgramModel.Changes;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.KeptWeights;
@@ -29,6 +30,8 @@ final class TrainableSubnet implements Trainable {
   private static final int STEPS_PER_REQUEST = 1000;
 
   private final ProgramModel model;
+  private final ValidatedModel validated;
+  private final boolean isKept;
   private final SupernetEngine.Settings settings;
   private final Engine.Listener worker;
   private final String choices;
@@ -39,7 +42,11 @@ final class TrainableSubnet implements Trainable {
   private final Optional<BestWeights> best;
 
   /** At least the blocks that differ from the untrained model's. */
-  private final Map<BlockName, float[]> blocks = new TreeMap<>();
+  private final Map<BlockName, float[]> blocks;
+
+  private Optional<JointWeights> joint = Optional.empty();
+  private ProgramModel.Losses tallied = ProgramModel.Losses.NONE;
+  private boolean isSaved;
 
   /** The steps that the loaded blocks have had. */
   private long from;
@@ -47,8 +54,24 @@ final class TrainableSubnet implements Trainable {
   private long untrained;
   private boolean teamMemorizes;
 
+  /** What a worker has of a model after it has saved the state of that name. */
+  record Kept(String state, Map<BlockName, float[]> blocks, Optional<BestWeights> best) {
+
+    /** An assistant begins with the moments of the lease's holder. */
+    boolean suits(Work.TrainModel next) {
+      return next.continues()
+          && !next.assists()
+          && state.equals(Work.TrainModel.state(next.name(), next.from()));
+    }
+  }
+
+  /**
+   * @param kept empty unless it suits the work
+   */
   TrainableSubnet(
       ProgramModel model,
+      ValidatedModel validated,
+      Optional<Kept> kept,
       SupernetEngine.Settings settings,
       Work.TrainModel work,
       Engine.Listener worker) {
@@ -58,9 +81,26 @@ final class TrainableSubnet implements Trainable {
     this.choices = settings.json().apply(work.architectures().get(0));
     this.work = work;
     this.rules = settings.training().rules();
+    this.validated = validated;
+    this.isKept = kept.isPresent();
+    this.blocks = kept.map(Kept::blocks).orElseGet(TreeMap::new);
     this.best =
-        Optional.of(new BestWeights(settings.objectives(), settings.progress()))
+        kept.flatMap(Kept::best)
+            .or(() -> Optional.of(new BestWeights(settings.objectives(), settings.progress())))
             .filter(any -> rules.keepsBest() && !work.assists() && !work.isRetraining());
+  }
+
+  @Override
+  public boolean recall() {
+    from = isKept ? work.from() : 0;
+    return isKept;
+  }
+
+  /** Empty unless this worker has saved a training that goes on. */
+  Optional<Kept> kept() {
+    return Optional.of(
+            new Kept(Work.TrainModel.state(work.name(), work.until() - untrained), blocks, best))
+        .filter(any -> isSaved);
   }
 
   @Override
@@ -70,6 +110,7 @@ final class TrainableSubnet implements Trainable {
       best.get().load(state, saved);
     }
     teamMemorizes = work.assists() && BestWeights.memorizesIn(state);
+    validated.load(state);
     blocks.putAll(saved);
     from = work.from();
   }
@@ -77,53 +118,36 @@ final class TrainableSubnet implements Trainable {
   @Override
   public Report train() {
     model.hold(blocks);
-    Optional<DataParallel> team = work.team();
-    long steps = team.map(own -> own.steps(work.until() - from)).orElse(work.until() - from);
-    long period = team.map(DataParallel::period).orElse(STEPS_PER_REQUEST);
-    Optional<JointWeights> joint = team.map(any -> join());
+    joint = work.team().map(any -> join());
+    try {
+      return trainAndValidate();
+    } catch (ProgramModel.DivergedException e) {
+      return Report.failed(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Report trainAndValidate() {
+    long period = work.team().map(DataParallel::period).orElse(STEPS_PER_REQUEST);
     long dropped = 0;
     long taken = 0;
     double loss = Double.NaN;
     worker.stepsBegin();
-    while (taken < steps && untrained == 0) {
-      long first = taken;
-      long due =
-          best.isEmpty() ? work.until() : model.validations().after(minibatchesAfter(first, steps));
+    while (taken < steps() && untrained == 0) {
+      long due = best.isEmpty() ? work.until() : model.validations().after(minibatchesAfter(taken));
       // the workers of a team have common weights only when they have met
-      long end = Math.min(Math.min(steps, first + period), team.isEmpty() ? due - from : steps);
-      List<ProgramModel.Step> list =
-          LongStream.range(first, end).mapToObj(step -> step(step, steps)).toList();
-      Map<BlockName, float[]> changed = new HashMap<>();
-      ProgramModel.Losses losses;
-      try {
-        losses =
-            model.train(
-                list,
-                Optional.of(ownTraining(minibatchesAfter(first, steps))),
-                joint.isPresent() ? changed::put : blocks::put);
-      } catch (ProgramModel.DivergedException e) {
-        joint.ifPresent(weights -> weights.meet(from + end, Map.of()));
-        return Report.failed(String.valueOf(e.getMessage()));
-      }
-      if (joint.isPresent()) {
-        blocks.putAll(changed);
-        // without any delta, the others would take the training for diverged
-        changed.computeIfAbsent(
-            new BlockName(model.description().weights().firstKey()), blocks::get);
-        Map<BlockName, float[]> mean = joint.get().meet(from + end, changed);
-        if (mean.isEmpty()) {
-          return Report.failed("The training has diverged on another worker");
-        }
-        blocks.putAll(mean);
-        model.hold(blocks);
+      long end =
+          Math.min(Math.min(steps(), taken + period), joint.isEmpty() ? due - from : steps());
+      ProgramModel.Losses losses = take(taken, end).orElse(null);
+      if (losses == null) {
+        return Report.failed("The training has diverged on another worker");
       }
       dropped += losses.dropped();
-      taken = end;
+      taken += losses.steps();
       loss = losses.mean();
-      long done = minibatchesAfter(end, steps);
+      long done = minibatchesAfter(taken);
       untrained = worker.endsEarly() && done > work.from() ? work.until() - done : 0;
-      worker.stepped(new StepMeter.Steps(done, list.size(), 0, loss, Double.NaN, end == steps));
-      if (done >= due && end < steps && untrained == 0) {
+      tally(done, losses, taken == steps() || untrained > 0);
+      if (done >= due && taken < steps() && untrained == 0) {
         validate(done, loss);
         worker.stepsBegin();
       }
@@ -134,18 +158,79 @@ final class TrainableSubnet implements Trainable {
     if (work.assists()) {
       return Report.of(0, List.of());
     }
-    Report last = validate(work.until() - untrained, loss);
+    long done = work.until() - untrained;
+    model.fetch(done < work.total() ? Changes.ALL : Changes.MODEL, blocks::put);
+    Report last = validate(done, loss);
     return best.isEmpty() || last.hasFailed()
         ? last
         : best.get().report(model.validations().pass());
   }
 
+  /**
+   * Takes some of this worker's steps, or fewer if the lease ends early, and then meets the team.
+   * Empty if the training has diverged on another worker.
+   */
+  private Optional<ProgramModel.Losses> take(long first, long end) {
+    Map<BlockName, float[]> changed = new HashMap<>();
+    ProgramModel.Losses losses;
+    tallied = ProgramModel.Losses.NONE;
+    try {
+      losses =
+          model.train(
+              LongStream.range(first, end).mapToObj(this::step).toList(),
+              Optional.of(ownTraining(minibatchesAfter(first))),
+              part -> {
+                long done = minibatchesAfter(first + part.steps());
+                tally(done, part, false);
+                return worker.isAskedToEnd() && done > work.from();
+              },
+              joint.isPresent() ? changed::put : blocks::put);
+      if (joint.isEmpty()) {
+        return Optional.of(losses);
+      }
+      model.fetch(Changes.WEIGHTS, changed::put);
+    } catch (ProgramModel.DivergedException e) {
+      joint.ifPresent(weights -> weights.meet(from + end, Map.of()));
+      throw e;
+    }
+    blocks.putAll(changed);
+    // without any delta, the others would take the training for diverged
+    changed.computeIfAbsent(new BlockName(model.description().weights().firstKey()), blocks::get);
+    Map<BlockName, float[]> mean = joint.get().meet(from + end, changed);
+    blocks.putAll(mean);
+    model.replace(mean);
+    return Optional.of(losses).filter(any -> !mean.isEmpty());
+  }
+
+  /** Reports the steps of a request that the worker does not know yet. */
+  private void tally(long done, ProgramModel.Losses losses, boolean areLast) {
+    int count = Math.max(0, losses.steps() - tallied.steps());
+    worker.stepped(
+        new StepMeter.Steps(done, count, 0, losses.meanAfter(tallied), losses.rate(), areLast));
+    tallied = losses;
+  }
+
   private Report validate(long done, double loss) {
+    Optional<Path> folder =
+        done < work.total() && !work.isRetraining()
+            ? Optional.of(validated.candidate())
+            : Optional.empty();
     Report report =
         model.evaluate(
-            choices, Optional.empty(), best.map(any -> ownTraining(done)), settings::report);
-    best.ifPresent(own -> own.offer(done, report, loss, blocks));
+            choices,
+            Optional.empty(),
+            best.map(any -> ownTraining(done)),
+            folder,
+            settings::report);
+    best.ifPresentOrElse(own -> own.offer(done, report, loss, this::accept), this::accept);
     return report;
+  }
+
+  /** Makes the model that has just been validated the one that counts, and returns its blocks. */
+  private Map<BlockName, float[]> accept() {
+    validated.accept();
+    model.fetch(Changes.MODEL, blocks::put);
+    return blocks;
   }
 
   private ProgramModel.OwnTraining ownTraining(long minibatches) {
@@ -168,22 +253,31 @@ final class TrainableSubnet implements Trainable {
     return untrained;
   }
 
-  private long minibatchesAfter(long taken, long steps) {
-    return from + taken * (work.until() - from) / steps;
+  /** The steps that this worker takes in the whole lease. */
+  private long steps() {
+    return work.team().map(own -> own.steps(work.until() - from)).orElse(work.until() - from);
+  }
+
+  private long minibatchesAfter(long taken) {
+    return from + taken * (work.until() - from) / steps();
   }
 
   private JointWeights join() {
-    blocks.putAll(model.dump());
+    if (!model.description().weights().keySet().stream()
+        .map(BlockName::new)
+        .allMatch(blocks::containsKey)) {
+      blocks.putAll(model.dump());
+    }
     Map<BlockName, float[]> weights = new HashMap<>(blocks);
     weights.keySet().removeIf(model.description()::isState);
     return new JointWeights(worker, weights, model.description()::columnsOf, 0);
   }
 
   /** Returns one of this worker's steps. Workers that share a work take minibatches in turns. */
-  private ProgramModel.Step step(long index, long steps) {
+  private ProgramModel.Step step(long index) {
     long number =
         work.team().map(own -> (from + index) * own.workers() + own.rank()).orElse(from + index);
-    long done = minibatchesAfter(index, steps);
+    long done = minibatchesAfter(index);
     double rate = work.rateFactor() * work.cooling(done) * rules.rateAfter(done);
     double average = averages() ? TrainingRules.shareInAverage(from + index) : 0;
     return new ProgramModel.Step(number, rate, (double) done / work.total(), average, choices);
@@ -195,6 +289,8 @@ final class TrainableSubnet implements Trainable {
     if (best.isPresent()) {
       best.get().save(state, blocks);
     }
+    validated.save(state);
+    isSaved = true;
   }
 
   @Override

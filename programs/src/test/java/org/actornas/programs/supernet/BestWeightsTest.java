@@ -26,10 +26,10 @@ class BestWeightsTest {
   void the_best_weights_stay(
       String name, long step, double reward, double loss, long kept, boolean overfits) {
     BestWeights best = new BestWeights(Objectives.REWARD, () -> {});
-    best.offer(100, Report.of(0.8, List.of()), 2, Map.of());
-    best.offer(120, Report.of(0.7, List.of()), 1, Map.of());
+    best.offer(100, Report.of(0.8, List.of()), 2, Map::of);
+    best.offer(120, Report.of(0.7, List.of()), 1, Map::of);
 
-    best.offer(step, Report.of(reward, List.of()), loss, Map.of());
+    best.offer(step, Report.of(reward, List.of()), loss, Map::of);
 
     assertThat(KeptWeights.in(best.report(10))).as(name).contains(new KeptWeights(kept, overfits));
     assertThat(best.report(10).reward()).isEqualTo(0.8);
@@ -40,9 +40,9 @@ class BestWeightsTest {
   void a_model_that_has_stalled_far_above_its_training_loss_memorizes(
       double reward, double loss, boolean memorizes, @TempDir Path state) throws IOException {
     BestWeights best = new BestWeights(Objectives.REWARD, () -> {});
-    best.offer(100, Report.of(0.8, List.of()), 2, Map.of());
-    best.offer(200, Report.of(reward, List.of(new Report.NamedNumber("loss", 1))), loss, Map.of());
-    best.offer(300, Report.of(1, List.of()), 2, Map.of());
+    best.offer(100, Report.of(0.8, List.of()), 2, Map::of);
+    best.offer(200, Report.of(reward, List.of(new Report.NamedNumber("loss", 1))), loss, Map::of);
+    best.offer(300, Report.of(1, List.of()), 2, Map::of);
     best.save(state, Map.of());
 
     assertThat(BestWeights.memorizesIn(state)).isEqualTo(memorizes);

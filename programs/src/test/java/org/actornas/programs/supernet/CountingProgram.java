@@ -81,22 +81,42 @@ final class CountingProgram {
         send("b");
         say("{'type':'done'}");
       }
-      case "train" -> train(request.path("steps"));
-      case "evaluate" ->
-          say(
-              "{'type':'done','numbers':{'%s':%s,'steps':%d,'batch':%s}}"
-                  .formatted(
-                      has("name") ? "acc" : "accuracy",
-                      has("null")
-                          ? "null"
-                          : has("overfits")
-                              ? String.valueOf(-Math.abs(block("state").limit() - 22))
-                              : String.valueOf(
-                                  block(request.at("/choices/use").asText()).getFloat(0)),
-                      block("state").limit(),
-                      has("averages")
-                          ? (Object) request.path("averaged").asInt()
-                          : request.path("batch")));
+      case "train" -> {
+        if (has("keeps")) {
+          trainAndKeep(request.path("steps"));
+        } else {
+          train(request.path("steps"));
+        }
+      }
+      case "changes" -> {
+        send("a");
+        if (!request.path("of").asText().equals("weights")) {
+          send("state");
+        }
+        say("{'type':'done'}");
+      }
+      case "stop" -> {}
+      case "evaluate" -> {
+        if (request.has("folder") && !has("")) {
+          Files.writeString(
+              Path.of(request.path("folder").asText(), "weights.safetensors"),
+              "after " + block("state").limit());
+        }
+        say(
+            "{'type':'done','numbers':{'%s':%s,'steps':%d,'batch':%s}}"
+                .formatted(
+                    has("name") ? "acc" : "accuracy",
+                    has("null")
+                        ? "null"
+                        : has("overfits")
+                            ? String.valueOf(-Math.abs(block("state").limit() - 22))
+                            : String.valueOf(
+                                block(request.at("/choices/use").asText()).getFloat(0)),
+                    block("state").limit(),
+                    has("averages")
+                        ? (Object) request.path("averaged").asInt()
+                        : request.path("batch")));
+      }
       default -> {
         Files.writeString(Path.of(request.path("folder").asText(), "weights.safetensors"), "model");
         Files.writeString(
@@ -105,6 +125,27 @@ final class CountingProgram {
         say("{'type':'done','numbers':{'test_accuracy':7}}");
       }
     }
+  }
+
+  /**
+   * The loss of a step is its number. A file such as {@code stop-7} says where the worker's stop
+   * arrives.
+   */
+  private void trainAndKeep(JsonNode steps) throws Exception {
+    int taken = 0;
+    double sum = 0;
+    boolean isStopped = false;
+    while (taken < steps.size() && !isStopped) {
+      JsonNode step = steps.get(taken++);
+      block("a").putFloat(0, block("a").getFloat(0) + step.path("rate").floatValue());
+      blocks.put("state", new byte[block("state").limit() + 1]);
+      sum += step.path("step").asInt();
+      say(
+          "{'type':'progress','steps':%d,'loss':%s,'learning_rate':%s}"
+              .formatted(taken, sum / taken, step.path("rate")));
+      isStopped = Files.exists(Path.of("stop-" + step.path("step")));
+    }
+    say("{'type':'done','kept':true,'steps':%d,'loss':%s}".formatted(taken, sum / taken));
   }
 
   private void train(JsonNode steps) throws Exception {

@@ -25,10 +25,12 @@ import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.KeptWeights;
+import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.ExplainedFailureException;
+import org.actornas.worker.engine.StepMeter;
 import org.actornas.worker.engine.UnfitEngineException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -265,6 +267,75 @@ class SupernetEngineTest {
     assertThat(folder.resolve("program-1/stdout.txt"))
         .content()
         .contains("evaluate\nblock a\nblock state\ntrain");
+  }
+
+  @Test
+  void a_training_reports_each_step_stops_on_request_and_stays_in_its_program() throws IOException {
+    List<StepMeter.Steps> tallies = new ArrayList<>();
+    Engine.Listener worker =
+        new Engine.Listener() {
+          @Override
+          public void nearlyDone() {}
+
+          @Override
+          public void stepped(StepMeter.Steps steps) {
+            tallies.add(steps);
+          }
+
+          @Override
+          public boolean endsEarly() {
+            return tallies.size() >= 3;
+          }
+        };
+    Files.createFile(folder.resolve("stop-2"));
+    try (Engine engine = engine("keeps")) {
+      Outcome.Evaluated first =
+          engine.trainModel(new Work.TrainModel(List.of(A), "finals-0", false, 0, 0, 8, 8), worker);
+      Report last =
+          engine
+              .trainModel(
+                  new Work.TrainModel(List.of(A), "finals-0", false, 0, 3, 8, 8).continuing(),
+                  () -> {})
+              .reports()
+              .get(0);
+
+      assertThat(first.untrained()).isEqualTo(5);
+      assertThat(tallies.subList(0, 3))
+          .containsExactly(
+              new StepMeter.Steps(1, 1, 0, 0, 1, false),
+              new StepMeter.Steps(2, 1, 0, 1, 0.875, false),
+              new StepMeter.Steps(3, 1, 0, 2, 0.75, false));
+      assertThat(last.reward()).as("the sum of all eight rates").isEqualTo(4.5);
+    }
+    assertThat(Files.readAllLines(folder.resolve("program-1/stdout.txt")))
+        .containsExactly(
+            "reset",
+            "train",
+            "stop",
+            "changes",
+            "evaluate",
+            "train",
+            "changes",
+            "evaluate",
+            "changes",
+            "export");
+  }
+
+  @Test
+  void each_saved_state_has_the_model_of_the_best_validation() throws IOException {
+    rules = new TrainingRules(true, 1, 0, 0, false, 0);
+    try (Engine engine = engine("overfits")) {
+      for (int from : List.of(0, 15, 60)) {
+        int until = from == 0 ? 15 : from + 45;
+        engine.trainModel(
+            new Work.TrainModel(List.of(A), "finals-0", false, 0, from, until, 400), () -> {});
+        FolderShelf.in(folder).load("finals-0-" + until, folder.resolve("at-" + until), () -> {});
+      }
+    }
+
+    assertThat(folder.resolve("at-15/latest/weights.safetensors")).hasContent("after 15");
+    assertThat(folder.resolve("at-105/latest/weights.safetensors")).hasContent("after 20");
+    assertThat(folder.resolve("program-1/model")).doesNotExist();
   }
 
   @Test

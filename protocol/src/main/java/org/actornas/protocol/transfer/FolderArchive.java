@@ -20,6 +20,9 @@ import java.util.zip.ZipOutputStream;
 /** The form in which a folder is copied. */
 public final class FolderArchive {
 
+  /** With its own buffer of 512 bytes, a ZIP stream would write more slowly than a disk. */
+  private static final int PIECE = 1 << 16;
+
   private FolderArchive() {}
 
   /** Writes the regular files. Closes the stream only on success, which marks it as complete. */
@@ -38,12 +41,17 @@ public final class FolderArchive {
 
   static void write(Path folder, List<Path> files, OutputStream out, Runnable sent)
       throws IOException {
-    ZipOutputStream zip = new ZipOutputStream(out);
+    ZipOutputStream zip =
+        new ZipOutputStream(out) {
+          {
+            buf = new byte[PIECE];
+          }
+        };
     zip.setLevel(Deflater.NO_COMPRESSION); // weights cannot be compressed much
     for (Path file : files) {
       zip.putNextEntry(new ZipEntry(folder.relativize(file).toString()));
       try (InputStream in = Files.newInputStream(file)) {
-        byte[] piece = new byte[1 << 16];
+        byte[] piece = new byte[PIECE];
         for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
           zip.write(piece, 0, count);
           sent.run();

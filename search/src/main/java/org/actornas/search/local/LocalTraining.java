@@ -161,7 +161,7 @@ public record LocalTraining(Path folder, SearchConfig config, Architecture archi
     TrainModel work = resumed();
     try (Engine engine = config.problem().load().engine(seat)) {
       while (true) {
-        Report report = engine.trainModel(work, () -> {}).reports().get(0);
+        Report report = engine.trainModel(work.continuing(), () -> {}).reports().get(0);
         done.accept(work, report);
         if (!report.hasFailed() && work.until() == work.total()) {
           break;

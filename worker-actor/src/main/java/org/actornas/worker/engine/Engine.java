@@ -86,11 +86,11 @@ public interface Engine extends AutoCloseable {
       throw new UnsupportedOperationException("this worker trains alone");
     }
 
-    /**
-     * Called when steps of a model's training follow other work, which must not count as their
-     * time.
-     */
+    /** Called when steps of training follow other work, which must not count as their time. */
     default void stepsBegin() {}
+
+    /** Called after the steps of shared training, if the engine must still fetch their changes. */
+    default void stepsEnd() {}
 
     /** Called after one or more steps of a model's training. */
     default void stepped(StepMeter.Steps steps) {}
@@ -101,6 +101,11 @@ public interface Engine extends AutoCloseable {
      */
     default boolean endsEarly() {
       return false;
+    }
+
+    /** Whether the lease will end at the next {@link #average}, if this worker has a team. */
+    default boolean isAskedToEnd() {
+      return endsEarly();
     }
   }
 

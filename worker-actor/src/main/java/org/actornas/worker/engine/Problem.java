@@ -42,6 +42,11 @@ public interface Problem extends ProblemDefinition {
      */
     void export(Work.TrainModel work, Path state, Path folder)
         throws IOException, SearchFailedException;
+
+    /** Whether it only copies files, and so needs neither the data nor much heap. */
+    default boolean copies() {
+      return false;
+    }
   }
 
   /** Empty if only a worker can export a model. */

@@ -38,6 +38,11 @@ public final class StepMeter {
     since = nanoTime.getAsLong();
   }
 
+  /** Returns the time since {@link #begin}, for steps that are not tallied. */
+  public Duration end() {
+    return Duration.ofNanos(lap());
+  }
+
   /** Makes a call that waits for the team. */
   public <T> T waiting(Supplier<T> call) {
     nanos += lap();
@@ -50,8 +55,8 @@ public final class StepMeter {
     nanos += lap();
     count += steps.count();
     tokens += steps.tokens();
-    lossSum += steps.count() * steps.loss();
-    if (steps.areLast() || nanos + waited >= INTERVAL_NANOS) {
+    lossSum += steps.count() == 0 ? 0 : steps.count() * steps.loss();
+    if (count > 0 && (steps.areLast() || nanos + waited >= INTERVAL_NANOS)) {
       receiver.accept(
           new StepTally(
               steps.minibatches(),

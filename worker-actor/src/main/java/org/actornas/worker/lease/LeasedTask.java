@@ -62,7 +62,7 @@ public final class LeasedTask {
   /**
    * Whether the controller wants the training to end early. A team has yet to agree on the step.
    */
-  boolean isAskedToEnd;
+  volatile boolean isAskedToEnd;
 
   /** Whether the engine should end the training now. The engine's thread reads it. */
   volatile boolean endsEarly;

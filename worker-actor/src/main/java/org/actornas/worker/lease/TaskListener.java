@@ -1,6 +1,8 @@
 package org.actornas.worker.lease;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.actornas.protocol.weights.BlockDelta;
@@ -14,6 +16,7 @@ public final class TaskListener implements Engine.Listener {
   private final LeasedTask task;
   private final Mailbox mailbox;
   private final StepMeter meter;
+  private Optional<Duration> stepping = Optional.empty();
 
   /** Passes events from the engine's thread to the core's. */
   public interface Mailbox {
@@ -48,6 +51,21 @@ public final class TaskListener implements Engine.Listener {
   @Override
   public void stepsBegin() {
     meter.begin();
+  }
+
+  @Override
+  public void stepsEnd() {
+    stepping = Optional.of(meter.end());
+  }
+
+  /** The part of a call's time in which the engine has only moved weights, as far as it says so. */
+  public Duration movingIn(Duration call) {
+    return stepping.map(call::minus).orElse(Duration.ZERO);
+  }
+
+  @Override
+  public boolean isAskedToEnd() {
+    return task.isAskedToEnd;
   }
 
   @Override
