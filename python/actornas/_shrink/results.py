@@ -110,12 +110,12 @@ def winner(entrants: list[dict[str, Any]], bounds: Iterable[float], bound: float
 def folder_of(given: Path, bound: float | None) -> Path:
     """Returns the folder of a bound's model, from a run, its folder `best`, or a model's own folder or file."""
     if not given.exists() and not (given := "runs" / given).exists():
-        raise ConfigurationError(f"There is no run {given}. Pass the name or the folder of a finished run.")
+        raise ConfigurationError(f"There is no run {given}. Pass the name or the folder of a run.")
     folder = given.parent if given.is_file() else given
     best = folder / "best" if (folder / "best").is_dir() else folder
     if not (best / LAYERS).exists():
         raise ConfigurationError(
-            f"{given} has no model. It must be a finished run of shrink() or search_model(), as in runs/NAME."
+            f"{given} has no model. It must be a run of shrink() or search_model(), as in runs/NAME."
         )
     bounds = json.loads((best / LAYERS).read_text(encoding="utf-8")).get("bounds", [])
     if not bounds or (bound is None and (best == folder or len(bounds) == 1)):

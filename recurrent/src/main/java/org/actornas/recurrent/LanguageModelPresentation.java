@@ -282,6 +282,11 @@ final class LanguageModelPresentation extends CellPresentation {
     return true;
   }
 
+  @Override
+  public Map<String, List<String>> commandsOfUnfinished(String run) {
+    return Map.of("let the model write", List.of("generate", run));
+  }
+
   private Optional<Diagnostic> missingWinner(RunSnapshot run) {
     if (run.leader().isPresent()) {
       boolean goesOn = run.state() == RunState.RUNNING || run.state() == RunState.QUEUED;

@@ -180,6 +180,11 @@ public interface Presentation {
     return false;
   }
 
+  /** As {@link #nextCommands}, for a search that has stopped with such a model. */
+  default Map<String, List<String>> commandsOfUnfinished(String run) {
+    return Map.of();
+  }
+
   /** Reads what the problem adds to the report on a finished run. */
   default ReportAdditions report(Run run) throws IOException {
     return new ReportAdditions() {};

@@ -13,8 +13,10 @@ import org.actornas.runs.json.JsonText;
  * @param state the name of the saved state that the model comes from
  * @param total the planned minibatches
  * @param validation the main objective at the end of its latest lease
+ * @param bracket its place along a front, from 0
  */
-public record UnfinishedModel(String state, long minibatches, long total, double validation) {
+public record UnfinishedModel(
+    String state, long minibatches, long total, double validation, int bracket) {
 
   public static final String FILE = "unfinished.json";
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TrainingFileTest {
   private static TrainingPoint steps(String name, long minibatches) {
-    return new TrainingPoint(name, minibatches, 100, 4, 0.1, 9, Double.NaN);
+    return new TrainingPoint(name, minibatches, 100, 4, 0.1, 9, Double.NaN, 12);
   }
 
   private static Trial trial(double value) {

@@ -197,7 +197,8 @@ public final class SmallRuns {
               .until(
                   () ->
                       RunStorage.finalStage(run.path())
-                          .flatMap(stage -> stage.leader(Objectives.PERPLEXITY))
+                          .flatMap(
+                              stage -> stage.leaders(Objectives.PERPLEXITY).stream().findFirst())
                           .filter(leader -> leader.done() > 200)
                           .isPresent());
         } finally {

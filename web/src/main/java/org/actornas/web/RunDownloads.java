@@ -72,7 +72,7 @@ final class RunDownloads {
     if (!isReady(run.folder(), state)) {
       throw new MissingException(
           OPEN.contains(state)
-              ? "search %s has no result yet: it is %s. It writes its result when it finishes or is stopped. nas fetch --latest takes a language model that is still training"
+              ? "search %s has no result yet: it is %s. It writes its result when it finishes or is stopped. nas fetch --latest takes a model that is still training"
                   .formatted(run.name(), state.label())
               : "the %s search %s has no result: %s is missing"
                   .formatted(state.label(), run.name(), RunFile.BEST_ARCHITECTURE));
@@ -113,7 +113,7 @@ final class RunDownloads {
     }
     if (model.isEmpty() && isRequired) {
       throw new MissingException(
-          "search %s has no language model yet. Try again when the chosen model has trained for a while"
+          "search %s has no model yet. Try again when a model has trained for a while"
               .formatted(run.name()));
     }
     if (model.isEmpty()) {

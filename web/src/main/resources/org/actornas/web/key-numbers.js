@@ -51,7 +51,9 @@ function ofTraining(run, { training, losses, finalists }) {
       name: 'minibatches', text: `${count(training.minibatches)} of ${count(training.total)}`,
       remarks: [beside('learning rate', training.learning_rate, short)]
     },
-    run.state === 'running' && training.tokens_per_second && { name: 'tokens per second', text: count(Math.round(training.tokens_per_second)) }
+    run.state === 'running' && (training.tokens_per_second
+      ? { name: 'tokens per second', text: count(Math.round(training.tokens_per_second)) }
+      : training.minibatches_per_second && { name: 'minibatches per second', text: short(training.minibatches_per_second) })
   ].filter(Boolean);
 }
 

@@ -32,7 +32,8 @@ class UnfinishedTrainingTest {
     Files.write(
         run.resolve("training.jsonl"),
         IntStream.rangeClosed(1, 1000)
-            .mapToObj(i -> JsonText.write(new TrainingPoint("0", i, 2000, i, 0.1, 9, Double.NaN)))
+            .mapToObj(
+                i -> JsonText.write(new TrainingPoint("0", i, 2000, i, 0.1, 9, Double.NaN, 12)))
             .toList());
   }
 
@@ -96,7 +97,7 @@ class UnfinishedTrainingTest {
         early.resolve("config.conf"), "\nnas.finals.candidates = 1\n", StandardOpenOption.APPEND);
     Files.writeString(
         early.resolve("training.jsonl"),
-        JsonText.write(new TrainingPoint("7", 9, 2000, 3, 0.1, 9, Double.NaN)) + "\n");
+        JsonText.write(new TrainingPoint("7", 9, 2000, 3, 0.1, 9, Double.NaN, 12)) + "\n");
     try (WebServer server = WebServer.start(folder, "127.0.0.1", 0, List.of(), "test");
         Browser browser = Browser.open()) {
       browser.show(server.address() + "/#/run/b/overview");

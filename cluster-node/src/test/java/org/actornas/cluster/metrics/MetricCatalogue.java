@@ -125,7 +125,7 @@ public final class MetricCatalogue {
             .collect(toMap(metric -> metric.column(objectives), metric -> 1.0));
     Standing standing =
         new Standing(1, 1, "controller", 1, 1, 1, 1, objectives, Report.NamedNumber.all(values))
-            .plus(new TrainingPoint("1", 1, 1, 1, 1, 1, 1).metrics());
+            .plus(new TrainingPoint("1", 1, 1, 1, 1, 1, 1, 12).metrics());
     ControllerProtocol.Status status =
         new ControllerProtocol.Status(standing, List.of(), "", 0, 0, false);
     return new SearchStatus(

@@ -118,7 +118,7 @@ class NodeMetricsTest {
                                         "buffer_size",
                                         2000)))
                             .plus(
-                                new TrainingPoint("1", 50, 200, 4.25, 0.003, 8000, Double.NaN)
+                                new TrainingPoint("1", 50, 200, 4.25, 0.003, 8000, Double.NaN, 12)
                                     .metrics()),
                         List.of(new WorkerStatus("gpu-1", "gpu:0", Optional.empty(), 12, "paused")),
                         "",

@@ -21,10 +21,11 @@ final class LearningCurves {
   private final Map<String, Sum> sums = new HashMap<>();
   private Optional<TrainingPoint> latest = Optional.empty();
 
-  private record Sum(double interval, double seconds, long steps, double loss, long tokens) {
+  private record Sum(
+      double interval, double seconds, long steps, double loss, long tokens, long minibatches) {
 
     Sum(double interval) {
-      this(interval, 0, 0, 0, 0);
+      this(interval, 0, 0, 0, 0, 0);
     }
 
     Sum plus(StepTally tally, int workers) {
@@ -34,7 +35,8 @@ final class LearningCurves {
           seconds + tally.time().toNanos() / 1e9 / workers,
           steps + finite,
           finite == 0 ? loss : loss + finite * tally.loss(),
-          tokens + tally.tokens());
+          tokens + tally.tokens(),
+          minibatches + tally.steps());
     }
   }
 
@@ -67,7 +69,8 @@ final class LearningCurves {
                 sum.loss() / sum.steps(),
                 tally.rate(),
                 sum.tokens() == 0 ? Double.NaN : Math.rint(sum.tokens() / sum.seconds()),
-                Double.NaN));
+                Double.NaN,
+                sum.minibatches() / sum.seconds()));
     if (!task.finalist().yardstick()) {
       latest = point;
     }

@@ -134,7 +134,8 @@ public final class SearchLog {
         point.total(),
         known("loss", roundedToFourDigits(point.loss())),
         known("learning_rate", roundedToFourDigits(point.learningRate())),
-        Optional.of(Math.round(point.tokensPerSecond())).filter(speed -> speed > 0));
+        Optional.of(Math.round(point.tokensPerSecond())).filter(speed -> speed > 0),
+        known("minibatches_per_second", roundedToFourDigits(point.minibatchesPerSecond())));
   }
 
   void checkpointFailed(String reason, Duration age) {

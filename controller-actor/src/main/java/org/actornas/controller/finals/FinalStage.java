@@ -76,13 +76,16 @@ public final class FinalStage {
   /** Whether the round has ended for a change of its team, so that its pace says nothing. */
   private boolean teamHasChanged;
 
+  /** Whether the round ends where its furthest model is, once no lease is open. */
+  private boolean isCut;
+
   /**
    * The conditions that come with a schedule.
    *
    * @param percentForEpochs the part of a budget of time after which no epoch begins
    * @param required the architectures that must be among the final candidates
    * @param eligibleYardstick a yardstick that can win, because it is in the search space
-   * @param followsTeam whether a lease grows with its team, and has a deadline
+   * @param followsTeam whether a lease grows with its team, and its round ends if that changes
    */
   public record Terms(
       int percentForEpochs,
@@ -110,11 +113,18 @@ public final class FinalStage {
                       .toList());
     }
 
-    /** The candidate with the best latest result, of those whose state is saved. */
-    public Optional<Finalist> leader(Objectives objectives) {
-      return all.stream()
-          .filter(one -> !one.yardstick() && one.done() > 0)
-          .min(Comparator.comparing(Finalist::trial, objectives.bestFirst()));
+    /**
+     * The candidate with the best latest result in each bracket, of those whose state is saved. The
+     * best is first.
+     */
+    public List<Finalist> leaders(Objectives objectives) {
+      Comparator<Finalist> bestFirst =
+          Comparator.comparing(Finalist::trial, objectives.bestFirst());
+      return Finalist.byBracket(all.stream().filter(one -> !one.yardstick() && one.done() > 0))
+          .stream()
+          .map(rivals -> Collections.min(rivals, bestFirst))
+          .sorted(bestFirst)
+          .toList();
     }
 
     /** Whether a saved state is older than the latest one of its finalist. */
@@ -203,6 +213,11 @@ public final class FinalStage {
       open.put(first, new Task.ModelTraining(first, untimed().orElseThrow(), until, total));
       return List.copyOf(open.values());
     }
+    isCut &= mayEndRoundAt(round.furthest());
+    if (isCut && open.isEmpty()) {
+      isCut = false;
+      round = round.shortenedTo(round.furthest());
+    }
     if (open.isEmpty() && !isLastRound() && round.behind(round.goal()).isEmpty()) {
       if (!teamHasChanged) {
         budget.notePace(round);
@@ -210,12 +225,15 @@ public final class FinalStage {
       teamHasChanged = false;
       round = schedule.next(round);
     }
-    FinalsPlan leases =
-        terms.followsTeam() ? round.plan().withLease(budget.leaseOfTeam(round)) : round.plan();
+    StageRound due = isCut ? round.shortenedTo(round.furthest()) : round;
+    int usual = terms.followsTeam() ? budget.leaseOfTeam(round) : round.plan().lease();
     List<Task> tasks = new ArrayList<>();
-    for (Finalist one : round.behind(round.goal())) {
+    for (Finalist one : due.behind(due.goal())) {
       if (open.values().stream().noneMatch(task -> task.finalist().is(one))) {
-        FinalsPlan.Stretch lease = leases.next(one.done(), one.yardstick());
+        FinalsPlan.Stretch lease =
+            due.plan()
+                .withLease(Math.max(usual, budget.shortestLease(one)))
+                .next(one.done(), one.yardstick());
         Task.ModelTraining task =
             new Task.ModelTraining(first + tasks.size(), one, lease.goal(), lease.total());
         open.put(task.id(), task);
@@ -251,10 +269,12 @@ public final class FinalStage {
       planAfterTiming(after);
     } else {
       replace(after);
-    }
-    if (task.until() < planned.until() && mayEndRoundAt(after.done())) {
-      teamHasChanged = !isPastDeadline();
-      round = new StageRound(round.plan().shortenedTo(after.done()), round.all(), round.index());
+      if (task.until() < planned.until() && mayEndRoundAt(after.done())) {
+        boolean isLate = isPastDeadline(after, after.done());
+        teamHasChanged = !isLate && terms.followsTeam() && models() == 1;
+        isCut |=
+            teamHasChanged || (isLate && round.goal() - after.done() > FinalsPlan.SHORTEST_ROUND);
+      }
     }
     if (round.index() >= round.plan().halvings() && after.done() == 0) {
       letSecondGoFirst(after);
@@ -357,21 +377,43 @@ public final class FinalStage {
   public boolean isOverdue(Task.ModelTraining task, long minibatches) {
     return mayEndRoundAt(minibatches)
         && task.until() - minibatches > FinalsPlan.SHORTEST_ROUND
-        && isPastDeadline();
+        && minibatches >= round.furthest()
+        && (isCut || isPastDeadline(task.finalist(), minibatches));
   }
 
-  private boolean isPastDeadline() {
+  private boolean isPastDeadline(Finalist model, long minibatches) {
     FinalStageRules rules = subject.finalsRules().stage();
     double taken = budget.spent() - round.plan().plannedAt();
     double available = taken + budget.left(rules.closing() * budget.pace(rules.cost()));
-    return taken > available * (isLastRound() ? LAST_DEADLINE : DEADLINE);
+    double allowed =
+        isLastRound()
+            ? LAST_DEADLINE
+                * (terms.followsTeam() ? available : Math.max(available, budget.grace()))
+            : DEADLINE * available;
+    // a round that began after the end of the time is the very last
+    return available > 0 && taken * untilAllCatchUp(model, minibatches) > allowed;
   }
 
-  /** A yardstick must reach the same goal, and a model that began again must catch up first. */
+  /**
+   * The factor by which a round gets longer while models that share workers reach the same step.
+   */
+  private double untilAllCatchUp(Finalist model, long minibatches) {
+    long start = round.plan().goal(round.index() - 1);
+    List<Finalist> models = round.behind(Long.MAX_VALUE);
+    double done =
+        models.stream()
+            .mapToLong(one -> one.is(model) ? minibatches : Math.min(one.done(), minibatches))
+            .map(position -> Math.max(0, position - start))
+            .sum();
+    return models.size() <= budget.workers() || done == 0
+        ? 1
+        : (double) models.size() * (minibatches - start) / done;
+  }
+
+  /** Rivals get their whole round, and a model that began again must catch up first. */
   private boolean mayEndRoundAt(long minibatches) {
-    return terms.followsTeam()
-        && budget.hasTime()
-        && round.plan().yardsticks() == 0
+    return budget.hasTime()
+        && round.index() >= round.plan().halvings()
         && round.endsPlan()
         && minibatches > round.plan().goal(round.index() - 1);
   }

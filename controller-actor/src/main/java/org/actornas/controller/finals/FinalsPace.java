@@ -125,8 +125,13 @@ record FinalsPace(
         (room - steps(plan, last, done, done, workers, slowness))
             / steps(plan, last, 0, 1, workers, slowness);
     // even a late winner gets some minibatches in which its learning rate falls to 0
-    long total =
-        done + Math.max(Math.max(done / 10, FinalsPlan.SHORTEST_ROUND), Math.round(further));
+    long cooling =
+        budget.hasTime()
+            ? Math.min(
+                done / 10,
+                Math.round(budget.grace() / pace / steps(plan, last, 0, 1, workers, slowness)))
+            : done / 10;
+    long total = done + Math.max(Math.max(cooling, FinalsPlan.SHORTEST_ROUND), Math.round(further));
     long goal;
     if (round < plan.halvings()) {
       goal =

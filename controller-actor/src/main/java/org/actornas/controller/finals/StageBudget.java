@@ -7,6 +7,8 @@ import java.util.LongSummaryStatistics;
 import java.util.Queue;
 import java.util.function.IntSupplier;
 import java.util.function.IntUnaryOperator;
+import java.util.function.ToIntFunction;
+import org.actornas.controller.task.Finalist;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.DataParallel;
 import org.actornas.runs.plan.FinalsPlan;
@@ -20,6 +22,9 @@ public final class StageBudget {
 
   /** The time to start the program and to write the result, which no phase counts. */
   private static final double START_AND_END = 5;
+
+  /** A training that is late may take this share of the budget to lower its learning rate. */
+  private static final double GRACE = 0.05;
 
   /** A trial takes about as long as this many steps of training. */
   private static final double STEPS_PER_TRIAL = 2;
@@ -39,6 +44,8 @@ public final class StageBudget {
   private IntUnaryOperator workersPerModel = models -> 1;
   private IntSupplier period = () -> DataParallel.SHORTEST_PERIOD;
 
+  private ToIntFunction<Finalist> shortestLease = model -> 0;
+
   public StageBudget(SearchSettings settings) {
     this.settings = settings;
   }
@@ -50,6 +57,15 @@ public final class StageBudget {
   public void divideBy(IntUnaryOperator workersPerModel, IntSupplier period) {
     this.period = period;
     this.workersPerModel = workersPerModel;
+  }
+
+  /** Takes the fewest minibatches that are worth a lease of a model. */
+  public void lengthenBy(ToIntFunction<Finalist> shortest) {
+    shortestLease = shortest;
+  }
+
+  int shortestLease(Finalist model) {
+    return shortestLease.applyAsInt(model);
   }
 
   /**
@@ -165,6 +181,11 @@ public final class StageBudget {
   /** Whether the training must end with the next round. */
   boolean isLate(double left) {
     return !hasTime() || left <= LAST_ROUND * time();
+  }
+
+  /** The time that a late training still gets. */
+  double grace() {
+    return GRACE * time();
   }
 
   private double time() {

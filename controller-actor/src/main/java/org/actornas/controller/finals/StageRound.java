@@ -50,6 +50,15 @@ record StageRound(FinalsPlan plan, List<Finalist> all, int index) {
         .toList();
   }
 
+  /** The most minibatches that any of its models has. */
+  long furthest() {
+    return behind(Long.MAX_VALUE).stream().mapToLong(Finalist::done).max().orElse(0);
+  }
+
+  StageRound shortenedTo(long goal) {
+    return new StageRound(plan.shortenedTo(goal), all, index);
+  }
+
   /** Its models that have fewer minibatches. No yardstick trains without a candidate. */
   List<Finalist> behind(long minibatches) {
     List<Finalist> field = field();

@@ -49,6 +49,7 @@ final class FaultyWorkerDetector {
   private static final class Conduct {
     final Set<Long> failed = new HashSet<>();
     boolean hasSucceeded;
+    boolean hasSpoiledTeam;
     int strikes;
     String reason = "";
     Duration pause = FIRST_PAUSE;
@@ -96,6 +97,13 @@ final class FaultyWorkerDetector {
     return !(wasSound && nodes.size() > 1) && awaitsAnotherNode(task);
   }
 
+  /**
+   * Notes a failure that has cost a whole team its lease. A new worker gets no second such chance.
+   */
+  void spoiledTeam(String worker) {
+    conduct(worker).hasSpoiledTeam = !conduct(worker).hasSucceeded;
+  }
+
   void succeeded(long task, String worker, long now) {
     if (!conduct(worker).isTrusted()) {
       log.workerRecovered(worker);
@@ -106,8 +114,11 @@ final class FaultyWorkerDetector {
     if (nodes != null && !nodes.contains(WorkerDescription.nodeOf(worker))) {
       conducts.forEach(
           (other, conduct) -> {
-            if (conduct.failed.contains(task) && ++conduct.strikes == STRIKES) {
-              setAside(other, conduct, now);
+            if (conduct.failed.contains(task) && conduct.isTrusted()) {
+              conduct.strikes += conduct.hasSpoiledTeam ? STRIKES : 1;
+              if (!conduct.isTrusted()) {
+                setAside(other, conduct, now);
+              }
             }
           });
     }

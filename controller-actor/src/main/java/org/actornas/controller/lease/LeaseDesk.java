@@ -259,6 +259,9 @@ public final class LeaseDesk<W> {
    */
   public void fail(LeaseId lease, String workerId, String reason, boolean isLost, long now) {
     if (!closed) {
+      modelLease(lease, workerId)
+          .filter(held -> !isLost && held.workers().size() > 1)
+          .ifPresent(any -> faults.spoiledTeam(workerId));
       assistants
           .of(workerId, lease)
           .ifPresent(

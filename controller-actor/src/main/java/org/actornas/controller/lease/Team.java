@@ -1,5 +1,7 @@
 package org.actornas.controller.lease;
 
+import java.time.Duration;
+
 /**
  * The workers that train the shared weights together.
  *
@@ -17,7 +19,26 @@ public record Team(
     int longestLease,
     boolean compresses,
     long weightsBytes,
-    PerModel perModel) {
+    PerModel perModel,
+    Timing timing) {
+
+  /**
+   * How leases follow measured times.
+   *
+   * @param lease the usual limit on a lease of the final stage; 0 if leases do not follow times
+   * @param longestAlone the most minibatches in a single worker's lease of shared training
+   */
+  public record Timing(Duration lease, int longestAlone) {
+    public static final Timing NONE = new Timing(Duration.ZERO, 0);
+
+    /** A lease should last this many times as long as the work between two leases. */
+    public static final double STEPS_PER_GAP = 30;
+
+    public boolean isOn() {
+      return !lease.isZero();
+    }
+  }
+
   /**
    * The workers that train one model of the finals together.
    *
@@ -27,6 +48,26 @@ public record Team(
 
   /** Moving this many bytes takes a tenth of a second at 10 Gbit/s. */
   private static final long LARGE = 125_000_000;
+
+  /** A team whose leases do not follow times. */
+  public Team(
+      int size,
+      int limit,
+      boolean usesRoundsAlone,
+      int longestLease,
+      boolean compresses,
+      long weightsBytes,
+      PerModel perModel) {
+    this(
+        size,
+        limit,
+        usesRoundsAlone,
+        longestLease,
+        compresses,
+        weightsBytes,
+        perModel,
+        Timing.NONE);
+  }
 
   /** A team without compression, in whose finals each worker trains a model of its own. */
   public Team(int size, int limit, boolean usesRoundsAlone, int longestLease) {

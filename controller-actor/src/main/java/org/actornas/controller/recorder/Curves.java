@@ -137,6 +137,7 @@ final class Curves {
     values.put(group + "loss", point.loss());
     values.put(group + "learning_rate", point.learningRate());
     values.put(group + "tokens_per_second", point.tokensPerSecond());
+    values.put(group + "minibatches_per_second", point.minibatchesPerSecond());
     values.put(group + "valid_" + Metric.nameInKeys(objectives.main()), point.validation());
     values.values().removeIf(value -> value.isNaN());
     events.scalars(point.minibatches(), values);

@@ -52,11 +52,16 @@ final class ClosingTime {
     starts.put(task.id(), new Start(now, steps));
   }
 
-  void finished(Task.ModelTraining task, boolean isWhole, long now) {
+  /**
+   * @param share the part of the lease that is done; 0 if it says nothing of the speed
+   */
+  void finished(Task.ModelTraining task, double share, long now) {
     Start start = starts.remove(task.id());
-    if (start != null && isWhole) {
+    if (start != null && share > 0) {
       measured.merge(
-          task.stage(), new Speed((double) (now - start.time()), start.steps()), Speed::then);
+          task.stage(),
+          new Speed((double) (now - start.time()), share * start.steps()),
+          Speed::then);
     }
   }
 

@@ -46,6 +46,20 @@ final class ModelTeams {
     return Math.min(limit.most(), team.perModelWith(available, models));
   }
 
+  /**
+   * The most workers of a task if no worker may idle. The first tasks get the spare ones.
+   *
+   * @param open the number of tasks, including this one
+   */
+  int mostWithSpare(Task task, int available, int open) {
+    int all = team.sizeWith(available);
+    long larger =
+        running.values().stream()
+            .filter(other -> other.task().id() != task.id() && other.workers() > all / open)
+            .count();
+    return most(all / open + (larger < all % open ? 1 : 0), 1);
+  }
+
   boolean averagesGradients() {
     return team.perModel().averagesGradients() && limit.allowsGradients();
   }
@@ -66,13 +80,17 @@ final class ModelTeams {
     }
   }
 
-  /** Returns the work of each worker. */
+  /**
+   * Returns the work of each worker.
+   *
+   * @param equal the workers that each model has without the spare ones
+   */
   List<Work> lease(
-      Task.ModelTraining task, Work.TrainModel work, int workers, int period, long now) {
+      Task.ModelTraining task, Work.TrainModel work, int workers, int equal, int period, long now) {
     running.put(task.id(), new Start(task, workers, period, now));
-    if (task.stage() == Phase.FINALS && workers != loggedSize) {
-      loggedSize = workers;
-      log.teamsResized(workers);
+    if (task.stage() == Phase.FINALS && Math.min(workers, equal) != loggedSize) {
+      loggedSize = Math.min(workers, equal);
+      log.teamsResized(loggedSize);
     }
     if (workers == 1) {
       return List.of(work);
@@ -90,12 +108,14 @@ final class ModelTeams {
    * Takes a worker's tally. Returns whether another team would train the model sooner.
    *
    * @param wanted the workers that a new lease would get
+   * @param equal the same without spare workers
    */
-  boolean shouldChange(ModelLease lease, String worker, StepTally tally, int wanted, long now) {
+  boolean shouldChange(
+      ModelLease lease, String worker, StepTally tally, int wanted, int equal, long now) {
     Task.ModelTraining task = lease.task();
     int period = Objects.requireNonNull(running.get(task.id())).period();
     speeds
-        .add(lease, period, wanted, worker, tally, now)
+        .add(lease, period, equal, worker, tally, now)
         .ifPresent(slowness -> log.workerSlow(worker, slowness, team.isElastic()));
     int size = lease.workers().size();
     if (hasSlowMember(lease)) {

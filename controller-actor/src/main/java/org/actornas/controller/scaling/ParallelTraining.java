@@ -43,6 +43,7 @@ final class ParallelTraining implements Scaling {
   private final TimeUse time = new TimeUse();
   private final WorkerSpeeds speeds = new WorkerSpeeds();
   private final ModelTeams teams;
+  private final LeaseTimes times;
   private final ClosingTime closing;
 
   /** The evaluations that wait for the result of an earlier task. */
@@ -66,13 +67,15 @@ final class ParallelTraining implements Scaling {
     this.closing = new ClosingTime(sizes, speeds, costs);
     this.team = team;
     this.teams = new ModelTeams(team, log);
+    this.times = new LeaseTimes(team.timing());
     this.settings = settings;
     this.schedule = schedule;
     this.log = log;
     this.plan = new PhasePlan(team, settings, Optional.empty(), 0);
     this.round = Round.of(team, speeds.training(), schedule::openTraining, () -> plan.trainers());
     this.minibatchesPerLease = settings.shared().minibatchesPerLease();
-    schedule.divideFinals(models -> partsAmong(fastWorkers(), models), this::teamPeriod);
+    schedule.divideFinals(
+        models -> partsAmong(fastWorkers(), models), this::teamPeriod, times::fewest);
   }
 
   @Override
@@ -174,9 +177,27 @@ final class ParallelTraining implements Scaling {
 
   @Override
   public int parts(Task task) {
-    return task instanceof Task.ModelTraining leg && leg.stage() == Phase.FINALS
-        ? partsAmong(fastWorkers(), schedule.modelsInFinals())
-        : 1;
+    if (!(task instanceof Task.ModelTraining leg && leg.stage() == Phase.FINALS)) {
+      return 1;
+    }
+    return hasEqualTeams()
+        ? equalParts()
+        : plan.perModel(
+            teams.mostWithSpare(task, fastWorkers(), Math.max(1, schedule.openTasks().size())),
+            period());
+  }
+
+  /** Rivals must train alike. On one machine, the teams decide the result. */
+  private boolean hasEqualTeams() {
+    return !team.isElastic() || isRanking();
+  }
+
+  private boolean isRanking() {
+    return schedule.round().filter(at -> at.round() < at.rounds()).isPresent();
+  }
+
+  private int equalParts() {
+    return partsAmong(fastWorkers(), schedule.modelsInFinals());
   }
 
   private int partsAmong(int available, int models) {
@@ -188,17 +209,23 @@ final class ParallelTraining implements Scaling {
   }
 
   private int period() {
-    return Math.max(DataParallel.SHORTEST_PERIOD, minibatchesPerLease);
+    return Math.max(
+        DataParallel.SHORTEST_PERIOD,
+        Math.min(
+            minibatchesPerLease,
+            Math.max(team.longestLease(), settings.shared().minibatchesPerLease())));
   }
 
   @Override
   public List<Work> lease(Task task, List<String> holders, long now) {
     if (task instanceof Task.ModelTraining leg) {
       closing.leased(leg, DataParallel.cost(holders.size(), teamPeriod()), now);
+      times.leased(leg, now);
       return teams.lease(
           leg,
           (Work.TrainModel) schedule.workFor(leg, false, false),
           holders.size(),
+          equalParts(),
           teamPeriod(),
           now);
     }
@@ -260,8 +287,10 @@ final class ParallelTraining implements Scaling {
     time.waited(
         task instanceof Task.ModelTraining ? Duration.ZERO : transfer, Limit.Cause.TRANSFER);
     if (task instanceof Task.ModelTraining leg) {
-      boolean isWhole = ((Outcome.Evaluated) result.outcome()).untrained() == 0;
-      closing.finished(leg, isWhole, now);
+      long untrained = ((Outcome.Evaluated) result.outcome()).untrained();
+      boolean isWhole = times.finished(leg, now) || untrained == 0;
+      double left = (double) untrained / Math.max(1, leg.until() - leg.finalist().done());
+      closing.finished(leg, isWhole ? 1 - left : 0, now);
       teams.finished(task, transfer, isWhole, now);
     }
     OptionalLong took = speeds.finished(task, result.worker(), transfer, now);
@@ -326,16 +355,22 @@ final class ParallelTraining implements Scaling {
     return atATime < workers ? Limit.Cause.FEW_TASKS : Limit.Cause.SLOWEST_WORKER;
   }
 
+  private int mostInFinals() {
+    int models = schedule.modelsInFinals();
+    List<Optional<Integer>> last = schedule.openTasks().stream().map(teams::ofLastLease).toList();
+    if (last.stream().allMatch(Optional::isPresent)) { // a new worker would come too late
+      return last.stream().mapToInt(Optional::orElseThrow).sum();
+    }
+    int equal = models * equalParts();
+    return hasEqualTeams() && equal < fastWorkers()
+        ? equal
+        : models * partsAmong(PhasePlan.MOST, models);
+  }
+
   /** The most workers that the tasks of this phase keep busy. */
   private int mostWorkers() {
     if (schedule.phase() == Phase.FINALS) {
-      // a new worker would come too late for the last lease
-      int most = partsAmong(PhasePlan.MOST, schedule.modelsInFinals());
-      return Math.max(
-          1,
-          schedule.openTasks().stream()
-              .mapToInt(task -> teams.ofLastLease(task).orElse(most))
-              .sum());
+      return Math.max(1, mostInFinals());
     }
     if (schedule.phase() == Phase.RETRAINING) {
       return Math.max(1, schedule.openTasks().size());
@@ -360,16 +395,20 @@ final class ParallelTraining implements Scaling {
 
   @Override
   public boolean endsEarly(ModelLease lease, String worker, StepTally tally, long now) {
-    boolean changesTeam = teams.shouldChange(lease, worker, tally, parts(lease.task()), now);
+    boolean changesTeam =
+        teams.shouldChange(lease, worker, tally, parts(lease.task()), equalParts(), now);
     time.waited(
         tally.waiting(),
         teams.hasSlowMember(lease) ? Limit.Cause.SLOWEST_WORKER : Limit.Cause.TRANSFER);
-    boolean wouldSpoilRanking =
-        schedule.round().filter(at -> at.round() < at.rounds()).isPresent()
-            && lease.task().until() - tally.minibatches() < SHORTEST_RANKED;
-    return team.isElastic()
-        && !wouldSpoilRanking
-        && (changesTeam || schedule.isOverdue(lease.task(), tally.minibatches()));
+    boolean isLong =
+        worker.equals(lease.workers().get(0)) && times.isLongEnough(lease.task(), tally, now);
+    if (isRanking() && lease.task().until() - tally.minibatches() < SHORTEST_RANKED) {
+      return false;
+    }
+    return isLong
+        || (team.isElastic() && changesTeam)
+        || ((team.isElastic() || team.timing().isOn())
+            && schedule.isOverdue(lease.task(), tally.minibatches()));
   }
 
   @Override

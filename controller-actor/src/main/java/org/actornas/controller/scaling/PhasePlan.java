@@ -72,9 +72,21 @@ record PhasePlan(
 
   /**
    * Returns the minibatches of a lease, so that moving the weights is a small part of it and all
-   * rounds are full. The leases of one worker never grow, so that its search is repeatable.
+   * rounds are full. The leases of one worker grow only if they follow times, so that its search is
+   * repeatable.
    */
   int leaseLength(int workers) {
+    int shortest = settings.shared().minibatchesPerLease();
+    if (workers == 1 && team.sizeWith(1) == 1 && team.timing().isOn()) {
+      double paying =
+          cost.map(usual -> Team.Timing.STEPS_PER_GAP * usual.transfer() / usual.perMinibatch())
+              .orElse(0.0);
+      return (int)
+          Math.max(
+              shortest,
+              Math.min(
+                  paying, Math.min(settings.shared().minibatches(), team.timing().longestAlone())));
+    }
     double wanted =
         cost.map(
                 usual ->
@@ -82,7 +94,6 @@ record PhasePlan(
                         ? COMPUTING_PER_TRANSFER * usual.transfer() / usual.perMinibatch()
                         : 0)
             .orElse(team.hasLargeWeights() ? Double.POSITIVE_INFINITY : 0);
-    int shortest = settings.shared().minibatchesPerLease();
     double length = Math.min(wanted, team.longestLease());
     if (length <= shortest || workers == 1) {
       return shortest;

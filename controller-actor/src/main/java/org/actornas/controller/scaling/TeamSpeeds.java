@@ -97,7 +97,7 @@ final class TeamSpeeds {
    * others it takes.
    *
    * @param period the steps between two averages of its team
-   * @param wanted the workers that a new lease would get
+   * @param wanted the workers that each model gets
    */
   OptionalDouble add(
       ModelLease lease, int period, int wanted, String worker, StepTally tally, long now) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.IntUnaryOperator;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.actornas.controller.finals.ClosingPhases;
@@ -15,6 +16,7 @@ import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.finals.StageBudget;
 import org.actornas.controller.finals.StagesLeft;
 import org.actornas.controller.task.Effects;
+import org.actornas.controller.task.Finalist;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.SearchEvent;
 import org.actornas.controller.task.StartingPoint;
@@ -474,8 +476,10 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   }
 
   /** Tells the plan of the finals about their teams; see {@link StageBudget#divideBy}. */
-  public void divideFinals(IntUnaryOperator workersPerModel, IntSupplier period) {
+  public void divideFinals(
+      IntUnaryOperator workersPerModel, IntSupplier period, ToIntFunction<Finalist> shortestLease) {
     stageBudget.divideBy(workersPerModel, period);
+    stageBudget.lengthenBy(shortestLease);
   }
 
   /** See {@link FinalStage#isOverdue}. */

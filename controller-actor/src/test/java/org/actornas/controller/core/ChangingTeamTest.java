@@ -7,15 +7,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import org.actornas.controller.Cells;
 import org.actornas.controller.lease.Team;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.status.WorkerStatus;
+import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.Budget;
+import org.actornas.runs.plan.FinalStageRules;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Schedule;
+import org.actornas.runs.plan.Variants;
 import org.actornas.runs.plan.WinnerRules;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +33,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ChangingTeamTest {
 
   private static final long SECOND = TimedTeam.SECOND;
+  private static final WinnerRules WINNER =
+      new WinnerRules(
+          Cells.cells(0, 1).get(0),
+          ranked -> ranked.subList(0, 1),
+          List.of(),
+          1,
+          0,
+          Long.MAX_VALUE);
   private static final long TRAINED_BY_THREE = trained(cluster(1, 1, 1));
 
   private static TimedTeam cluster(double... workers) {
@@ -35,20 +48,23 @@ class ChangingTeamTest {
   }
 
   private static TimedTeam search(int fixedSize, boolean hasYardstick, double... workers) {
+    return search(WINNER, Team.Timing.NONE, fixedSize, hasYardstick, workers);
+  }
+
+  private static TimedTeam search(
+      FinalStageRules rules,
+      Team.Timing timing,
+      int fixedSize,
+      boolean hasYardstick,
+      double... workers) {
     TimedTeam team =
         new TimedTeam(
             1,
-            new Team(fixedSize, 0, true, 2, true, 0, new Team.PerModel(8, true)),
+            new Team(fixedSize, 0, true, 2, true, 0, new Team.PerModel(8, true), timing),
             OptionalInt.empty(),
             new Budget(0, Duration.ofSeconds(10_000), OptionalDouble.empty(), false),
             Schedule.ALTERNATING,
-            new WinnerRules(
-                Cells.cells(0, 1).get(0),
-                ranked -> ranked.subList(0, 1),
-                List.of(),
-                1,
-                0,
-                Long.MAX_VALUE),
+            rules,
             new FinalsPlan(1, 200, 200, 1000).withYardstick(hasYardstick),
             workers);
     team.stepwise = true;
@@ -141,9 +157,102 @@ class ChangingTeamTest {
 
   @Test
   void two_models_stay_on_their_workers() {
-    assertThat(search(0, true, 1, 1.2, 1).run(100).legs)
+    assertThat(search(0, true, 1, 1.02).run(100).legs)
         .hasSizeGreaterThan(10)
         .allMatch(leg -> leg.continues() == (leg.from() > 0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, true, 2, 6500",
+    "false, false, 2, 6500",
+    "false, true, 1, 6500",
+    "false, true, 1, 9000"
+  })
+  void the_time_holds_with_a_baseline_model_and_after_a_contest(
+      boolean isWinner, boolean hasYardstick, int workers, int second) {
+    double[] speeds = DoubleStream.generate(() -> 1).limit(workers).toArray();
+    TimedTeam team =
+        search(
+            isWinner ? WINNER : Variants.NONE,
+            new Team.Timing(Duration.ofSeconds(100), 0),
+            0,
+            hasYardstick,
+            speeds);
+    team.after(
+        second * SECOND,
+        () -> IntStream.range(0, workers).forEach(id -> team.slowDown("w" + id, 10)));
+
+    assertThat(team.run(100).now / SECOND).isBetween(9_000L, 11_500L);
+    assertThat(
+            team.legs.stream()
+                .filter(leg -> leg.until() == leg.total())
+                .map(Work.TrainModel::yardstick)
+                .distinct())
+        .hasSize(hasYardstick ? 2 : 1);
+  }
+
+  @Test
+  void a_third_worker_helps_two_models() {
+    FinalStageRules rules = Variants.NONE;
+    TimedTeam three = search(rules, Team.Timing.NONE, 0, true, 1, 1, 1);
+
+    assertThat(statuses(three, 7000, 8000, 9000)).allMatch(status -> idle(status).isEmpty());
+    assertThat((double) trained(three))
+        .isGreaterThan(1.2 * trained(search(rules, Team.Timing.NONE, 0, true, 1, 1)));
+  }
+
+  @Test
+  void a_lease_of_slow_steps_ends_after_its_time() {
+    TimedTeam team =
+        search(Variants.NONE, new Team.Timing(Duration.ofSeconds(100), 0), 1, false, 1);
+
+    assertThat(team.run(100).history.stream().filter(line -> line.stage() == Phase.FINALS))
+        .hasSizeGreaterThan(80);
+    assertThat(team.now).isBetween(9_500 * SECOND, 10_500 * SECOND);
+  }
+
+  @Test
+  void a_lease_grows_if_its_model_takes_long_to_save() {
+    List<Long> longest = new ArrayList<>();
+    for (Duration length : List.of(Duration.ZERO, Duration.ofSeconds(100))) {
+      TimedTeam team = search(Variants.NONE, new Team.Timing(length, 0), 1, false, 0.1);
+      team.saving = 10 * SECOND;
+      longest.add(
+          team.run(100).legs.stream()
+              .mapToLong(leg -> leg.until() - leg.from())
+              .max()
+              .orElseThrow());
+    }
+
+    assertThat(longest.get(0)).isLessThanOrEqualTo(1000);
+    assertThat(longest.get(1)).as("30 times 100 steps").isBetween(2500L, 3000L);
+  }
+
+  @Test
+  void a_single_workers_shared_leases_grow_only_if_they_follow_the_time() {
+    List<Integer> last = new ArrayList<>();
+    for (Duration length : List.of(Duration.ZERO, Duration.ofMinutes(1))) {
+      Team alone =
+          new Team(
+              1, 0, false, 8, false, 0, new Team.PerModel(1, false), new Team.Timing(length, 1000));
+      TimedTeam team = new TimedTeam(alone, OptionalInt.empty(), 1);
+      team.transfer = Duration.ofSeconds(2);
+      last.add(team.run(2).training.get(team.training.size() - 1).architectures().size());
+    }
+
+    assertThat(last).containsExactly(2, 60);
+  }
+
+  @Test
+  void a_new_worker_that_cannot_train_spoils_one_lease() {
+    TimedTeam team = cluster(1, 1);
+    team.broken.add("w2");
+    team.after(3000 * SECOND, () -> team.join(1));
+
+    assertThat(statuses(team, 6000).get(0).workers().get(2).toString())
+        .contains(WorkerStatus.SET_ASIDE);
+    assertThat(team.revoked.get("w0")).hasSize(1);
   }
 
   @Test

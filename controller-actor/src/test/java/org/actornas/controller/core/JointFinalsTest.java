@@ -63,7 +63,9 @@ class JointFinalsTest {
 
     assertThat(duration(eight)).isLessThan(duration(three) / 2);
     assertThat(parts(eight)).hasSize(6).containsOnly(4);
-    assertThat(parts(three)).hasSize(6).containsOnly(1);
+    assertThat(parts(three))
+        .as("the two rivals, and then the last two models")
+        .containsExactly(1, 1, 2, 1, 2, 1);
     assertThat(eight.history.stream().filter(line -> line.stage() == Phase.FINALS)).hasSize(4);
   }
 
@@ -103,7 +105,7 @@ class JointFinalsTest {
   void a_slow_worker_takes_no_part() {
     TimedTeam team = beforeFinals(ELASTIC, 1, 1, 1, 1, 1, 10).run(9);
 
-    assertThat(parts(team)).containsOnly(2);
+    assertThat(parts(team)).as("five workers for two models").containsExactly(2, 2, 3, 2, 2, 3);
   }
 
   @Test

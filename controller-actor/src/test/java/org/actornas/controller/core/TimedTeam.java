@@ -95,6 +95,9 @@ final class TimedTeam {
 
   final List<TrainingPoint> points = new ArrayList<>();
 
+  /** The time between the last step of such a team and its result. */
+  long saving;
+
   long policyNanos;
 
   /** The cost of a finalist's minibatch, in minibatches of shared training. */
@@ -292,7 +295,7 @@ final class TimedTeam {
 
   private void work(String id, Lease lease) {
     Work work = lease.work();
-    if (broken.contains(id) && work instanceof Work.TrainShared) {
+    if (broken.contains(id) && (work instanceof Work.TrainShared || stepwise)) {
       after(1, () -> core.onFailed(lease.id(), id, "out of memory", false, now));
       after(2, () -> ask(id, Optional.empty()));
       return;
@@ -346,6 +349,9 @@ final class TimedTeam {
     after(
         longest.toNanos(),
         () -> {
+          if (revoked.getOrDefault(team.get(0), Set.of()).contains(lease)) {
+            return;
+          }
           for (String id : team) {
             Duration own = times.get(team.indexOf(id));
             core.onSteps(
@@ -355,15 +361,19 @@ final class TimedTeam {
             step(lease, leg, number + 1);
             return;
           }
-          for (int rank = team.size() - 1; rank >= 0; rank--) {
-            Outcome outcome =
-                rank > 0
-                    ? Outcome.Evaluated.of(List.of())
-                    : ((Outcome.Evaluated) SmallSchedule.outcome(leg)).leaving(leg.until() - done);
-            core.onDone(lease, team.get(rank), outcome, Duration.ZERO, now);
-            ask(team.get(rank), Optional.empty());
-          }
+          after(saving, () -> report(lease, leg, team, done));
         });
+  }
+
+  private void report(LeaseId lease, Work.TrainModel leg, List<String> team, long done) {
+    for (int rank = team.size() - 1; rank >= 0; rank--) {
+      Outcome outcome =
+          rank > 0
+              ? Outcome.Evaluated.of(List.of())
+              : ((Outcome.Evaluated) SmallSchedule.outcome(leg)).leaving(leg.until() - done);
+      core.onDone(lease, team.get(rank), outcome, Duration.ZERO, now);
+      ask(team.get(rank), Optional.empty());
+    }
   }
 
   private void report(String id, Lease lease, Duration waited) {

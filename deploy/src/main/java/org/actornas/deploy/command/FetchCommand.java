@@ -67,7 +67,7 @@ final class FetchCommand implements Callable<Integer> {
   @Option(
       names = "--latest",
       description =
-          "Download the language model as it is now, also while it trains (NAME/latest, then NAME/latest-2).")
+          "Download the model as it is now, also while it trains (NAME/latest, then NAME/latest-2).")
   private boolean latest;
 
   @Mixin private ClusterOptions cluster = new ClusterOptions();
@@ -247,8 +247,10 @@ final class FetchCommand implements Callable<Integer> {
     Optional<UnfinishedModel> model = UnfinishedModel.in(target);
     if (model.isPresent()) {
       printed.println(model.get().sentence());
-      nameContents(target, printed);
-      printed.println("To generate text: " + SuggestedCommand.of("generate", target.toString()));
+      if (Files.notExists(target.resolve(RunFile.WINNER_WEIGHTS.fileName()))) {
+        nameContents(target, printed);
+        printed.println("To generate text: " + SuggestedCommand.of("generate", target.toString()));
+      }
       if (!latest) {
         printed.println("To finish the training: " + cluster.suggest("resume", run));
       }

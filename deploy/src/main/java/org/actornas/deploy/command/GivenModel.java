@@ -49,8 +49,8 @@ final class GivenModel {
           "%s belongs to your own supernet, but this command needs a recurrent cell. The finals and nas train write best/weights.safetensors. Load it in your own program."
               .formatted(run));
     }
-    if (isInRun && !Files.exists(RunFile.TRAINING_RESULT.in(run))) {
-      best = latest(run);
+    if (isInRun) {
+      best = of(run);
     }
 
     try {
@@ -114,8 +114,11 @@ final class GivenModel {
         .anyMatch(file -> Files.exists(folder.resolve(file)));
   }
 
-  /** Exports the model of a search whose training has not ended. */
-  private static Path latest(Path run) throws CommandException {
+  /** Returns the folder of a run's model, and exports one whose training has not ended. */
+  static Path of(Path run) throws CommandException {
+    if (Files.exists(RunFile.TRAINING_RESULT.in(run))) {
+      return RunFile.BEST.in(run);
+    }
     try {
       Optional<Path> model = LatestModel.of(run).export();
       if (model.isEmpty()) {
@@ -132,7 +135,7 @@ final class GivenModel {
 
   private static CommandException untrained(Path run)
       throws CommandException, IOException, SearchFailedException {
-    if (GivenRun.settings(run).text().isEmpty()) {
+    if (GivenRun.settings(run).problem().stateExporter().isEmpty()) {
       return unreadable(
           run + " has no language model, because it does not search recurrent cells.");
     }

@@ -77,10 +77,19 @@ final class ShowCommand implements Callable<Integer> {
       description = "Print the same rows and the best architectures as a JSON object.")
   private boolean json;
 
+  @Option(
+      names = "--model",
+      description =
+          "Print the folder of the trained model. During the training, first export the leading model into latest/.")
+  private boolean model;
+
   @Mixin private ClusterOptions cluster = new ClusterOptions();
 
   @Override
   public Integer call() throws Exception {
+    if (model) {
+      return showModel();
+    }
     ClusterRuns remote = new ClusterRuns(cluster);
     try (remote) {
       if (cluster.holds(given)) {
@@ -91,6 +100,22 @@ final class ShowCommand implements Callable<Integer> {
     } catch (UnreadableRunException e) {
       throw remote.named(e);
     }
+  }
+
+  private int showModel() throws Exception {
+    if (csv || json) {
+      throw new CommandException(ExitCode.USAGE, "--model excludes --csv and --json");
+    }
+    if (cluster.holds(given)) {
+      throw new CommandException(
+          ExitCode.USAGE,
+          "--model needs a run on this machine. Download the model: "
+              + cluster.suggest("fetch", given.search(), "--latest"));
+    }
+    spec.commandLine()
+        .getOut()
+        .println(GivenModel.of(RunDirectory.config(given.folder()).resolveSibling("")));
+    return ExitCode.OK.code();
   }
 
   /**

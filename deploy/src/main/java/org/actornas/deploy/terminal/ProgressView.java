@@ -111,6 +111,8 @@ public final class ProgressView {
     }
     if (Double.isFinite(point.tokensPerSecond())) {
       fields.put("tokens/s", Numbers.rough(point.tokensPerSecond()));
+    } else if (Double.isFinite(point.minibatchesPerSecond())) {
+      fields.put("steps/s", NumberText.fourDigits(point.minibatchesPerSecond()));
     }
     return fields;
   }
@@ -119,10 +121,13 @@ public final class ProgressView {
     Standing standing = now.standing();
     String percent = String.format(Locale.ROOT, " %3.0f %%", Math.floor(100 * now.fraction()));
     Optional<BudgetUse> use = BudgetUse.in(standing);
+    // the line about the training has the steps of one model, and the standing has those of all
     String steps =
-        "  "
-            + use.map(some -> String.format(Locale.ROOT, "trials %,d", some.trials()))
-                .orElseGet(() -> part(standing.done(), standing.total()));
+        TrainingPoint.in(standing).isPresent() && use.isEmpty()
+            ? ""
+            : "  "
+                + use.map(some -> String.format(Locale.ROOT, "trials %,d", some.trials()))
+                    .orElseGet(() -> part(standing.done(), standing.total()));
     String remaining = now.remaining() == null ? "" : "  eta " + Numbers.duration(now.remaining());
     FittedLine line =
         new FittedLine(style)

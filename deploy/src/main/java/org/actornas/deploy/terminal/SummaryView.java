@@ -287,7 +287,7 @@ public record SummaryView(Summary summary, Style style) {
     String run = summary.run().folder().toString();
     Map<String, List<String>> commands = new LinkedHashMap<>();
     if (summary.result().leader().isPresent()) {
-      commands.put("let the model write", List.of("generate", run));
+      commands.putAll(summary.result().presentation().commandsOfUnfinished(run));
     }
     commands.put("continue the search", List.of("resume", run));
     return commands;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.deploy.command.StartScript;
@@ -134,6 +135,28 @@ final class NodeProcess {
   void goOn() throws IOException, InterruptedException {
     signal("CONT");
     held = false;
+  }
+
+  /**
+   * Lets the node and its programs run for only a tenth of the time, until the result is closed.
+   */
+  AutoCloseable throttle() throws IOException {
+    ProcessHandle node = process.orElseThrow().toHandle();
+    String all =
+        Stream.concat(Stream.of(node), node.descendants())
+            .map(one -> Long.toString(one.pid()))
+            .collect(Collectors.joining(" "));
+    Process brake =
+        new ProcessBuilder(
+                "sh",
+                "-c",
+                "trap 'kill -CONT $0; exit' TERM; while kill -STOP $0; do sleep 0.45; kill -CONT $0; sleep 0.05; done; kill -CONT $0",
+                all)
+            .start();
+    return () -> {
+      brake.destroy();
+      brake.waitFor();
+    };
   }
 
   /** Whether the process can answer. A suspended one accepts connections but does not answer. */

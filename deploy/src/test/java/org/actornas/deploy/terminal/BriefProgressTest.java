@@ -16,7 +16,7 @@ class BriefProgressTest {
 
   private static Progress training(int seconds, double loss, int left) {
     TrainingPoint point =
-        new TrainingPoint("0", 100L * seconds, 9999, loss, 0.01, 5000, Double.NaN);
+        new TrainingPoint("0", 100L * seconds, 9999, loss, 0.01, 5000, Double.NaN, 12);
     return new Progress(
         new Standing(4, 4, "finals", 1, 9, 5, 0, Objectives.PERPLEXITY, point.metrics()),
         Duration.ofSeconds(seconds),

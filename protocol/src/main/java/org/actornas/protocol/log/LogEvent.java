@@ -349,7 +349,7 @@ public enum LogEvent implements Labelled {
   TEAMS_RESIZED(
       Level.INFO,
       List.of("workers"),
-      "From now on, this many workers train each model together after the search. At first it is one."),
+      "From now on, this many workers train each model together after the search. At first it is one. On a cluster, spare workers join some of the last models."),
   AVERAGING_CHANGED(
       Level.INFO,
       List.of("averages", "steps"),
@@ -360,7 +360,14 @@ public enum LogEvent implements Labelled {
       "A worker takes `slowness` times as long for a step as the others, and so delays a model's training. On a cluster, it sits out some leases."),
   TRAINING_PROGRESS(
       Level.INFO,
-      List.of("finalist", "minibatches", "total", "loss", "learning_rate", "tokens_per_second"),
+      List.of(
+          "finalist",
+          "minibatches",
+          "total",
+          "loss",
+          "learning_rate",
+          "tokens_per_second",
+          "minibatches_per_second"),
       "A model has had `minibatches` of its `total`. The training `loss` and the speed of its whole team cover the time since the last such line, about ten seconds."),
   FINALIST_TRAINED(
       Level.INFO,

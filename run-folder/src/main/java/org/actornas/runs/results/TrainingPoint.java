@@ -15,6 +15,7 @@ import org.actornas.protocol.work.Report;
  * @param loss the mean training loss since the previous such point
  * @param tokensPerSecond the speed of all its workers together
  * @param validation the main objective at the end of a lease
+ * @param minibatchesPerSecond the minibatches that all its workers read in a second
  */
 public record TrainingPoint(
     String finalist,
@@ -23,12 +24,14 @@ public record TrainingPoint(
     double loss,
     double learningRate,
     double tokensPerSecond,
-    double validation) {
+    double validation,
+    double minibatchesPerSecond) {
   private static final String MINIBATCHES = "training_minibatches";
   private static final String TOTAL = "training_planned_minibatches";
   private static final String LOSS = "training_loss";
   private static final String RATE = "training_learning_rate";
   private static final String SPEED = "training_tokens_per_second";
+  private static final String PACE = "training_minibatches_per_second";
 
   /** Reads the {@link #metrics} in a status, which names no model. Empty until one trains. */
   public static Optional<TrainingPoint> in(Standing now) {
@@ -44,13 +47,14 @@ public record TrainingPoint(
                 Report.NamedNumber.find(all, LOSS),
                 Report.NamedNumber.find(all, RATE),
                 Report.NamedNumber.find(all, SPEED),
-                Double.NaN));
+                Double.NaN,
+                Report.NamedNumber.find(all, PACE)));
   }
 
   public static TrainingPoint ofValidation(
       String finalist, long minibatches, long total, double value) {
     return new TrainingPoint(
-        finalist, minibatches, total, Double.NaN, Double.NaN, Double.NaN, value);
+        finalist, minibatches, total, Double.NaN, Double.NaN, Double.NaN, value, Double.NaN);
   }
 
   /** The numbers for a status. */
@@ -60,7 +64,8 @@ public record TrainingPoint(
         new Report.NamedNumber(TOTAL, (double) total),
         new Report.NamedNumber(LOSS, loss),
         new Report.NamedNumber(RATE, learningRate),
-        new Report.NamedNumber(SPEED, tokensPerSecond));
+        new Report.NamedNumber(SPEED, tokensPerSecond),
+        new Report.NamedNumber(PACE, minibatchesPerSecond));
   }
 
   /** Whether the point ends a lease. Its validation is NaN if the model has diverged. */

@@ -6,12 +6,14 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.ProblemKind.Keys;
+import org.actornas.tensorflow.Device;
 import org.actornas.text.corpus.Reading;
 
 /**
@@ -27,6 +29,7 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
   private static final String STRATEGY = "nas.run.strategy";
   private static final String TIMEOUT = "nas.evaluation.timeout";
   private static final String TIMEOUT_COUNTS = "nas.evaluation.timeout-counts";
+  private static final String LEASE_LENGTH = "nas.workers.lease-length";
   private static final String EPOCHS = "nas.search.epochs";
   private static final String SAMPLES = "nas.search.final-samples";
   private static final String TIME_WEIGHT = "nas.search.time-weight";
@@ -90,8 +93,10 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
               && !OneStageKeys.isName(NamedRecipe.in(reader))
               && !isGiven(TIME_WEIGHT)
               && !sets(stored, TIME_WEIGHT);
+      Config config =
+          kind.get().reads(Keys.SUPERNET) ? withLeaseLength(merged, budget, reader) : merged;
       return withSharedWeights(
-          chargesTime ? with(merged, TIME_WEIGHT, WORTH_OF_TIME) : merged, budget);
+          chargesTime ? with(config, TIME_WEIGHT, WORTH_OF_TIME) : config, budget);
     }
     boolean isTuning = kind.get().reads(Keys.COMMAND) || kind.get().reads(Keys.JAVA);
     Config config =
@@ -101,6 +106,20 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
     config = isTuning ? withTimeout(config) : config;
     return budget.parts().stream().anyMatch(this::replacesEpochs)
         ? withEarlyMemory(with(config, EPOCHS, Key.AUTO))
+        : config;
+  }
+
+  /** Leases follow the time in a new search that cannot repeat exactly anyway. */
+  private Config withLeaseLength(Config config, Budget budget, SettingsReader reader) {
+    boolean varies =
+        budget.has(Budget.Part.TIME)
+            || SearchKeys.DEVICES.read(reader).orElse(List.of()).stream()
+                .anyMatch(one -> !one.equals(Device.CPU));
+    return varies
+            && !isGiven(LEASE_LENGTH)
+            && !isGiven("nas.finals.minibatches-per-lease")
+            && !sets(stored, STRATEGY)
+        ? with(config, LEASE_LENGTH, "1 minute")
         : config;
   }
 

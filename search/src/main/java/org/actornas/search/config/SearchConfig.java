@@ -377,6 +377,7 @@ public record SearchConfig(
       int trainAtOnce,
       OptionalInt perModel,
       int maxLeaseGrowth,
+      Duration leaseLength,
       Duration leaseTimeout,
       Recovery recovery,
       boolean comeAndGo) {
@@ -515,6 +516,7 @@ public record SearchConfig(
             workers.trainAtOnce(),
             workers.perModel(),
             workers.maxLeaseGrowth(),
+            workers.leaseLength(),
             workers.leaseTimeout(),
             workers.recovery(),
             true),

@@ -61,6 +61,7 @@ import org.actornas.runs.plan.Schedule;
 import org.actornas.runs.plan.SearchSettings;
 import org.actornas.runs.plan.StrategyName;
 import org.actornas.search.config.Key.Range;
+import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.GpuMath;
 import org.actornas.text.corpus.Reading;
 import org.actornas.text.corpus.Vocabulary;
@@ -259,14 +260,17 @@ final class SearchKeys {
               choice("reconstruction.loss", ReconstructionForm.class),
               real("reconstruction.weight", Range.NOT_NEGATIVE)));
 
+  static final Key<List<Device>> DEVICES = Key.devices("workers.devices");
+
   private static final Setting<SearchConfig.Workers> WORKERS =
       record(
           SearchConfig.Workers.class,
           Key.wholeOrAuto("workers.count", 1, 1024),
-          Key.devices("workers.devices"),
+          DEVICES,
           whole("workers.train-at-once", 0),
           Key.wholeOrAuto("finals.workers-per-model", 1, 64),
           whole("workers.max-lease-growth", 1, 1000),
+          duration("workers.lease-length", Duration.ZERO),
           duration("workers.lease-timeout", Duration.ofSeconds(1)),
           record(
               SearchConfig.Recovery.class,

@@ -105,9 +105,19 @@ public final class FinishedRun {
     if (summary.run().complete()) {
       new WinnerFiles(fence).deleteStates();
       summary.best().ifPresent(best -> logFinished(summary, best.architecture()));
+    } else if (problem.stateExporter().filter(Problem.StateExporter::copies).isPresent()) {
+      exportLatest();
     }
     presentation.warn(summary, LOG);
     return summary;
+  }
+
+  private void exportLatest() throws SearchFailedException {
+    try {
+      var unused = new LatestModel(fence.run(), problem).export();
+    } catch (IOException e) {
+      // A command that needs the model tries again, and says why it fails.
+    }
   }
 
   private void logFinished(Summary summary, Architecture best) {

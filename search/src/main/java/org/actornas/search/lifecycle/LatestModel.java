@@ -5,6 +5,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
@@ -56,7 +57,7 @@ public final class LatestModel {
     RunFile.requireOnlyFiles(run);
     for (int attempt = 1; ; attempt++) {
       try {
-        return exportLeader();
+        return exportLeaders();
       } catch (NoSuchFileException e) {
         if (attempt == ATTEMPTS) {
           throw e;
@@ -67,22 +68,31 @@ public final class LatestModel {
 
   /** Explains an exception of {@link #export} to a user. */
   public static String failure(String run, Throwable cause) {
-    return "the training of %s is unfinished, and its model can't be exported. That needs its text, its saved state and the right to write into its folder: %s"
+    return "the training of %s is unfinished, and its model can't be exported. That needs its saved state, any text, and the right to write into its folder: %s"
         .formatted(run, cause instanceof IOException io ? FailureText.of(io) : cause.getMessage());
   }
 
-  private Optional<Path> exportLeader() throws IOException, SearchFailedException {
+  private Optional<Path> exportLeaders() throws IOException, SearchFailedException {
     Optional<FinalStage.Snapshot> stage = RunStorage.finalStage(run);
-    Finalist leader = stage.flatMap(saved -> saved.leader(problem.objectives())).orElse(null);
-    if (leader == null) {
+    List<Finalist> leaders =
+        stage.map(saved -> saved.leaders(problem.objectives())).orElse(List.of());
+    if (leaders.isEmpty()) {
       return Optional.empty();
     }
-    if (!has(leader)) {
+    if (!has(leaders)) {
       // a finished search deletes all that has this prefix, and so what a killed export has left
       Path workspace =
           Files.createTempDirectory(RunFile.copies(run), Work.TrainModel.PREFIX + "export");
       try {
-        install(write(leader, stage.orElseThrow().plan().total(), workspace), leader);
+        Path models = workspace.resolve("model");
+        for (int place = 0; place < leaders.size(); place++) {
+          write(
+              leaders.get(place),
+              stage.orElseThrow().plan().total(),
+              workspace.resolve("state"),
+              at(place, models));
+        }
+        install(models, leaders);
       } finally {
         Disk.deleteAny(workspace);
       }
@@ -90,30 +100,44 @@ public final class LatestModel {
     return Optional.of(RunFile.LATEST.in(run));
   }
 
-  private boolean has(Finalist leader) {
+  /** The models of a front lie as they do in best/. */
+  private static Path at(int place, Path models) {
+    return place == 0
+        ? models
+        : models.resolve(Path.of(RunFile.frontModel(place + 1)).getFileName());
+  }
+
+  private boolean has(List<Finalist> leaders) {
     try {
-      return UnfinishedModel.in(RunFile.LATEST.in(run))
-          .filter(model -> model.state().equals(leader.state()))
-          .isPresent();
+      for (int place = 0; place < leaders.size(); place++) {
+        Optional<String> state =
+            UnfinishedModel.in(at(place, RunFile.LATEST.in(run))).map(UnfinishedModel::state);
+        if (!state.equals(Optional.of(leaders.get(place).state()))) {
+          return false;
+        }
+      }
+      return true;
     } catch (IOException e) {
       return false; // the folder is written again
     }
   }
 
-  private Path write(Finalist leader, long total, Path workspace)
+  private void write(Finalist leader, long total, Path state, Path model)
       throws IOException, SearchFailedException {
-    Path archive = RunFile.copies(run).resolve(leader.state() + ".zip");
-    requireHeap(Files.size(archive));
-    Path state = workspace.resolve("state");
+    Problem.StateExporter exporter = problem.stateExporter().orElseThrow();
+    long bytes = Files.size(RunFile.copies(run).resolve(leader.state() + ".zip"));
+    requireHeap(exporter.copies() ? 0 : bytes);
     FolderShelf.in(RunFile.copies(run)).load(leader.state(), state, () -> {});
-
-    Path model = Files.createDirectory(workspace.resolve("model"));
-    problem.stateExporter().orElseThrow().export(leader.work(total, total), state, model);
+    exporter.export(leader.work(total, total), state, Files.createDirectory(model));
+    Disk.deleteAny(state);
     var facts =
         new UnfinishedModel(
-            leader.state(), leader.done(), total, problem.objectives().of(leader.trial()));
+            leader.state(),
+            leader.done(),
+            total,
+            problem.objectives().of(leader.trial()),
+            leader.bracket());
     Files.writeString(model.resolve(UnfinishedModel.FILE), JsonText.write(facts) + "\n");
-    return model;
   }
 
   /**
@@ -129,15 +153,15 @@ public final class LatestModel {
   }
 
   /** Another command may export the same model at the same time. */
-  private void install(Path model, Finalist leader) throws IOException {
+  private void install(Path model, List<Finalist> leaders) throws IOException {
     Path latest = RunFile.LATEST.in(run);
     try {
-      if (Files.exists(latest) && !has(leader)) {
+      if (Files.exists(latest) && !has(leaders)) {
         Files.move(latest, model.resolveSibling("outdated"));
       }
       Files.move(model, latest);
     } catch (FileSystemException e) {
-      if (!has(leader)) {
+      if (!has(leaders)) {
         throw e;
       }
     }

@@ -46,7 +46,7 @@ public final class SettingNotes {
       """
       model regularization weights workers.train-at-once evaluation.batch-size
       evaluation.split-streams policy.max-lag policy.max-staleness policy.steps-per-update
-      policy.fewest-updates workers.max-lease-growth search.schedule finals
+      policy.fewest-updates workers.max-lease-growth workers.lease-length search.schedule finals
       search.shared-minibatches search.minibatches-per-lease search.learning-rate
       search.final-selection
       search.reward-scale search.final-samples search.race-size search.retrained-cells\

@@ -319,7 +319,8 @@ public final class SearchParts {
             problem.trainsJointly()
                 ? workers.perModel().orElse(work().finalStage().mostWorkers())
                 : 1,
-            config.weights().averagesGradients()));
+            config.weights().averagesGradients()),
+        new Team.Timing(workers.leaseLength(), (int) (Lease.MAX_BYTES / architectureBytes)));
   }
 
   /**

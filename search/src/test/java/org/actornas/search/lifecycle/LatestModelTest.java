@@ -25,7 +25,7 @@ class LatestModelTest {
     Path latest = Files.createDirectory(RunFile.LATEST.in(run));
     Files.writeString(
         latest.resolve(UnfinishedModel.FILE),
-        JsonText.write(new UnfinishedModel("older", 1, 2, 3)));
+        JsonText.write(new UnfinishedModel("older", 1, 2, 3, 0)));
 
     assertThat(LatestModel.of(run).export()).contains(latest);
 

@@ -1,0 +1,50 @@
+"""Finds the best weights so far of a search whose training has not ended."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+from .._client.diagnostics import warn
+from .._client.launcher import ConfigurationError, call
+from .folder import LAYERS
+
+_FILE = "unfinished.json"
+
+
+def folder_of(given: Path, bound: float | None) -> Path | None:
+    """Returns the folder of such a model, from its run or from a download. None if the training has ended."""
+    start = given if given.exists() else "runs" / given
+    if (start / "best/result.json").exists():
+        return None
+    if (start / "config.conf").exists():
+        shown = call("show", "--model", "--", str(start.absolute()))
+        if shown.returncode:
+            raise ConfigurationError(shown.stderr.strip().removeprefix("nas: "))
+        start = Path(shown.stdout.rstrip("\n"))
+    places = [start.parent] if start.is_file() else [start, start / "best", start / "latest"]
+    if not (folder := next((one for one in places if (one / _FILE).exists()), None)):
+        return None
+    if (folder / LAYERS).exists() and (bound is not None or folder != given):
+        folder = _within(folder, bound, given)
+    facts = _read(folder / _FILE)
+    warn(f"The training is unfinished: the model in {folder} has had {facts['minibatches']:,} of {facts['total']:,} minibatches.")
+    return folder
+
+
+def _within(folder: Path, bound: float | None, given: Path) -> Path:
+    """Returns the model of shrink() for a bound, or else for the next tighter one."""
+    bounds = sorted(_read(folder / LAYERS).get("bounds", []), reverse=True)
+    if bound is None and len(bounds) <= 1:
+        return folder
+    if bound not in bounds:
+        raise ConfigurationError(f"bound is {bound}. It must be one of the bounds of {given}: {bounds}.")
+    models = {_read(one / _FILE)["bracket"]: one for one in (folder, *folder.glob("front-*"))}
+    if not (places := [place for place in models if place >= bounds.index(bound)]):
+        raise ConfigurationError(f"{given} has no model within {bound:g} yet. Continue its search.")
+    return models[min(places)]
+
+
+def _read(file: Path) -> Any:
+    return json.loads(file.read_text(encoding="utf-8"))
