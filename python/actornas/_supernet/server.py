@@ -345,9 +345,9 @@ class Server:
             self._learner.averaged() if self._request.get("averaged") else contextlib.nullcontext(),
             self._learner.evaluating(choices, lambda: self._calibration(steps)),
         ):
-            yield
             if self._request["type"] == "evaluate" and "folder" in self._request and not is_trial:
                 self._learner.save(choices, self._request["folder"])
+            yield
 
     def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
         return self._recipe.calibration_batches

@@ -247,10 +247,10 @@ class ChangingTeamTest {
   @Test
   void a_new_worker_that_cannot_train_spoils_one_lease() {
     TimedTeam team = cluster(1, 1);
-    team.broken.add("w2");
-    team.after(3000 * SECOND, () -> team.join(1));
+    team.broken.add("other-1");
+    team.after(3000 * SECOND, () -> team.join("other-1", 1));
 
-    assertThat(statuses(team, 6000).get(0).workers().get(2).toString())
+    assertThat(statuses(team, 6000).get(0).workers().toString())
         .contains(WorkerStatus.SET_ASIDE);
     assertThat(team.revoked.get("w0")).hasSize(1);
   }

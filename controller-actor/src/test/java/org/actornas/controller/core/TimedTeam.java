@@ -201,7 +201,11 @@ final class TimedTeam {
   }
 
   void join(double slow) {
-    String id = "w" + slowness.size();
+    join("w" + slowness.size(), slow);
+  }
+
+  /** The name may have a node, as in node-1. */
+  void join(String id, double slow) {
     slowness.put(id, slow);
     after(0, () -> ask(id, Optional.empty()));
   }
