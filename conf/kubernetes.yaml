@@ -105,8 +105,12 @@ spec:
           env:
             - name: NAS_HOST
               valueFrom: { fieldRef: { fieldPath: status.podIP } }
-            # the heap is half of the limit, because TensorFlow uses memory outside it
-            - { name: NAS_JAVA_OPTS, value: "-XX:MaxRAMPercentage=50" }
+            - name: REQUESTED_CPUS
+              valueFrom: { resourceFieldRef: { resource: requests.cpu } }
+            # The heap is half of the limit, because TensorFlow uses memory outside it. Threads follow the
+            # requested CPUs, and not the machine's. On one CPU, Java would change its collector.
+            - name: NAS_JAVA_OPTS
+              value: -XX:MaxRAMPercentage=50 -XX:ActiveProcessorCount=$(REQUESTED_CPUS) -XX:+UseG1GC
             # the nodes use no TLS, and rely on kubernetes-network-policy.yaml
             - { name: NAS_TRUSTED_NETWORK, value: "true" }
             - { name: NAS_CLUSTER_DIRECTORY, value: /data/cluster }
@@ -177,8 +181,12 @@ spec:
           env:
             - name: NAS_HOST
               valueFrom: { fieldRef: { fieldPath: status.podIP } }
-            # the heap is half of the limit, because TensorFlow uses memory outside it
-            - { name: NAS_JAVA_OPTS, value: "-XX:MaxRAMPercentage=50" }
+            - name: REQUESTED_CPUS
+              valueFrom: { resourceFieldRef: { resource: requests.cpu } }
+            # The heap is half of the limit, because TensorFlow uses memory outside it. Threads follow the
+            # requested CPUs, and not the machine's. On one CPU, Java would change its collector.
+            - name: NAS_JAVA_OPTS
+              value: -XX:MaxRAMPercentage=50 -XX:ActiveProcessorCount=$(REQUESTED_CPUS) -XX:+UseG1GC
             # the nodes use no TLS, and rely on kubernetes-network-policy.yaml
             - { name: NAS_TRUSTED_NETWORK, value: "true" }
             - { name: NAS_PORT, value: "25520" }

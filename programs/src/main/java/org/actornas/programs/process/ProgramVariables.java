@@ -1,6 +1,9 @@
 package org.actornas.programs.process;
 
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -41,15 +44,26 @@ public final class ProgramVariables {
   }
 
   /**
-   * Returns the variable that gives each of several programs its share of the cores. Numerical
-   * libraries would otherwise start a thread for every core in each program.
+   * Returns the variable that gives a program its share of the cores. Numerical libraries would
+   * otherwise start a thread for every core of the machine, even in a container that has fewer.
    *
+   * @param cores the cores that this process may use
    * @param inherited the environment of this process. A value that the user has set stays
    */
   public static Map<String, String> threads(int cores, int workers, Map<String, String> inherited) {
-    return workers == 1 || inherited.containsKey(THREADS)
+    boolean hasAll = workers == 1 && cores >= machineCores();
+    return hasAll || inherited.containsKey(THREADS)
         ? Map.of()
         : Map.of(THREADS, Integer.toString(Math.max(1, cores / workers)));
+  }
+
+  /** Counts all cores of the machine, which Java does not tell in a container; 0 if unknown. */
+  private static long machineCores() {
+    try (Stream<String> lines = Files.lines(Path.of("/proc/stat"))) {
+      return lines.filter(line -> line.matches("cpu\\d+ .*")).count();
+    } catch (IOException notLinux) {
+      return 0;
+    }
   }
 
   /** Returns the variables that make numerical libraries use the cores that a trial asks for. */

@@ -1,6 +1,7 @@
 package org.actornas.programs.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,16 @@ class ProgramVariablesTest {
   void several_programs_share_the_cores_unless_the_user_has_decided() {
     assertThat(ProgramVariables.threads(8, 3, Map.of())).isEqualTo(Map.of("OMP_NUM_THREADS", "2"));
     assertThat(ProgramVariables.threads(2, 4, Map.of())).isEqualTo(Map.of("OMP_NUM_THREADS", "1"));
-    assertThat(ProgramVariables.threads(8, 1, Map.of())).isEmpty();
+    assertThat(ProgramVariables.threads(4096, 1, Map.of())).isEmpty();
     assertThat(ProgramVariables.threads(8, 3, Map.of("OMP_NUM_THREADS", "8"))).isEmpty();
+  }
+
+  @Test
+  void a_lone_program_gets_only_the_cores_of_its_container() {
+    assumeTrue(Runtime.getRuntime().availableProcessors() > 1);
+
+    assertThat(ProgramVariables.threads(1, 1, Map.of())).isEqualTo(Map.of("OMP_NUM_THREADS", "1"));
+    assertThat(ProgramVariables.threads(1, 1, Map.of("OMP_NUM_THREADS", "8"))).isEmpty();
   }
 
   @ParameterizedTest
