@@ -12,6 +12,7 @@ import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.PrometheusNaming;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -27,11 +28,16 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
   /** How long a lost node is reported. Replaced pods get new names, so the list must shrink. */
   private static final Duration LOST_FOR = Duration.ofHours(1);
 
+  /** A worker logs its progress every 30 seconds, so it has ended if it is silent for this long. */
+  private static final Duration PACE_FOR = Duration.ofSeconds(45);
+
   private final Counter events;
   private final Histogram leaseSeconds;
   private final Counter tokens;
   private final Counter busySeconds;
   private final Counter waitSeconds;
+  private final Gauge speed;
+  private final Gauge busyRatio;
   private final Histogram transferSeconds;
   private final Histogram transferBytes;
   private final Gauge checkpoint;
@@ -43,6 +49,9 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
   /** When each node was lost, by its name. */
   private final Map<String, Instant> lost = new ConcurrentHashMap<>();
+
+  /** When each worker last logged its progress, by its name. */
+  private final Map<String, Instant> paced = new HashMap<>();
 
   EventMetrics(PrometheusRegistry registry) {
     events =
@@ -79,6 +88,19 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
         Counter.builder()
             .name("actornas_worker_wait_seconds_total")
             .help("Time in which the device of a worker waited for work or weights.")
+            .labelNames("worker")
+            .register(registry);
+    // The counters grow only when a lease ends, so their rate says nothing while a long one runs.
+    speed =
+        Gauge.builder()
+            .name("actornas_worker_tokens_per_second")
+            .help("Tokens that a worker trained or evaluated, over about 30 seconds.")
+            .labelNames("worker")
+            .register(registry);
+    busyRatio =
+        Gauge.builder()
+            .name("actornas_worker_busy_ratio")
+            .help("Part of about 30 seconds in which a worker computed, 0 to 1.")
             .labelNames("worker")
             .register(registry);
     transferSeconds =
@@ -146,6 +168,7 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
     events.labelValues(event.label(), line.getLevel().toString().toLowerCase(Locale.ROOT)).inc();
     switch (event) {
       case LEASE_DONE -> leaseDone(values(line));
+      case WORKER_PROGRESS -> progressed(values(line), line.getInstant());
       case WEIGHTS_TRANSFERRED -> transferred(values(line));
       case CHECKPOINT_WRITTEN -> {
         checkpoint.labelValues(RunLogging.runOf(line)).set(line.getTimeStamp() / 1000.0);
@@ -186,6 +209,26 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
     tokens.labelValues(worker, work).inc(number(lease, "tokens"));
     busySeconds.labelValues(worker).inc(number(lease, "seconds"));
     waitSeconds.labelValues(worker).inc(number(lease, "wait_seconds"));
+  }
+
+  private synchronized void progressed(Map<String, Object> progress, Instant now) {
+    String worker = String.valueOf(progress.get("worker"));
+    speed.labelValues(worker).set(number(progress, "tokens_per_second"));
+    busyRatio.labelValues(worker).set(number(progress, "busy"));
+    paced.put(worker, now);
+  }
+
+  /** Removes the speed and the busy ratio of the workers that have ended. */
+  synchronized void forgetSilentWorkers(Instant now) {
+    Map.copyOf(paced)
+        .forEach(
+            (worker, time) -> {
+              if (time.plus(PACE_FOR).isBefore(now)) {
+                paced.remove(worker);
+                speed.remove(worker);
+                busyRatio.remove(worker);
+              }
+            });
   }
 
   private void transferred(Map<String, Object> transfer) {

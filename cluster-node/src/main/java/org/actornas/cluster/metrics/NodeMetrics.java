@@ -68,6 +68,7 @@ public final class NodeMetrics {
    */
   public Page page(Optional<Overview> overview, String accept) {
     MetricSnapshots.Builder all = MetricSnapshots.builder();
+    events.forgetSilentWorkers(Instant.now());
     registry.scrape().forEach(all::metricSnapshot);
     Set<String> lost = events.lostNodes(Instant.now());
     overview.ifPresent(state -> SearchMetrics.of(state, lost).forEach(all::metricSnapshot));

@@ -73,6 +73,11 @@ class NodeMetricsTest {
     LogEvent.LEASE_DONE.log(log, task, 1, "gpu-1", "train-shared", 1.5, 0.5, 6400, 4.2);
   }
 
+  private void logProgress(String worker, double busy, Optional<Long> speed) {
+    LogEvent.WORKER_PROGRESS.log(
+        log, worker, "", 0, busy, speed, Optional.empty(), Optional.empty());
+  }
+
   private void logPull() {
     LogEvent.WEIGHTS_TRANSFERRED.log(log, "10.0.0.1:25521", "pull", 4_000_000L, 0.03);
   }
@@ -159,6 +164,25 @@ class NodeMetricsTest {
             "actornas_lease_seconds_bucket{work=\"train-shared\",le=\"2.56\"} 2",
             "jvm_memory_used_bytes")
         .doesNotContain("actornas_search");
+  }
+
+  @Test
+  void a_worker_has_its_speed_and_busy_ratio_before_a_lease_ends_and_until_it_falls_silent() {
+    logProgress("busy-1", 0.97, Optional.of(6000L));
+    logProgress("idle-1", 0, Optional.empty());
+
+    assertThat(text(Optional.empty(), ""))
+        .contains(
+            "actornas_worker_tokens_per_second{worker=\"busy-1\"} 6000.0",
+            "actornas_worker_busy_ratio{worker=\"busy-1\"} 0.97",
+            "actornas_worker_tokens_per_second{worker=\"idle-1\"} 0.0",
+            "actornas_worker_busy_ratio{worker=\"idle-1\"} 0.0");
+
+    EventMetrics events = (EventMetrics) metrics.events();
+    events.forgetSilentWorkers(Instant.now().plusSeconds(31));
+    assertThat(text(Optional.empty(), "")).contains("busy-1");
+    events.forgetSilentWorkers(Instant.now().plusSeconds(60));
+    assertThat(text(Optional.empty(), "")).doesNotContain("busy-1", "idle-1");
   }
 
   @Test
@@ -323,6 +347,7 @@ class NodeMetricsTest {
   @Test
   void names_and_units_follow_the_conventions_of_prometheus(@TempDir Path folder) throws Exception {
     logLease(1);
+    logProgress("gpu-1", 1, Optional.of(6000L));
     File page =
         Files.writeString(folder.resolve("page"), text(Optional.of(overview()), "")).toFile();
     Process check =
@@ -360,6 +385,8 @@ class NodeMetricsTest {
         "/metrics",
         exchange -> {
           logLease(1); // so that rates are not 0
+          logProgress("gpu-1", 1, Optional.of(6000L));
+          logProgress("idle-1", 0, Optional.empty());
           LogEvent.LEASE_LOST.log(log, 1, 1, "gpu-1", "it did not renew");
           LogEvent.CHECKPOINT_WRITTEN.log(log, "manifest", 0.2);
           logPull();
@@ -422,6 +449,10 @@ class NodeMetricsTest {
                   assertThat(answer.at("/data/result")).as(query + ": " + answer).isNotEmpty();
                 }
                 assertThat(values(api, "count(actornas_useful_workers)")).containsExactly("3");
+                assertThat(values(api, query(dashboard, "Tokens per second")))
+                    .containsExactlyInAnyOrder("6000", "0");
+                assertThat(values(api, query(dashboard, "Busy share of workers")))
+                    .containsExactlyInAnyOrder("1", "0");
                 assertThat(values(api, scaling)).containsExactly("1");
                 assertThat(
                         values(
@@ -435,6 +466,17 @@ class NodeMetricsTest {
       server.destroyForcibly().waitFor();
       node.stop(0);
     }
+  }
+
+  private static String query(JsonNode dashboard, String title) {
+    return dashboard
+        .path("panels")
+        .valueStream()
+        .filter(panel -> panel.path("title").asText().equals(title))
+        .findFirst()
+        .orElseThrow()
+        .at("/targets/0/expr")
+        .asText();
   }
 
   private static JsonNode ask(URI api, String query) throws IOException, InterruptedException {
