@@ -5,6 +5,7 @@
 //   STAND_IN_MIB   the memory of each GPU, in MiB (16384). TensorFlow's own allocator keeps to it
 //   STAND_IN_FULL  the index of a GPU that has no memory left (none)
 //   STAND_IN_LOG   a file that gets the index of each GPU that is opened
+//   STAND_IN_CAPABILITY  the major compute capability that the driver reports (8)
 //
 // A function declares only the parameters up to the last one that it reads, which the calling convention allows.
 #include <stdatomic.h>
@@ -65,7 +66,7 @@ static const struct { int attribute, offset, value; } PROPERTIES[] = {
 int cuDeviceGetAttribute(int *value, int attribute) {
   int i = 0;
   while (PROPERTIES[i].attribute && PROPERTIES[i].attribute != attribute) i++;
-  *value = PROPERTIES[i].value;
+  *value = attribute == 75 ? setting("STAND_IN_CAPABILITY", PROPERTIES[i].value) : PROPERTIES[i].value;
   return OK;
 }
 

@@ -100,7 +100,7 @@ public final class CudaDriver {
           false);
     }
     int handle = number(result -> calls.cuDeviceGet(result, gpu.index()));
-    Model model = model(handle);
+    Model model = modelOf(handle);
     if (model.major() < 6) {
       throw new GpuException("it is a %s. TensorFlow needs at least 6.0".formatted(model), false);
     }
@@ -118,11 +118,17 @@ public final class CudaDriver {
 
   /** Whether a GPU has tensor cores for bfloat16. */
   boolean hasMatrixUnits(Device gpu) {
+    return model(gpu).filter(model -> model.major() >= 8).isPresent();
+  }
+
+  /** Describes a GPU without opening it; empty if the driver does not show it. */
+  Optional<Model> model(Device gpu) {
     try {
       return visible().contains(gpu)
-          && model(number(result -> calls.cuDeviceGet(result, gpu.index()))).major() >= 8;
+          ? Optional.of(modelOf(number(result -> calls.cuDeviceGet(result, gpu.index()))))
+          : Optional.empty();
     } catch (GpuException e) {
-      return false; // the check of a configured GPU reports the error
+      return Optional.empty(); // the check of a configured GPU reports the error
     }
   }
 
@@ -145,7 +151,7 @@ public final class CudaDriver {
     }
   }
 
-  private Model model(int handle) throws GpuException {
+  private Model modelOf(int handle) throws GpuException {
     byte[] name = new byte[256];
     succeed(calls.cuDeviceGetName(name, name.length, handle));
     return new Model(

@@ -115,6 +115,13 @@ public final class Gpus {
         : 0;
   }
 
+  /** Describes a GPU that the CUDA build can see; empty for all other devices. It opens no GPU. */
+  public static Optional<CudaDriver.Model> model(Device device) {
+    return device.isGpu() && isCudaBuild()
+        ? CudaDriver.find().flatMap(driver -> driver.model(device))
+        : Optional.empty();
+  }
+
   /** Checks and sets all that TensorFlow needs for a GPU, but leaves the GPU closed. */
   public static CudaDriver.Model prepare(Device gpu, GpuMath math) throws GpuException {
     if (!isCudaBuild()) {

@@ -176,6 +176,16 @@ class CudaDriverTest {
   }
 
   @Test
+  void a_gpu_above_compute_capability_9_is_known_as_too_new_without_opening_it() {
+    calls.capability = 120;
+    calls.opened = 2;
+
+    assertThat(driver.model(Device.gpu(1)).orElseThrow().isTooNew()).isTrue();
+    assertThat(driver.model(Device.gpu(2))).isEmpty();
+    assertThat(Gpus.model(Device.gpu(0))).isEmpty();
+  }
+
+  @Test
   void a_failing_driver_knows_no_memory() {
     calls.started = 803;
 

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.actornas.programs.command.CommandPaths;
@@ -30,6 +31,7 @@ import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.config.TrialResources;
 import org.actornas.search.config.UnusedKeys;
+import org.actornas.tensorflow.CudaDriver;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Gpus;
 import org.actornas.tensorflow.MatrixUnits;
@@ -153,6 +155,7 @@ public final class SettingNotes {
                                 + ". A node with conf/worker.conf takes them from NAS_DEVICES when it starts"))
                 .stream(),
             withoutMatrixUnits(config, MatrixUnits::existOn).stream(),
+            tooNewGpu(config, Gpus::model).stream(),
             paths(config, config.evaluation().program().folders().start()).stream())
         .flatMap(some -> some)
         .toList();
@@ -177,6 +180,23 @@ public final class SettingNotes {
                 warning(
                     "tensorflow.precision",
                     "%s has no matrix units for bfloat16, so %s".formatted(device, effect)));
+  }
+
+  /** Returns a note if TensorFlow is to compute on a GPU for which it has no kernels. */
+  static Optional<Diagnostic> tooNewGpu(
+      SearchConfig config, Function<Device, Optional<CudaDriver.Model>> models) {
+    String text =
+        "%s is a %s, but this TensorFlow has kernels only for 6.0 to 9.0. The training may start"
+            + " slowly or fail. Test this GPU with nas doctor";
+    return config.tensorFlowDevices().stream()
+        .flatMap(
+            gpu ->
+                models
+                    .apply(gpu)
+                    .filter(CudaDriver.Model::isTooNew)
+                    .map(model -> warning(DEVICES, text.formatted(gpu, model)))
+                    .stream())
+        .findFirst();
   }
 
   private void addFinals() {
@@ -363,6 +383,7 @@ public final class SettingNotes {
       hiddenGpus(config).ifPresent(notes::add);
     }
     withoutMatrixUnits(config, MatrixUnits::existOn).ifPresent(notes::add);
+    tooNewGpu(config, Gpus::model).ifPresent(notes::add);
   }
 
   /**

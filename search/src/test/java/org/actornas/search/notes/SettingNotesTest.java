@@ -12,6 +12,7 @@ import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.tensorflow.CudaDriver;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,5 +119,19 @@ class SettingNotesTest {
   void the_keys_of_a_preset_that_a_recipe_has_reset_get_no_warning() throws Exception {
     assertThat(settings(new ConfigSources().preset("paper").textArgument("book.txt").resolve()))
         .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', 12, true", "'', 9, false", "'PROGRAM ', 12, false"})
+  void only_tensorflow_on_a_gpu_without_its_kernels_gets_a_warning(
+      String kind, int major, boolean warns) throws InvalidConfigException {
+    SearchConfig search = config(kind + "workers.devices=gpu:1").settings();
+
+    Optional<Diagnostic> note =
+        SettingNotes.tooNewGpu(search, gpu -> Optional.of(new CudaDriver.Model("RTX", major, 0)));
+
+    assertThat(note.isPresent()).isEqualTo(warns);
+    note.ifPresent(
+        warning -> assertThat(warning.line()).contains("workers.devices", "gpu:1", "12.0", "9.0"));
   }
 }
