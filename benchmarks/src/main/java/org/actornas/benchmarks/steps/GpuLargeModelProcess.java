@@ -132,6 +132,7 @@ final class GpuLargeModelProcess {
           train(engine, largest(), true, lease);
         }
       }
+      train(engine, largest(), false, 2, true);
       double peak = GpuHostProcess.counter("peak_bytes") / GIB;
       return row("GPU memory on a stand-in for CUDA")
           .with("GiB in the epochs", inEpochs)
@@ -185,9 +186,18 @@ final class GpuLargeModelProcess {
     engine.score(new Work.Score(models), 0, () -> {});
   }
 
-  /** The first lease makes a pass over the text, so that it validates the model. */
   private void train(Engine engine, RecurrentCell model, boolean yardstick, long lease) {
+    train(engine, model, yardstick, lease, false);
+  }
+
+  /**
+   * The first lease makes a pass over the text, so that it validates the model. The last one tests,
+   * times and exports it.
+   */
+  private void train(
+      Engine engine, RecurrentCell model, boolean yardstick, long lease, boolean isLast) {
     long pass = TOKENS / config.training().sizes().tokens() + 2;
+    long until = pass + lease * MINIBATCHES;
     var work =
         new Work.TrainModel(
             List.of(cells.architecture(model)),
@@ -195,8 +205,8 @@ final class GpuLargeModelProcess {
             yardstick,
             0,
             lease == 0 ? 0 : pass + (lease - 1) * MINIBATCHES,
-            pass + lease * MINIBATCHES,
-            100 * pass,
+            until,
+            isLast ? until : 100 * pass,
             List.of(Choice.LEARNING_RATE.at(config.training().descent().learningRate())));
     Report report = engine.trainModel(work.continuing(), () -> {}).reports().get(0);
     if (!Double.isFinite(Objective.PERPLEXITY.of(report))) {

@@ -207,6 +207,11 @@ public final class Trainer implements AutoCloseable {
     return model.shape();
   }
 
+  /** The model, to score with. A closed trainer's model lives only while its lender keeps it. */
+  public CellModel model() {
+    return model;
+  }
+
   /** Begins with trained weights in place of the initial ones. */
   public void inherit(WeightSet weights) {
     model.write(CellModel.Weights.CURRENT, weights);

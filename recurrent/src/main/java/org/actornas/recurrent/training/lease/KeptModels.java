@@ -6,6 +6,8 @@ import java.util.Optional;
 import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.Work;
 import org.actornas.recurrent.training.Trainer;
+import org.actornas.recurrent.training.model.CellModel;
+import org.actornas.recurrent.training.model.CellShape;
 import org.actornas.recurrent.training.model.OpenModels;
 
 /** A worker's open models, and the trainings whose state they still have. Not thread-safe. */
@@ -43,6 +45,15 @@ public final class KeptModels implements AutoCloseable {
     Optional<Kept> own = Optional.ofNullable(kept.remove(borrower.kind()));
     kept.keySet().removeIf(kind -> !open.has(kind));
     return own;
+  }
+
+  /** Returns an open model of a shape that has weights. The caller must not change them. */
+  Optional<CellModel> trained(CellShape shape) {
+    return kept.values().stream()
+        .map(Kept::trainer)
+        .filter(trainer -> trainer.shape().equals(shape) && open.has(trainer.kind()))
+        .map(Trainer::model)
+        .findFirst();
   }
 
   /** Notes a trainer that has given its model back. */

@@ -46,7 +46,7 @@ record ModelExport(LeaseRunner runner, TrainingLease lease, boolean standsIn) {
       numbers.put(ModelNumbers.LOOKUP_TOKENS, runner.corpus().tokens(Split.TRAIN).length);
     }
     if (!standsIn && runner.recipe().lstm() != LstmSize.NONE) {
-      numbers.putAll(new ScoringTimes(runner, lease.settings()).of(trained.shape()));
+      numbers.putAll(new ScoringTimes(runner, lease.settings()).of(lease.trainer().model()));
     }
     BestCellFolder.write(
         (standsIn ? RunFile.YARDSTICK : RunFile.BEST).in(state), trained, runner.corpus());

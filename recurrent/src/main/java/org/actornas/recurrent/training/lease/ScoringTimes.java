@@ -1,8 +1,8 @@
 package org.actornas.recurrent.training.lease;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.actornas.protocol.random.CounterRandom;
 import org.actornas.recurrent.recipe.ModelNumbers;
 import org.actornas.recurrent.training.TrainingSettings;
@@ -15,26 +15,36 @@ import org.actornas.text.corpus.Split;
 record ScoringTimes(LeaseRunner runner, TrainingSettings settings) {
   private static final int TIMINGS = 10;
 
+  /**
+   * Opens an LSTM only if the worker has none. The memory that a recipe states has room for two
+   * models.
+   */
+  Map<String, Number> of(CellModel cell) {
+    CellShape shape = runner.recipe().lstmBeside(cell.shape());
+    Optional<CellModel> open = runner.kept().trained(shape);
+    if (open.isPresent()) {
+      return inTurns(cell, open.get());
+    }
+    try (CellModel lstm = model(shape)) { // the weights do not affect the time
+      lstm.initialize(new CounterRandom(0), runner.corpus()::logFrequencies);
+      return inTurns(cell, lstm);
+    }
+  }
+
   /** Lets the cell and the LSTM score a minibatch in turns, and takes the shortest time of each. */
-  Map<String, Number> of(CellShape shape) {
+  private Map<String, Number> inTurns(CellModel cell, CellModel lstm) {
     TrainingSettings.Sizes sizes = settings.sizes();
     Minibatch text = runner.corpus().streams(Split.TRAIN, sizes.batch()).at(0, sizes.steps());
-    try (CellModel cell = model(shape);
-        CellModel lstm = model(runner.recipe().lstmBeside(shape))) {
-      for (CellModel model : List.of(cell, lstm)) { // the weights do not affect the time
-        model.initialize(new CounterRandom(0), runner.corpus()::logFrequencies);
-      }
-      double ofCell = Double.POSITIVE_INFINITY;
-      double ofLstm = Double.POSITIVE_INFINITY;
-      for (int i = 0; i < TIMINGS; i++) {
-        ofCell = Math.min(ofCell, secondsPerToken(cell, text));
-        ofLstm = Math.min(ofLstm, secondsPerToken(lstm, text));
-      }
-      Map<String, Number> numbers =
-          new LinkedHashMap<>(Map.of(ModelNumbers.SECONDS_PER_TOKEN, ofCell));
-      numbers.put(ModelNumbers.LSTM_SECONDS_PER_TOKEN, ofLstm);
-      return numbers;
+    double ofCell = Double.POSITIVE_INFINITY;
+    double ofLstm = Double.POSITIVE_INFINITY;
+    for (int i = 0; i < TIMINGS; i++) {
+      ofCell = Math.min(ofCell, secondsPerToken(cell, text));
+      ofLstm = Math.min(ofLstm, secondsPerToken(lstm, text));
     }
+    Map<String, Number> numbers =
+        new LinkedHashMap<>(Map.of(ModelNumbers.SECONDS_PER_TOKEN, ofCell));
+    numbers.put(ModelNumbers.LSTM_SECONDS_PER_TOKEN, ofLstm);
+    return numbers;
   }
 
   private CellModel model(CellShape shape) {

@@ -24,6 +24,7 @@ import org.actornas.recurrent.form.NodeForm;
 import org.actornas.recurrent.recipe.ModelNumbers;
 import org.actornas.recurrent.recipe.Recipe;
 import org.actornas.recurrent.training.SmallTraining;
+import org.actornas.recurrent.training.model.CellShape;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.tensorflow.SessionSettings;
 import org.actornas.worker.engine.Workload;
@@ -33,31 +34,36 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TrainableModelTest {
+  private static final Architecture CELL = Architecture.of(0, 0, 1);
 
   @TempDir private Path run;
   private final AtomicLong tokens = new AtomicLong();
   private float rate = 2;
   private Map<String, Double> chosen = Map.of();
+  private KeptModels kept = new KeptModels(0);
+
+  private Recipe recipe() {
+    return SmallRecipes.retraining(
+        new Cells(2, NodeForm.HIGHWAY, CellOutput.LEAVES),
+        chosen.isEmpty() ? SmallTraining.settings(8, rate, 0) : SmallTraining.bounded(),
+        List.of());
+  }
 
   private Report train(String name, boolean lstm, int restarts, long from, long until) {
-    Recipe recipe =
-        SmallRecipes.retraining(
-            new Cells(2, NodeForm.HIGHWAY, CellOutput.LEAVES),
-            chosen.isEmpty() ? SmallTraining.settings(8, rate, 0) : SmallTraining.bounded(),
-            List.of());
     Workload.Seat seat =
         new Workload.Seat(SessionSettings.singleThreaded(), tokens, run, Optional.empty());
     return new LeaseRunner(
-            recipe,
+            recipe(),
             new Trainings(
                 new FinalsPlan.Limits(1, 0, 1, 1), 1, hash -> new Identity(hash, Map.of())),
             SmallTraining.CORPUS,
             seat,
             SmallRecipes.withoutSharedWeights(),
-            () -> 0)
+            () -> 0,
+            kept)
         .run(
             new Work.TrainModel(
-                List.of(Architecture.of(0, 0, 1)),
+                List.of(CELL),
                 name,
                 lstm,
                 restarts,
@@ -89,6 +95,31 @@ class TrainableModelTest {
   }
 
   @Test
+  void the_last_lease_times_the_open_lstm_and_leaves_its_training_unchanged() {
+    Report cell = train("finals-1", false, 0, 0, 150);
+    Report lstm = train("finals-2", true, 0, 0, 150);
+
+    try (KeptModels two = new KeptModels(2)) {
+      kept = two;
+      train("finals-3", false, 0, 0, 50);
+      train("finals-4", true, 0, 0, 50);
+      CellShape shape = lstmShape();
+      assertThat(two.trained(shape)).isPresent();
+
+      assertThat(train("finals-3", false, 0, 50, 150)).isEqualTo(cell);
+      assertThat(two.trained(shape)).isPresent();
+      assertThat(train("finals-4", true, 0, 50, 150)).isEqualTo(lstm);
+    }
+  }
+
+  private CellShape lstmShape() {
+    Cells cells = recipe().cells();
+    return recipe()
+        .lstmBeside(
+            recipe().training().shape(cells.cell(CELL), cells.nodeForm(), SmallTraining.CORPUS));
+  }
+
+  @Test
   void a_diverged_training_saves_nothing_and_a_restart_has_a_lower_rate() {
     rate = 64;
 
@@ -99,6 +130,7 @@ class TrainableModelTest {
 
   @Test
   void an_interrupted_lease_is_cancelled() {
+    train("finals-2", false, 0, 0, 1); // the first model of a process clears an interruption
     Thread.currentThread().interrupt();
     try {
       assertThatThrownBy(() -> train("finals-1", false, 0, 0, 60))
