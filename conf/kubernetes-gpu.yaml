@@ -1,6 +1,6 @@
 # An overlay for kubernetes.yaml or kubernetes-three-cores.yaml. It gives each worker pod one NVIDIA GPU, and
 # reserves the memory for the preset paper. Turn it on in kustomization.yaml, and name an image of
-# Containerfile.cuda there. The cluster needs NVIDIA's device plugin.
+# Containerfile.cuda there, unless the workers train only PyTorch models. The cluster needs NVIDIA's device plugin.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -10,12 +10,18 @@ resources:
   # - kubernetes-prometheus.yaml
 configMapGenerator:
   - { name: actor-nas-alerts, files: [prometheus-alerts.yaml] }
-# for workers with GPUs:
-# patches: [{ path: kubernetes-gpu.yaml }]
+patches:
+  # for workers with GPUs:
+  # - path: kubernetes-gpu.yaml
+  # for workers with PyTorch:
+  # - path: kubernetes-pytorch.yaml
 # for as many workers as the queue can use:
 # components: [kubernetes-autoscaler]
 namespace: YOUR-NAMESPACE
 images:
   - name: actor-nas
     newName: YOUR-REGISTRY/actor-nas
+    newTag: VERSION
+  - name: actor-nas-pytorch
+    newName: YOUR-REGISTRY/actor-nas-pytorch
     newTag: VERSION

@@ -24,6 +24,7 @@ import org.actornas.search.config.ClusterConfig;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.SearchConfig;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -113,10 +114,34 @@ class KubernetesManifestTest {
         .containsEntry("prometheus.io/port", "" + manifest.core().port("http").orElseThrow());
   }
 
+  @Tag("integration")
+  @ParameterizedTest
+  @ValueSource(strings = {KubernetesManifest.ONE_CORE, KubernetesManifest.THREE_CORES})
+  void only_the_workers_get_pytorch_and_run_programs_also_with_gpus(
+      String example, @TempDir Path folder) throws Exception {
+    KubernetesManifest manifest = render(example, folder, "- path:");
+
+    KubernetesManifest.Template worker = manifest.worker();
+    assertThat(worker.container().path("image").asText())
+        .isEqualTo("YOUR-REGISTRY/actor-nas-pytorch:VERSION");
+    assertThat(worker.variable("NAS_ALLOW_PROGRAMS").orElseThrow().path("value").asText())
+        .isEqualTo("true");
+    assertThat(variables(file(worker))).contains("NAS_ALLOW_PROGRAMS");
+    assertThat(map(worker.container().at("/resources/limits")))
+        .containsEntry("nvidia.com/gpu", "1");
+    assertThat(map(worker.container().at("/resources/requests")))
+        .containsEntry("ephemeral-storage", "12Gi");
+    assertThat(worker.container().findValuesAsText("mountPath")).contains("/dev/shm");
+    requireRequestedCpus(worker);
+    assertThat(manifest.core().container().path("image").asText())
+        .isEqualTo("YOUR-REGISTRY/actor-nas:VERSION");
+    assertThat(manifest.core().variables()).doesNotContain("NAS_ALLOW_PROGRAMS");
+  }
+
   /**
    * Runs Kustomize on a copy of the examples.
    *
-   * @param option the start of a line of kustomization.yaml to uncomment; may be empty
+   * @param option the start of the lines of kustomization.yaml to uncomment; may be empty
    */
   private static KubernetesManifest render(String example, Path folder, String option)
       throws Exception {
@@ -197,7 +222,7 @@ class KubernetesManifestTest {
     for (JsonNode workload : manifest.workloads()) {
       KubernetesManifest.Template pods = new KubernetesManifest.Template(workload);
       assertThat(pods.variables())
-          .filteredOn(name -> !name.equals("NAS_JAVA_OPTS"))
+          .filteredOn(name -> !List.of("NAS_JAVA_OPTS", "REQUESTED_CPUS").contains(name))
           .isSubsetOf(variables(file(pods)));
     }
   }
@@ -225,10 +250,32 @@ class KubernetesManifestTest {
     assertThat(heapBytes(manifest.worker())).isGreaterThan(3 * weights * Float.BYTES);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {KubernetesManifest.ONE_CORE, KubernetesManifest.THREE_CORES})
+  void nodes_count_only_the_cpus_that_their_pods_request(String example) throws IOException {
+    KubernetesManifest manifest = KubernetesManifest.read(example);
+
+    requireRequestedCpus(manifest.core());
+    requireRequestedCpus(manifest.worker());
+  }
+
+  private static void requireRequestedCpus(KubernetesManifest.Template pods) {
+    assertThat(
+            pods.variable("REQUESTED_CPUS")
+                .orElseThrow()
+                .at("/valueFrom/resourceFieldRef/resource")
+                .asText())
+        .isEqualTo("requests.cpu");
+    assertThat(pods.variable("NAS_JAVA_OPTS").orElseThrow().path("value").asText())
+        .contains("-XX:ActiveProcessorCount=$(REQUESTED_CPUS)");
+    // Kubernetes expands only the variables that come earlier
+    assertThat(pods.variables()).containsSubsequence("REQUESTED_CPUS", "NAS_JAVA_OPTS");
+  }
+
   private static long heapBytes(KubernetesManifest.Template pods) {
     String limit = pods.container().at("/resources/limits/memory").asText();
     String option = pods.variable("NAS_JAVA_OPTS").orElseThrow().path("value").asText();
-    long percent = Long.parseLong(option.replace("-XX:MaxRAMPercentage=", ""));
+    long percent = Long.parseLong(option.replaceAll(".*-XX:MaxRAMPercentage=(\\d+).*", "$1"));
     return (Long.parseLong(limit.replace("Gi", "")) << 30) * percent / 100;
   }
 
@@ -354,6 +401,24 @@ class KubernetesManifestTest {
     }
     assertThat(container).contains("ENTRYPOINT [\"bin/nas\"]");
     assertThat(Path.of("src", "main", "sh", "nas")).isExecutable();
+  }
+
+  @Test
+  void compose_builds_the_image_with_pytorch_from_its_own_arguments_and_defaults()
+      throws IOException {
+    String container =
+        Files.readString(Path.of("src", "main", "container", "Containerfile.pytorch"));
+    JsonNode build =
+        KubernetesManifest.read("compose-pytorch.yaml")
+            .objects()
+            .get(0)
+            .at("/services/worker/build");
+
+    assertThat(map(build.path("args")))
+        .containsKeys("PYTHON", "PYTORCH")
+        .allSatisfy(
+            (name, value) -> assertThat(container).contains("ARG " + name + "=" + value + "\n"));
+    assertThat(container.substring(container.lastIndexOf("\nUSER "))).startsWith("\nUSER 10001\n");
   }
 
   @ParameterizedTest
