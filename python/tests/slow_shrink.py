@@ -6,6 +6,7 @@ import threading
 import warnings
 from unittest import mock
 
+import actornas
 import shrink_models
 import torch
 from actornas._job.launch import Launch
@@ -122,4 +123,7 @@ class ClusterShrinkTest(ClusterCase):
 
         self.assertEqual([one.load()(X).shape for one in models], [(1200, 3)] * 2)
         self.assertLessEqual(models[1].numbers["flops_share"], 0.2)
-        self.assertEqual(list(self.folder.iterdir()), [])
+        self.assertEqual([one.name for one in self.folder.iterdir()], ["actornas-fetched"])
+        self.assertEqual(len(list(self.home.glob("runs/*/data/*.zip"))), 1)
+        self.assertTrue(models[0].path.is_relative_to(self.folder))
+        self.assertEqual(actornas.restore(models.folder, trained(), bound=0.2)(X).shape, (1200, 3))

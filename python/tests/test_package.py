@@ -7,6 +7,7 @@ import ast
 import graphlib
 import importlib
 import importlib.util
+import io
 import os
 import pickle
 import pkgutil
@@ -20,7 +21,7 @@ from pathlib import Path
 import actornas
 import torch
 from actornas._aliases import MOVED
-from actornas._function.pickling import dumps_for_cluster
+from actornas._function.pickling import dump_for_cluster
 from actornas._job.task import Data, Task
 from actornas._shrink.job import Job
 from actornas._shrink.preparation import Preparation
@@ -45,6 +46,12 @@ def python(*arguments, path=PACKAGE.parent):
     return subprocess.run(
         command, env={**os.environ, "PYTHONPATH": str(path)}, capture_output=True, text=True, check=False
     )
+
+
+def dumps_for_cluster(value):
+    file = io.BytesIO()
+    dump_for_cluster(value, file)
+    return file.getvalue()
 
 
 def imports():

@@ -22,14 +22,20 @@ _TITLES = {
     "step-dropped": "A worker has skipped minibatches whose loss or gradient was not finite",
 }
 _COMMON_KEYS = {"time", "level", "event", "message", "logger", "thread", "role", "node", "run", "actor"}
+_DATA_NOT_SENT = re.compile(r"(warning|note): the data is not sent")
 _LOGGED = re.compile(r"\d\d:\d\d:\d\d warn (\S+)")
 
 
 class NasWarnings:
-    """Collects them from the standard error of nas and from its log, and raises each once."""
+    """Collects them from the standard error of nas and from its log, and raises each once.
+
+    Attributes:
+        is_data_left: whether nas has said that a cluster's nodes read `evaluation.data` in the caller's folder.
+    """
 
     def __init__(self, log: Path | None = None) -> None:
         """Only the lines that the log gets from now on count."""
+        self.is_data_left = False
         self._log = log
         self._position = log.stat().st_size if log and log.exists() else 0
         self._printed: collections.deque[str] = collections.deque()
@@ -37,6 +43,7 @@ class NasWarnings:
 
     def takes(self, line: str) -> bool:
         """Reads a line of standard error in any thread. Returns whether a warning or a traceback replaces it."""
+        self.is_data_left |= bool(_DATA_NOT_SENT.match(line))
         if line.startswith("warning: "):
             self._printed.append(line.removeprefix("warning: ").strip())
             return True

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import json
 import secrets
 import sys
@@ -35,6 +36,7 @@ def search(
     quiet: bool,
     new: Mapping[str, object] | None = None,
     shows_status: bool = False,
+    raised: NasWarnings | None = None,
 ) -> Trials:
     """Runs the search with the given name, or else one whose name begins with the stem. A new one also gets `new`."""
     for key in ("workers.count", "workers.devices", "run.directory"):
@@ -53,11 +55,12 @@ def search(
         warn_of_old_trials(f"{name} at {cluster}", len(load(name, cluster=cluster)))
     elif state and not quiet:
         print(f"continuing the search {name} at {cluster}", file=sys.stderr)
+    wait = functools.partial(_wait, cluster, name, quiet, shows_status, raised or NasWarnings())
     try:
         if state in _OPEN:  # its budget can change only after its end
-            _wait(["resume", name], None, cluster, name, quiet, shows_status)
+            wait(["resume", name], None)
         command = ["resume", name] if state else ["submit", f"--run-id={name}"]
-        has_run = _wait(command, keys, cluster, name, quiet, shows_status)
+        has_run = wait(command, keys)
     except ConfigurationError:
         if not given and not state:
             awaited.unlink(missing_ok=True)
@@ -76,7 +79,13 @@ def _state(cluster: str, name: str) -> str | None:
 
 
 def _wait(
-    command: list[str], keys: Mapping[str, object] | None, cluster: str, name: str, quiet: bool, shows_status: bool
+    cluster: str,
+    name: str,
+    quiet: bool,
+    shows_status: bool,
+    raised: NasWarnings,
+    command: list[str],
+    keys: Mapping[str, object] | None,
 ) -> bool:
     """Runs a command with --wait. Returns False if the search was complete before."""
     with tempfile.TemporaryDirectory(prefix="actornas-") as scratch:
@@ -87,7 +96,7 @@ def _wait(
             file.write_text(configuration.hocon(keys), encoding="utf-8")
             arguments.append(f"--config={file}")
         variables = {"NAS_REASON_FILE": str(reason), "NAS_CALLER_WARNS": "1"}
-        nas = NasProcess(arguments, variables, Path(scratch), quiet, NasWarnings(), may_draw=True)
+        nas = NasProcess(arguments, variables, Path(scratch), quiet, raised, may_draw=True)
         with contextlib.closing(nas):
             if shows_status:
                 nas.show_awaited()

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import contextlib
+import ctypes
 import dis
+import functools
 import importlib
 import io
 import linecache
@@ -12,7 +14,7 @@ import pkgutil
 import sys
 from collections.abc import Mapping
 from types import CodeType, FunctionType
-from typing import Any
+from typing import IO, Any
 
 from .._aliases import ALIASES, MOVED
 
@@ -20,6 +22,8 @@ from .._aliases import ALIASES, MOVED
 MOST_BYTES = 1 << 30
 # These belong to a process. After `from random import random`, a copy would ignore random.seed().
 _SINGLETONS = {"random": "_inst", "numpy.random.mtrand": "_rand", "torch": "default_generator", "os": "environ"}
+# PyTorch's own pickles copy each storage, which matters from this size on.
+_LARGE_STORAGE = 1 << 16
 _SHARED_TYPES = {("numpy", "memmap"), ("multiprocessing.connection", "Connection")}
 
 
@@ -96,10 +100,41 @@ def dumps(value: object) -> bytes | None:
     return pickler.buffer.getvalue()
 
 
-class _AliasPickler(_Base):  # type: ignore[misc]
-    """Names the classes and functions of this package by the aliases of their modules."""
+class _Storage:
+    """The memory of a tensor. It is pickled without a copy, and loads as a flat tensor."""
+
+    def __init__(self, tensor: Any) -> None:
+        self._tensor = tensor
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        storage = self._tensor.untyped_storage()
+        size = storage.nbytes() - storage.nbytes() % self._tensor.element_size()
+        memory = (ctypes.c_char * size).from_address(storage.data_ptr())
+        flat = functools.partial(sys.modules["torch"].frombuffer, dtype=self._tensor.dtype)
+        return flat, (pickle.PickleBuffer(memory),)
+
+
+def _is_large_tensor(value: Any) -> bool:
+    """Whether a value is a tensor that its storage and its strides describe, and whose storage is large."""
+    torch = sys.modules.get("torch")
+    if torch is None or type(value) is not torch.Tensor or not value.is_cpu or value.layout != torch.strided:
+        return False
+    extras = (value.requires_grad, value.is_quantized, value.is_nested, value.is_conj(), value.is_neg(), vars(value))
+    return not any(extras) and bool(value.untyped_storage().nbytes() >= _LARGE_STORAGE)
+
+
+class _ClusterPickler(_Base):  # type: ignore[misc]
+    """Names this package's definitions by the aliases of their modules, and writes a storage once for all its slices."""
+
+    def __init__(self, file: IO[bytes]) -> None:
+        super().__init__(file, pickle.HIGHEST_PROTOCOL)
+        self._storages: dict[object, _Storage] = {}
 
     def reducer_override(self, value: Any) -> Any:
+        if _is_large_tensor(value):
+            own = value.untyped_storage()
+            storage = self._storages.setdefault((own.data_ptr(), own.nbytes(), value.dtype), _Storage(value))
+            return sys.modules["torch"].as_strided, (storage, tuple(value.shape), value.stride(), value.storage_offset())
         if isinstance(value, (type, FunctionType)):
             name = value.__qualname__
             if released := MOVED.get(f"{value.__module__}:{name}"):
@@ -110,8 +145,6 @@ class _AliasPickler(_Base):  # type: ignore[misc]
         return super().reducer_override(value) if HAS_CLOUDPICKLE else NotImplemented
 
 
-def dumps_for_cluster(value: object) -> bytes:
-    """Returns a pickle that also loads on a node with an older version of this package."""
-    buffer = io.BytesIO()
-    _AliasPickler(buffer, pickle.HIGHEST_PROTOCOL).dump(value)
-    return buffer.getvalue()
+def dump_for_cluster(value: object, file: IO[bytes]) -> None:
+    """Writes a pickle that also loads on a node with an older version of this package."""
+    _ClusterPickler(file).dump(value)

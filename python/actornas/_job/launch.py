@@ -6,7 +6,9 @@ import copy
 import functools
 import json
 import re
+import shutil
 import sys
+import tempfile
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -21,6 +23,9 @@ from .._function import pickling
 from .._function.server import COMMAND
 from .folder import DATA
 from .worker import Job, JobCalls
+
+# A folder in runs/ would hide the cluster's run from the commands of nas.
+_FETCHED = "actornas-fetched"
 
 
 class Kind(NamedTuple):
@@ -103,10 +108,25 @@ class Launch:
         if not pickling.HAS_CLOUDPICKLE:
             raise ConfigurationError("A cluster needs a copy of loss. Install cloudpickle here and on the nodes.")
         file = Path(f"{stem}job.pickle")
+        was_left = file.exists()
         try:
-            file.write_bytes(pickling.dumps_for_cluster(self._job))
+            self._write(file)
+            trials = self._submit(cluster, keys, file, stem, recipe)
+        except BaseException:
+            if not (was_left or self._raised.is_data_left):  # else the search goes on with this very file
+                file.unlink(missing_ok=True)
+            raise
+        file.unlink(missing_ok=True)
+        return trials
+
+    def _write(self, file: Path) -> None:
+        try:
+            with file.open("wb") as content:
+                pickling.dump_for_cluster(self._job, content)
         except Exception as error:
             raise ConfigurationError(f"The model, data or loss cannot go to a cluster: {error!r:.300}") from error
+
+    def _submit(self, cluster: str, keys: dict[str, Any], file: Path, stem: str, recipe: str) -> Trials:
         # The user may name another interpreter. The module tells nas its caller, as an older core rejects run.caller.
         python = keys.get("evaluation.command", ["python3"])
         keys["evaluation.command"] = [
@@ -115,15 +135,17 @@ class Launch:
             self._kind.module,
             file.name,
         ]
+        further = keys.get("evaluation.data", [])
+        keys["evaluation.data"] = [*(further if isinstance(further, (list, tuple)) else str(further).split(",")), file.name]
         self.say(f"Searching at {cluster}, {recipe}.")
         name = str(keys.pop("run.id", ""))
-        trials = submitting.search(cluster, keys, name, stem, quiet=True, new=self.fitted, shows_status=not self._quiet)
-        file.unlink()
-        return trials
+        return submitting.search(
+            cluster, keys, name, stem, quiet=True, new=self.fitted, shows_status=not self._quiet, raised=self._raised
+        )
 
     def trained(self, trials: Trials) -> tuple[Path, dict[str, Any]]:
         """Returns the folder `best` on this machine, and its finals.json."""
-        best = trials.files()
+        best = trials.files() if trials._cluster is None else _fetch(trials)
         if not (best / "finals.json").exists():
             raise SearchError(f"The search in {trials.folder} has no trained model. {' '.join(trials.doubts)}")
         self._require_same_data(best, trials.folder.name)
@@ -137,3 +159,22 @@ class Launch:
                 f"The run {run} has a model for other data: {names[0]} has {own[names[0]]} here, but had "
                 f"{stored.get(names[0], 'no rows')}. Give this call another name, or load that model with actornas.restore."
             )
+
+
+def _fetch(trials: Trials) -> Path:
+    """Downloads `best` for good. Its parent becomes the folder of the trials, unless this machine sees the run's own."""
+    run = Path(_FETCHED, trials.folder.name).absolute()
+    run.mkdir(parents=True, exist_ok=True)
+    run.with_name(".gitignore").write_text("*\n", encoding="utf-8")  # this also keeps it out of snapshots
+    best = run / "best"
+    with tempfile.TemporaryDirectory(dir=run) as scratch:
+        arrived = trials.files(out=Path(scratch, "best"))
+        shutil.rmtree(best, ignore_errors=True)
+        arrived.rename(best)
+    try:
+        is_shared = (trials.folder / "best/finals.json").read_bytes() == (best / "finals.json").read_bytes()
+    except OSError:
+        is_shared = False
+    if not is_shared:
+        trials.folder = run
+    return best

@@ -58,10 +58,12 @@ class JobCalls(Calls):
 def serve_file(file: str, function: str) -> None:
     if not Path(file).exists():
         sys.exit(
-            f"This node lacks {file}. A file above 5 MiB is not sent, "
-            f"so call {function}() in a folder that the nodes share."
+            f"This node lacks {file}, which was not sent with the search. "
+            f"Upgrade actornas, or call {function}() in a folder that the nodes share."
         )
-    _serve(pickle.loads(Path(file).read_bytes()))
+    with open(file, "rb") as content:
+        job = pickle.load(content)
+    _serve(job)
 
 
 def _serve(job: Job) -> None:

@@ -35,6 +35,10 @@ public enum RunFile {
   CODE("code"),
   /** The text that was submitted with the search. Only the runs of a cluster have it. */
   TEXT("text"),
+  /**
+   * The snapshots of the files that evaluation.data names. Only the runs of a cluster have them.
+   */
+  DATA("data"),
   /** The working folders of the programs that evaluate architectures. */
   EVALUATIONS("evaluations"),
   /** The state of the search in the queue. Only the runs of a cluster have it. */

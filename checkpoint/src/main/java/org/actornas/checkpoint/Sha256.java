@@ -39,6 +39,11 @@ public final class Sha256 {
     return text(digest);
   }
 
+  /** Completes a hash, and returns its first 12 digits. */
+  public static String brief(MessageDigest digest) {
+    return text(digest).substring(0, 12);
+  }
+
   /** Returns the first 12 digits of a hash, which are enough for a name. */
   public static String brief(byte[] content) {
     return of(content).substring(0, 12);

@@ -41,7 +41,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.actornas.cluster.disk.RunsDisk;
 import org.actornas.cluster.hosting.NodeSettings;
-import org.actornas.cluster.hosting.UploadedCode;
+import org.actornas.cluster.hosting.Uploads;
 import org.actornas.cluster.log.LogCourier;
 import org.actornas.cluster.metrics.NodeMetrics;
 import org.actornas.protocol.HostProtocol;
@@ -67,6 +67,7 @@ public final class ClusterNode {
   private static final Duration END_PATIENCE = Duration.ofSeconds(5);
 
   private static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(1);
   private static final Duration RESTART = Duration.ofSeconds(1);
   private static final Duration LAST_RESTART = Duration.ofMinutes(1);
 
@@ -200,6 +201,13 @@ public final class ClusterNode {
           .scheduler()
           .scheduleWithFixedDelay(
               Duration.ZERO, PROBE_INTERVAL, disk::probe, system.executionContext());
+      system
+          .scheduler()
+          .scheduleWithFixedDelay(
+              Duration.ZERO,
+              SWEEP_INTERVAL,
+              searches.uploads()::sweep,
+              system.dispatchers().lookup(DispatcherSelector.blocking()));
     } else {
       system.systemActorOf(CoreWatch.create(this::findAnotherCluster), "core-watch", Props.empty());
     }
@@ -307,7 +315,7 @@ public final class ClusterNode {
 
   private ServerBinding serve(
       ActorRef<HostProtocol> host,
-      UploadedCode uploads,
+      Uploads uploads,
       RunsDisk disk,
       NodeMetrics metrics,
       Function<ActorSystem<?>, Route> pages)

@@ -27,7 +27,7 @@ import org.actornas.tensorflow.NativeResources;
  */
 record CrewPreparation(NodeSettings node, WorkFolders work) {
   /**
-   * Fetches the code and the text of a search, and loads its problem.
+   * Fetches the code, the data and the text of a search, and loads its problem.
    *
    * @param transferred a function that returns the number of bytes of weights that workers have
    *     pulled and pushed
@@ -46,7 +46,7 @@ record CrewPreparation(NodeSettings node, WorkFolders work) {
     String program = work.prepare(sent, search.identity(), folder, leader);
     SearchConfig prepared =
         sent.hasCommand() ? node.of(search.run(), search.config() + "\n" + program) : sent;
-    SearchConfig settings = work.withText(prepared, search.identity(), leader);
+    SearchConfig settings = work.withText(prepared, search.identity(), folder, leader);
     SearchParts own = new SearchParts(settings, folder, settings.problem().load());
     SettingNotes.onNode(own.config()).forEach(SettingNotes::log);
     if (node.own().cluster().access().allowPrograms() && own.config().text().isPresent()) {

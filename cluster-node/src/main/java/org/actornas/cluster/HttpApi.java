@@ -10,14 +10,20 @@ import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.Query;
 import akka.http.javadsl.model.RemoteAddress;
 import akka.http.javadsl.model.StatusCode;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.Route;
+import akka.stream.javadsl.StreamConverters;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PushbackInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -36,13 +42,13 @@ import org.actornas.cluster.client.ClusterStatus;
 import org.actornas.cluster.client.CommandBody;
 import org.actornas.cluster.disk.RunsDisk;
 import org.actornas.cluster.disk.WatchedThread;
-import org.actornas.cluster.hosting.UploadedCode;
+import org.actornas.cluster.hosting.Uploads;
 import org.actornas.cluster.metrics.NodeMetrics;
+import org.actornas.programs.files.SnapshotArchive;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.HostProtocol.Answered;
 import org.actornas.protocol.HostProtocol.Overview;
 import org.actornas.protocol.log.LogEvent;
-import org.actornas.runs.CodeVersion;
 import org.actornas.runs.json.JsonText;
 import org.actornas.search.logging.RunLogging;
 import org.actornas.search.text.FailureText;
@@ -61,7 +67,8 @@ import org.slf4j.LoggerFactory;
  *  POST /search/priority {"run", "priority"}
  *  POST /search/weight {"run", "weight"}
  *  POST /search/remove {"run"}
- *  POST /code                                   a ZIP file; answers with the value for run.code
+ *  POST /code                                   a ZIP file; answers with its version
+ *  POST /code?bytes=N&amp;path=FILE             without a body, asks whether there is room
  *  POST /nodes/NAME/drain
  *  GET  /cluster/members                        the members, in the format of Akka Management
  *  GET  /metrics                                for Prometheus
@@ -85,6 +92,9 @@ final class HttpApi extends AllDirectives {
 
   /** How long the host may read the text of a search that is submitted or resumed. */
   private static final Duration READING = Duration.ofMinutes(30);
+
+  /** As long as the idle timeout in cluster-akka.conf. */
+  private static final Duration UPLOAD_SILENCE = Duration.ofSeconds(60);
 
   private static final Duration STATUS_PATIENCE = Duration.ofSeconds(5);
 
@@ -160,8 +170,9 @@ final class HttpApi extends AllDirectives {
   }
 
   /** The route by which a core node takes snapshots. */
-  Route upload(UploadedCode uploads) {
+  Route upload(Uploads uploads) {
     // an archive can be a little larger than its files
+    long most = SnapshotArchive.MOST_BYTES + (256 << 20);
     return path(
         "code",
         () ->
@@ -170,29 +181,58 @@ final class HttpApi extends AllDirectives {
                     allowed(
                         () ->
                             withSizeLimit(
-                                CodeVersion.MOST_BYTES + (8 << 20), () -> save(uploads)))));
+                                most, () -> extractRequest(request -> save(uploads, request))))));
   }
 
-  private Route save(UploadedCode uploads) {
-    return entity(
-        akka.http.javadsl.unmarshalling.Unmarshaller.entityToByteArray(),
-        archive ->
-            completeWithFuture(
-                CompletableFuture.supplyAsync(
-                    () -> saved(uploads, archive),
-                    system.dispatchers().lookup(DispatcherSelector.blocking()))));
+  private Route save(Uploads uploads, HttpRequest request) {
+    InputStream body =
+        request
+            .entity()
+            .getDataBytes()
+            .runWith(StreamConverters.asInputStream(UPLOAD_SILENCE), system);
+    return completeWithFuture(
+        CompletableFuture.supplyAsync(
+            () -> saved(uploads, request.getUri().query(), new PushbackInputStream(body, 2)),
+            system.dispatchers().lookup(DispatcherSelector.blocking())));
   }
 
-  private static HttpResponse saved(UploadedCode uploads, byte[] archive) {
-    if (archive.length < 2 || archive[0] != 'P' || archive[1] != 'K') {
-      return rejection(StatusCodes.BAD_REQUEST, "the body must be a ZIP file");
-    }
-    try {
-      return json(StatusCodes.OK, new CommandBody.Answer(uploads.save(archive)));
+  private static HttpResponse saved(Uploads uploads, Query query, PushbackInputStream body) {
+    try (body) {
+      HttpResponse response;
+      try {
+        response = answerUpload(uploads, query, body);
+      } catch (IOException e) {
+        response =
+            rejection(
+                StatusCodes.CONFLICT, "the core node cannot save the files: " + FailureText.of(e));
+      }
+      body.transferTo(OutputStream.nullOutputStream()); // or the client would not read the answer
+      return response;
     } catch (IOException e) {
       return rejection(
-          StatusCodes.CONFLICT, "the core node cannot save the code: " + FailureText.of(e));
+          StatusCodes.BAD_REQUEST, "the body is incomplete or too long: " + FailureText.of(e));
     }
+  }
+
+  private static HttpResponse answerUpload(Uploads uploads, Query query, PushbackInputStream body)
+      throws IOException {
+    String bytes = query.getOrElse("bytes", "0");
+    if (!bytes.matches("\\d{1,18}")) {
+      return rejection(
+          StatusCodes.BAD_REQUEST, "bytes is %.40s; it must be a whole number".formatted(bytes));
+    }
+    Optional<String> refusal = uploads.refusal(Long.parseLong(bytes));
+    if (refusal.isPresent()) {
+      return query.get("path").filter(path -> new File(path).isFile()).isPresent()
+          ? json(StatusCodes.OK, new CommandBody.Answer(""))
+          : rejection(StatusCodes.CONFLICT, refusal.get());
+    }
+    byte[] start = body.readNBytes(2);
+    if (start.length < 2 || start[0] != 'P' || start[1] != 'K') {
+      return rejection(StatusCodes.BAD_REQUEST, "the body must be a ZIP file");
+    }
+    body.unread(start);
+    return json(StatusCodes.OK, new CommandBody.Answer(uploads.save(body)));
   }
 
   private Route drain(String name) {

@@ -476,7 +476,9 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
             (run, status) ->
                 searches.search(run).ifPresent(search -> search.onStatus(status, nodes)));
     List<HostProtocol.SearchStatus> statuses =
-        searches.status(arrived.running(), nodes, partners.clock().instant());
+        searches.status(arrived.running(), nodes, partners.clock().instant()).stream()
+            .map(status -> status.orSaying(partners.searches().downloads().describe(status.run())))
+            .toList();
     arrived.replyTo().tell(new Overview(statuses, nodes.statuses()));
     return this;
   }

@@ -200,6 +200,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
                 system,
                 actors.store(),
                 opened.parts(),
+                searches.downloads(),
                 () ->
                     AskPattern.ask(
                             actors.controller(),

@@ -12,7 +12,8 @@ import org.actornas.checkpoint.Fence;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.cluster.hosting.HostedRuns;
 import org.actornas.cluster.hosting.NodeSettings;
-import org.actornas.cluster.hosting.UploadedCode;
+import org.actornas.cluster.hosting.RunningDownloads;
+import org.actornas.cluster.hosting.Uploads;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.work.Lease;
 import org.actornas.runs.HostedSearch;
@@ -47,7 +48,8 @@ final class SubmittedRuns {
   private final HostedRuns runs;
   private final String code;
   private final Clock clock;
-  private final UploadedCode uploads;
+  private final Uploads uploads;
+  private final RunningDownloads downloads = new RunningDownloads();
 
   /**
    * A search that is ready to begin.
@@ -66,7 +68,7 @@ final class SubmittedRuns {
     this.runs = node.folder();
     this.code = code;
     this.clock = clock;
-    this.uploads = new UploadedCode(runs.path(), clock);
+    this.uploads = new Uploads(runs.path(), clock);
   }
 
   NodeSettings node() {
@@ -77,8 +79,12 @@ final class SubmittedRuns {
     return runs;
   }
 
-  UploadedCode uploads() {
+  Uploads uploads() {
     return uploads;
+  }
+
+  RunningDownloads downloads() {
+    return downloads;
   }
 
   String code() {
@@ -203,10 +209,10 @@ final class SubmittedRuns {
     return CommandEffect.accepted(saved.get().reopened(), Optional.empty(), run + " is resumed");
   }
 
-  /** Deletes an ended search, with the copies of its code and text among the uploads. */
+  /** Deletes an ended search, with the copies of its snapshots among the uploads. */
   HostProtocol.Answered remove(String run, Fence fence) throws IOException {
     List<String> snapshots =
-        runs.saved(run).isPresent() ? UploadedCode.snapshotsOf(runs.directory(run)) : List.of();
+        runs.saved(run).isPresent() ? Uploads.snapshotsOf(runs.directory(run)) : List.of();
     HostProtocol.Answered answer = runs.remove(run, fence);
     if (answer.done()) {
       uploads.delete(snapshots);

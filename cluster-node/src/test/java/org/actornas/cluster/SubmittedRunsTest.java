@@ -3,6 +3,7 @@ package org.actornas.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -160,7 +161,7 @@ class SubmittedRunsTest {
   @Test
   void a_run_stores_its_snapshot_and_needs_one_that_the_cluster_has() throws Exception {
     String config = "nas.evaluation { kind = command, command = [echo] }\nnas.run.code = \"%s\"";
-    String version = searches.uploads().save(new byte[] {1});
+    String version = searches.uploads().save(new ByteArrayInputStream(new byte[] {1}));
     searches.begin("first", config.formatted(version));
     Disk.deleteAll(searches.folder().path().resolve(".uploads"));
     searches.begin("repeated", config.formatted(version));

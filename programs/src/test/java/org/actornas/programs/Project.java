@@ -1,12 +1,13 @@
 package org.actornas.programs;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.actornas.programs.files.CodeArchive;
 import org.actornas.programs.files.ProjectFiles;
+import org.actornas.programs.files.SnapshotArchive;
 
 /** A folder of files for a test. */
 public record Project(Path folder) {
@@ -29,7 +30,8 @@ public record Project(Path folder) {
   }
 
   public ProjectFiles files() throws IOException {
-    return new ProjectFiles(folder, file -> file.endsWith("lab.txt"));
+    return new ProjectFiles(
+        folder, file -> file.endsWith("lab.txt"), List.of(folder.resolve("sent")));
   }
 
   public List<String> taken() throws IOException {
@@ -37,6 +39,8 @@ public record Project(Path folder) {
   }
 
   public byte[] archive() throws IOException {
-    return CodeArchive.of(folder, files().taken());
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    var unused = SnapshotArchive.of(folder, files().taken()).write(bytes);
+    return bytes.toByteArray();
   }
 }

@@ -158,5 +158,21 @@ public sealed interface HostProtocol extends WireMessage {
       double elapsedSeconds,
       double remainingSeconds,
       String submitter,
-      boolean waiting) {}
+      boolean waiting) {
+
+    /** Returns this status with a message, unless it has one. */
+    public SearchStatus orSaying(String text) {
+      return new SearchStatus(
+          run,
+          stage,
+          priority,
+          weight,
+          message.isEmpty() ? text : message,
+          status,
+          elapsedSeconds,
+          remainingSeconds,
+          submitter,
+          waiting);
+    }
+  }
 }

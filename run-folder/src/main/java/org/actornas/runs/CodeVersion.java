@@ -18,7 +18,7 @@ import org.actornas.protocol.trial.Trial;
  * @param script the name and hash of the scripts that are in no snapshot; empty if there are none
  */
 public record CodeVersion(String snapshot, String script) {
-  /** The most bytes that the files of a snapshot may have together. */
+  /** The most bytes that the files of a snapshot of code may have together. */
   public static final long MOST_BYTES = 50L << 20;
 
   private static final Pattern SNAPSHOT = Pattern.compile("([0-9a-f]{12})(\\+|$)");

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +32,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.actornas.cluster.client.CommandBody.Answer;
+import org.actornas.programs.files.SnapshotArchive;
 import org.actornas.runs.json.JsonText;
 import org.actornas.runs.json.ObjectiveRow;
 import org.actornas.search.Version;
@@ -54,7 +57,12 @@ public final class ClusterClient {
   /** Identifies this client and the user in the node's log. */
   private static final String PROGRAM = "nas (%s)".formatted(USER);
 
-  private static final Duration UPLOAD = Duration.ofMinutes(15);
+  /** How often a long upload says how far it is. */
+  private static final Duration UPLOAD_NEWS = Duration.ofSeconds(10);
+
+  /** A proxy may take a whole upload first, and answer only when the node has it. */
+  private static final Duration UPLOAD_SILENCE = Duration.ofMinutes(15);
+
   private static final Duration POLL = Duration.ofMillis(250);
   private static final String ZIP = "application/zip";
   private static final int OK = 200;
@@ -212,22 +220,25 @@ public final class ClusterClient {
           return response.get(ANSWER.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException e) {
           if (Files.size(file) == received) {
-            throw brokenOff("no data for %d seconds".formatted(ANSWER.toSeconds()));
+            throw brokenOff(
+                "download from", "no data for %d seconds".formatted(ANSWER.toSeconds()));
           }
         }
       }
     } catch (ExecutionException e) {
       Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-      throw cause instanceof ConnectException ? unreachable(cause) : brokenOff(reason(cause));
+      throw cause instanceof ConnectException
+          ? unreachable(cause)
+          : brokenOff("download from", reason(cause));
     } finally {
       response.cancel(true);
     }
   }
 
-  private ClusterException brokenOff(String reason) {
+  private ClusterException brokenOff(String transfer, String reason) {
     return new ClusterException(
         ClusterException.Reason.UNREACHABLE,
-        "the download from %s is incomplete (%s). Try again".formatted(node, reason));
+        "the %s %s is incomplete (%s). Try again".formatted(transfer, node, reason));
   }
 
   /**
@@ -300,18 +311,71 @@ public final class ClusterClient {
         "/nodes/" + URLEncoder.encode(nodeName, StandardCharsets.UTF_8) + "/drain", Map.of());
   }
 
-  /** Sends a snapshot of code. Returns its version; empty if this node takes no code. */
-  public String upload(byte[] archive) throws ClusterException, InterruptedException {
+  /**
+   * Sends a snapshot, and returns its version. That is empty if the node is no core node, or if it
+   * has no room but has the file {@code shared}.
+   *
+   * @param shared one of the files, if the nodes may read them in place
+   * @throws ClusterException if the node has no room, before any file is sent
+   * @throws IOException if a file cannot be read
+   */
+  public String upload(SnapshotArchive archive, Optional<Path> shared)
+      throws ClusterException, IOException, InterruptedException {
     // A node that rejects a long request closes the connection, so an empty one asks first.
-    HttpResponse<String> asked = exchange(posting("/code", ZIP, new byte[0]), ANSWER);
-    if (asked.statusCode() == NOT_FOUND) {
-      return "";
+    String question =
+        "/code?bytes="
+            + archive.bytes()
+            + shared
+                .map(file -> "&path=" + URLEncoder.encode(file.toString(), StandardCharsets.UTF_8))
+                .orElse("");
+    HttpResponse<String> asked = exchange(posting(question, ZIP, BodyPublishers.noBody()), ANSWER);
+    if (asked.statusCode() != BAD_REQUEST) {
+      return asked.statusCode() == NOT_FOUND ? "" : read(accepted(asked), Answer.class).message();
     }
-    HttpResponse<String> answer =
-        asked.statusCode() == BAD_REQUEST
-            ? exchange(posting("/code", ZIP, archive), UPLOAD)
-            : asked;
-    return read(accepted(answer), Answer.class).message();
+    try (UploadBody body = new UploadBody(archive)) {
+      String arrived = read(accepted(stream(body, archive.bytes())), Answer.class).message();
+      if (!arrived.equals(body.hash().join())) {
+        throw brokenOff(
+            "upload to",
+            "its hash is %s there, and %s here".formatted(arrived, body.hash().join()));
+      }
+      return arrived;
+    }
+  }
+
+  /** Waits as long as bytes leave, because no fixed timeout suits all sizes and networks. */
+  private HttpResponse<String> stream(UploadBody body, long bytes)
+      throws ClusterException, IOException, InterruptedException {
+    CompletableFuture<HttpResponse<String>> response =
+        http.sendAsync(
+            posting("/code", ZIP, BodyPublishers.ofInputStream(body::content)).build(),
+            HttpResponse.BodyHandlers.ofString());
+    CompletableFuture<HttpResponse<String>> end = response.copy();
+    var unused =
+        body.hash().exceptionally(failure -> String.valueOf(end.completeExceptionally(failure)));
+    try {
+      for (Duration silent = Duration.ZERO; ; ) {
+        long before = body.sent();
+        try {
+          return end.get(UPLOAD_NEWS.toSeconds(), TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+          silent = body.sent() == before ? silent.plus(UPLOAD_NEWS) : Duration.ZERO;
+          if (silent.compareTo(body.hash().isDone() ? UPLOAD_SILENCE : ANSWER) > 0) {
+            throw brokenOff(
+                "upload to", "no progress for %d seconds".formatted(silent.toSeconds()));
+          }
+          waits.accept("%d of %d MiB are sent".formatted(body.sent() >> 20, bytes >> 20));
+        }
+      }
+    } catch (ExecutionException e) {
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      if (body.hash().isCompletedExceptionally()) {
+        throw cause instanceof IOException unreadable ? unreadable : new IOException(cause);
+      }
+      throw brokenOff("upload to", reason(cause));
+    } finally {
+      response.cancel(true);
+    }
   }
 
   /** Whether a file holds just this client's token. */
@@ -327,7 +391,7 @@ public final class ClusterClient {
   private String post(String path, Object body) throws ClusterException, InterruptedException {
     byte[] json = JsonText.write(body).getBytes(StandardCharsets.UTF_8);
     HttpRequest.Builder request =
-        posting(path, "application/json", json)
+        posting(path, "application/json", BodyPublishers.ofByteArray(json))
             .header(CommandBody.KEY, UUID.randomUUID().toString());
     HttpResponse<String> response = exchange(request, ANSWER);
     if (response.statusCode() == UNFINISHED) {
@@ -339,12 +403,12 @@ public final class ClusterClient {
     return read(accepted(response), Answer.class).message();
   }
 
-  private HttpRequest.Builder posting(String path, String type, byte[] body) {
+  private HttpRequest.Builder posting(String path, String type, HttpRequest.BodyPublisher body) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(node.resolve(path))
             .header("User-Agent", PROGRAM)
             .header("Content-Type", type)
-            .POST(HttpRequest.BodyPublishers.ofByteArray(body));
+            .POST(body);
     token.value().ifPresent(known -> request.header("Authorization", "Bearer " + known));
     return request;
   }

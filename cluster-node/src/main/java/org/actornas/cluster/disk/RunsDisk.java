@@ -1,7 +1,5 @@
 package org.actornas.cluster.disk;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -10,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import org.actornas.protocol.transfer.FreeSpace;
 
 /**
  * The disk of a core node's folder of runs. The host saves states and logs on these threads, so
@@ -48,14 +47,7 @@ public final class RunsDisk {
   /** Asks for the free space, so that a stall also shows on a node that writes nothing. */
   public void probe() {
     if (probes.waited().isZero()) {
-      probes.execute(
-          () -> {
-            try {
-              free = OptionalLong.of(Files.getFileStore(folder).getUsableSpace());
-            } catch (IOException e) {
-              free = OptionalLong.empty(); // the host creates the folder
-            }
-          });
+      probes.execute(() -> free = FreeSpace.of(folder));
     }
   }
 

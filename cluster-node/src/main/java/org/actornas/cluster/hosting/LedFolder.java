@@ -2,6 +2,7 @@ package org.actornas.cluster.hosting;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.ProtocolException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.ControllerProtocol;
@@ -18,20 +20,21 @@ import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.transfer.LeaderFolder;
 import org.actornas.protocol.work.WorkerDescription;
-import org.actornas.runs.CodeVersion;
 import org.actornas.runs.FailedAttempt;
 import org.actornas.runs.LeftFiles;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.search.problem.SnapshotKind;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives worker nodes the code and the text of a run, and stores the files of their trials. */
+/** Gives worker nodes the snapshots of a run, and stores the files of their trials. */
 final class LedFolder implements LeaderFolder {
   private static final Logger LOG = LoggerFactory.getLogger(LedFolder.class);
   private static final AtomicLong ARRIVALS = new AtomicLong();
 
   private final Path run;
-  private final CodeVersion version;
-  private final CodeVersion sentText;
+  private final SearchConfig search;
+  private final RunningDownloads downloads;
   private final Supplier<Future<ControllerProtocol.Status>> controller;
 
   /**
@@ -43,12 +46,12 @@ final class LedFolder implements LeaderFolder {
 
   LedFolder(
       Path run,
-      CodeVersion version,
-      CodeVersion sentText,
+      SearchConfig search,
+      RunningDownloads downloads,
       Supplier<Future<ControllerProtocol.Status>> controller) {
     this.run = run;
-    this.version = version;
-    this.sentText = sentText;
+    this.search = search;
+    this.downloads = downloads;
     this.controller = controller;
   }
 
@@ -58,13 +61,13 @@ final class LedFolder implements LeaderFolder {
   }
 
   @Override
-  public Path code() {
-    return version.in(RunFile.CODE.in(run));
-  }
-
-  @Override
-  public Path text() {
-    return sentText.in(RunFile.TEXT.in(run));
+  public void send(String label, String node, Download download) throws IOException {
+    SnapshotKind kind =
+        Stream.of(SnapshotKind.values())
+            .filter(one -> one.label().equals(label))
+            .findAny()
+            .orElseThrow(() -> new ProtocolException("no snapshot is called " + label));
+    downloads.send(search.run().id(), node, kind, kind.archive(search, run), download);
   }
 
   /** Deletes the files that were on their way when an earlier leader ended. */

@@ -40,13 +40,14 @@ public record WeightsLinks(NodeSettings node) {
       ActorSystem<?> system,
       ActorRef<WeightsProtocol> store,
       SearchParts parts,
+      RunningDownloads downloads,
       Supplier<Future<ControllerProtocol.Status>> controller)
       throws IOException {
     LedFolder run =
         new LedFolder(
             node.folder().directory(parts.config().run().id()),
-            parts.problem().code(),
-            parts.config().shipping().sentText(),
+            parts.config(),
+            downloads,
             controller);
     run.clear();
     byte[] key = new byte[KEY_BYTES];

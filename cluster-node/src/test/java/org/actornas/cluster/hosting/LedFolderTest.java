@@ -16,8 +16,8 @@ import org.actornas.protocol.transfer.FolderArchive;
 import org.actornas.protocol.transfer.LeaderFolder;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Lease;
-import org.actornas.runs.CodeVersion;
 import org.actornas.runs.FailedAttempt;
+import org.actornas.search.config.ConfigSources;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,12 +28,12 @@ class LedFolderTest {
   private LedFolder folder;
 
   @BeforeEach
-  void lead() {
+  void lead() throws Exception {
     folder =
         new LedFolder(
             run,
-            CodeVersion.of(""),
-            CodeVersion.of(""),
+            new ConfigSources().resolve().settings(),
+            new RunningDownloads(),
             () -> CompletableFuture.completedFuture(status()));
   }
 

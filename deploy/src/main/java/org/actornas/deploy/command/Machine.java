@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.protocol.status.UnknownWords;
+import org.actornas.protocol.transfer.FreeSpace;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
@@ -221,15 +223,14 @@ final class Machine {
     } catch (IOException e) {
       return Check.bad(name, folder + " cannot be written: " + FailureText.of(e));
     }
-    try {
-      long free = Files.getFileStore(existing).getUsableSpace();
-      String detail = folder + ", " + size(free) + " free";
-      return free < wanted
-          ? Check.warning(name, detail + "; " + size(wanted) + " are recommended")
-          : Check.ok(name, detail);
-    } catch (IOException e) {
-      return Check.bad(name, folder + " cannot be read: " + FailureText.of(e));
+    OptionalLong free = FreeSpace.of(existing);
+    if (free.isEmpty()) {
+      return Check.ok(name, folder + ", whose disk reports no size");
     }
+    String detail = folder + ", " + size(free.getAsLong()) + " free";
+    return free.getAsLong() < wanted
+        ? Check.warning(name, detail + "; " + size(wanted) + " are recommended")
+        : Check.ok(name, detail);
   }
 
   private static String text(List<Device> devices) {

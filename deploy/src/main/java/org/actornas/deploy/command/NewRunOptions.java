@@ -2,6 +2,7 @@ package org.actornas.deploy.command;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.List;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.cluster.client.ClusterClient;
@@ -11,6 +12,7 @@ import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.BaseKeys;
 import org.actornas.search.config.ResolvedConfig;
+import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.FolderLock;
 import org.actornas.search.lifecycle.LifeCycle;
 import org.actornas.search.lifecycle.LocalRun;
@@ -45,6 +47,20 @@ final class NewRunOptions {
       throw new CommandException(ExitCode.USAGE, "--wait, --core and --token-file need --submit");
     }
     return isLocal || submits;
+  }
+
+  /** Explains how to get a run that this machine lacks, if the user works with a cluster. */
+  void requireCopy(Path run) throws CommandException {
+    String name = String.valueOf(run.getFileName());
+    boolean isMissing = !GivenRun.isRun(run) && !GivenRun.isRun(GivenRun.RUNS.resolve(name));
+    if (((areGiven() && submits) || cluster.isNamed())
+        && isMissing
+        && SearchConfig.Run.isId(name)) {
+      throw new CommandException(
+          ExitCode.UNREADABLE_RUN,
+          "%s is not the folder of a run on this machine, because it has no config.conf. If the run is on a cluster, first download it: %s"
+              .formatted(run, cluster.suggest("fetch", name, "--as-run")));
+    }
   }
 
   boolean submits() {

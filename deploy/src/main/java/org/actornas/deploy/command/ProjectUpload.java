@@ -18,9 +18,9 @@ import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.ClusterException;
 import org.actornas.programs.command.CommandPaths;
 import org.actornas.programs.command.ProgramSettings;
-import org.actornas.programs.files.CodeArchive;
 import org.actornas.programs.files.ProjectFiles;
 import org.actornas.programs.files.ScriptHash;
+import org.actornas.programs.files.SnapshotArchive;
 import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.RunState;
@@ -29,15 +29,14 @@ import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.Runs;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.config.StrategyReference;
+import org.actornas.search.problem.SentData;
+import org.actornas.search.problem.SnapshotKind;
 import org.actornas.search.problem.StartFolder;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Printable;
 
-/** Sends the code of a search to a cluster, and tells the user what it takes. */
+/** Sends the code and the data of a search to a cluster, and tells the user what it takes. */
 final class ProjectUpload {
-  /** The key that gets the result of {@link #send}. */
-  static final String KEY = "nas.run.code";
-
   private static final int NAMED = 8;
   private static final String OWN_COPY =
       "Each worker node runs its own copy, and a script that differs becomes a warning in the result";
@@ -50,18 +49,36 @@ final class ProjectUpload {
     this.lines = lines;
   }
 
+  /** Returns the versions of the data and the code, by their keys. */
+  Map<String, String> send(SearchConfig search, Path project)
+      throws CommandException, ClusterException, InterruptedException {
+    SentData data = new SentData(search, project);
+    return sendBeside(data, new DataUpload(client, lines).send(data));
+  }
+
+  private Map<String, String> sendBeside(SentData data, String snapshot)
+      throws CommandException, ClusterException, InterruptedException {
+    String code =
+        sendCode(data.search(), data.project(), snapshot.isEmpty() ? List.of() : data.paths());
+    return Map.of(SnapshotKind.CODE.key(), code, SnapshotKind.DATA.key(), snapshot);
+  }
+
   /** Returns the version of the code; empty if the search runs none of the user's. */
-  String send(SearchConfig search, Path project)
+  private String sendCode(SearchConfig search, Path project, List<Path> data)
       throws CommandException, ClusterException, InterruptedException {
     try {
-      Optional<ProjectFiles> files = search.sendsSnapshot() ? chosen(project) : Optional.empty();
+      Optional<ProjectFiles> files =
+          search.sendsSnapshot() ? chosen(project, data) : Optional.empty();
       List<Path> taken = files.map(ProjectFiles::taken).orElse(List.of());
       ScriptHash script =
           new ScriptHash(
               search.command(),
               project,
               path -> taken.stream().noneMatch(file -> file.startsWith(path)));
-      String snapshot = files.isEmpty() ? "" : client.upload(CodeArchive.of(project, taken));
+      String snapshot =
+          files.isEmpty()
+              ? ""
+              : client.upload(SnapshotArchive.of(project, taken), Optional.empty());
       CodeVersion version = new CodeVersion(snapshot, script.text());
       if (!snapshot.isEmpty()) {
         describe(search, project, files.orElseThrow(), version);
@@ -110,12 +127,13 @@ final class ProjectUpload {
   }
 
   /**
-   * Sends the code for a resumed search if the user asks for it, or corrects a failed search in its
-   * own folder. Returns the new version; empty if the search keeps its code.
+   * Sends the code and the data for a resumed search if the user asks for it, or corrects a failed
+   * search in its own folder. Returns the new versions by their keys; none if the search keeps its
+   * files.
    *
    * @param run a copy of the run
    */
-  Optional<String> resend(Path run, ConfigChanges changes, boolean isAsked) throws Exception {
+  Map<String, String> resend(Path run, ConfigChanges changes, boolean isAsked) throws Exception {
     SearchConfig search =
         new ConfigSources().amending(RunFile.CONFIG.in(run), changes).resolve().settings();
     StartFolder start = new StartFolder(search);
@@ -131,8 +149,21 @@ final class ProjectUpload {
     if (isAsked && !isOwn) {
       start.requireScript(project, run, "Use --code in the folder that has the file.");
     }
+    boolean hasOtherData =
+        !search.shipping().data().equals(GivenRun.settings(run).shipping().data());
     if (isAsked || (isOwn && search.runsUsersCode() && Runs.at(run).state() == RunState.FAILED)) {
-      return Optional.of(send(search, project));
+      SentData data = new SentData(search, project);
+      // the Python package deletes its job's file, and a colleague may have only the code
+      return hasOtherData || data.missing().isEmpty()
+          ? send(search, project)
+          : sendBeside(data, search.shipping().sentData().snapshot());
+    }
+    if (hasOtherData) {
+      lines.accept(
+          Diagnostic.note(
+                  "data-kept",
+                  "evaluation.data has changed, but only nas resume --code sends its files")
+              .line());
     }
     String snapshot = search.shipping().version().snapshot();
     if (!snapshot.isEmpty()) {
@@ -143,13 +174,13 @@ final class ProjectUpload {
                       .formatted(snapshot))
               .line());
     }
-    return Optional.empty();
+    return Map.of();
   }
 
-  private Optional<ProjectFiles> chosen(Path project) throws IOException {
+  private Optional<ProjectFiles> chosen(Path project, List<Path> data) throws IOException {
     GitView.refusal(project)
         .ifPresent(refusal -> lines.accept(Diagnostic.warning("git-failed", refusal).line()));
-    ProjectFiles files = new ProjectFiles(project, client::isTokenFile);
+    ProjectFiles files = new ProjectFiles(project, client::isTokenFile, data);
     files
         .excess()
         .ifPresent(
@@ -180,15 +211,9 @@ final class ProjectUpload {
       SearchConfig search, Path project, ProjectFiles files, CodeVersion version) {
     List<Path> taken = files.taken().stream().filter(Files::isRegularFile).toList();
     lines.accept(
-        String.format(
-            Locale.ROOT,
-            "code %s takes %,d file%s (%,d KiB) from %s: %s",
-            version.snapshot(),
-            taken.size(),
-            taken.size() == 1 ? "" : "s",
-            (files.bytes() + 1023) >> 10,
-            project,
-            some(taken.stream().map(file -> top(project, file)))));
+        summary(SnapshotKind.CODE, version.snapshot(), SnapshotArchive.of(project, taken), project)
+            + ": "
+            + some(taken.stream().map(file -> top(project, file))));
     files.leftOut().entrySet().stream()
         .collect(
             Collectors.groupingBy(
@@ -215,6 +240,20 @@ final class ProjectUpload {
                   "the program runs in each node's copy of this folder. nas fetch brings only the files that it writes to NAS_TRIAL_DIRECTORY")
               .line());
     }
+  }
+
+  /** Says what a snapshot has taken. */
+  static String summary(SnapshotKind kind, String snapshot, SnapshotArchive archive, Object place) {
+    long files = archive.entries().values().stream().filter(Files::isRegularFile).count();
+    return String.format(
+        Locale.ROOT,
+        "%s %s takes %,d file%s (%,d KiB) from %s",
+        kind.label(),
+        snapshot,
+        files,
+        files == 1 ? "" : "s",
+        (archive.bytes() + 1023) >> 10,
+        place);
   }
 
   private static String top(Path project, Path file) {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.ToIntFunction;
 import org.actornas.cluster.client.ClusterClient;
@@ -99,7 +100,8 @@ final class ResumeCommand implements Callable<Integer> {
 
   @Option(
       names = "--code",
-      description = "Send the code in this folder to the cluster, for the further trials.")
+      description =
+          "Send the code and evaluation.data in this folder to the cluster, for the further trials.")
   private boolean sendsCode;
 
   @Mixin private ClusterOptions cluster = new ClusterOptions();
@@ -243,10 +245,14 @@ final class ResumeCommand implements Callable<Integer> {
   private ConfigChanges withCode(ClusterClient client, String name, ConfigChanges changes)
       throws Exception {
     try (ClusterRuns remote = new ClusterRuns(cluster)) {
-      return new ProjectUpload(client, spec.commandLine().getErr()::println)
-          .resend(remote.download(name), changes, sendsCode)
-          .map(version -> changes.with(ProjectUpload.KEY, version))
-          .orElse(changes);
+      Map<String, String> versions =
+          new ProjectUpload(client, spec.commandLine().getErr()::println)
+              .resend(remote.download(name), changes, sendsCode);
+      ConfigChanges all = changes;
+      for (Map.Entry<String, String> version : versions.entrySet()) {
+        all = all.with(version.getKey(), version.getValue());
+      }
+      return all;
     } catch (ClusterException | InvalidConfigException e) {
       if (sendsCode) {
         throw e;

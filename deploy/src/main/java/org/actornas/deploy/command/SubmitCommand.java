@@ -2,6 +2,7 @@ package org.actornas.deploy.command;
 
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -99,8 +100,16 @@ final class SubmitCommand implements Callable<Integer> {
   @Option(names = "--out", hidden = true)
   private @Nullable String directory;
 
-  /** The versions of what the cluster has received. */
-  private record Snapshots(String code, String text) {}
+  /** The versions of what the cluster has received, by their keys. */
+  private record Snapshots(Map<String, String> versions) {
+    ResolvedConfig in(ResolvedConfig config) {
+      ResolvedConfig all = config;
+      for (Map.Entry<String, String> version : versions.entrySet()) {
+        all = all.with(version.getKey(), version.getValue());
+      }
+      return all;
+    }
+  }
 
   SubmitCommand(PrintStream out) {
     this.out = out;
@@ -195,15 +204,15 @@ final class SubmitCommand implements Callable<Integer> {
     return sources;
   }
 
-  /** Sends the code and the text of a search. */
+  /** Sends the code, the data and the text of a search. */
   private Snapshots send(ClusterClient client, ResolvedConfig resolved) throws Exception {
     PrintWriter err = spec.commandLine().getErr();
-    String code =
-        new ProjectUpload(client, err::println)
-            .send(
-                resolved.settings(), resolved.settings().evaluation().program().folders().start());
-    return new Snapshots(
-        code, TextUpload.send(resolved.absolute().settings(), client, err::println));
+    Path project = resolved.settings().evaluation().program().folders().start();
+    Map<String, String> versions =
+        new HashMap<>(new ProjectUpload(client, err::println).send(resolved.settings(), project));
+    versions.put(
+        SentText.KEY, TextUpload.send(resolved.absolute().settings(), client, err::println));
+    return new Snapshots(versions);
   }
 
   private int follow(ClusterClient client, List<String> runs) throws Exception {
@@ -236,11 +245,7 @@ final class SubmitCommand implements Callable<Integer> {
     String run =
         client.submit(
             resolved.settings().run().id(),
-            resolved
-                .absolute()
-                .with(ProjectUpload.KEY, sent.code())
-                .with(SentText.KEY, sent.text())
-                .searchText(),
+            sent.in(resolved.absolute()).searchText(),
             priority,
             weight);
     if (waits) {

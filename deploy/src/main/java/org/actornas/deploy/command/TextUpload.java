@@ -3,17 +3,17 @@ package org.actornas.deploy.command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.ClusterException;
+import org.actornas.programs.files.SnapshotArchive;
 import org.actornas.protocol.log.Diagnostic;
 import org.actornas.recurrent.export.BaseModel;
-import org.actornas.runs.CodeVersion;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SentText;
+import org.actornas.search.problem.SnapshotKind;
 import org.actornas.search.text.FailureText;
 
 /** Sends the text of a search to a cluster, and tells the user what the nodes will read. */
@@ -25,36 +25,28 @@ final class TextUpload {
       throws CommandException, ClusterException, InterruptedException {
     try {
       Optional<SentText> found = SentText.of(search);
-      List<Path> model = model(search, lines);
+      List<Path> model = search.corpus().base().map(BaseModel::files).orElse(List.of());
       if (found.isEmpty()) {
-        return sendAlone(model, client);
+        return sendAlone(search, model, client, lines);
       }
       SentText text = found.get();
-      boolean fits = text.bytes() + bytes(model) <= CodeVersion.MOST_BYTES;
-      String snapshot = fits ? client.upload(SentText.archive(model, found)) : "";
+      Attempt attempt = Attempt.of(SentText.archive(model, found), client);
+      String beside = attempt.isSent() ? "" : sendAlone(search, model, client, lines);
+      SnapshotArchive alone = SentText.archive(List.of(), found);
+      if (!attempt.isSent() && beside.isEmpty() && !model.isEmpty()) {
+        attempt = Attempt.of(alone, client);
+      }
       lines.accept(
-          snapshot.isEmpty()
-              ? Diagnostic.note(
+          attempt.isSent()
+              ? ProjectUpload.summary(
+                  SnapshotKind.TEXT, attempt.snapshot(), alone, search.corpus().path())
+              : Diagnostic.note(
                       "text-not-sent",
                       "the text is not sent, because %s. Each node needs the same files at %s, at that path relative to its own folder, or at its cluster.corpus-path"
-                          .formatted(
-                              fits
-                                  ? "only a core node takes it"
-                                  : "it has more than %d MiB"
-                                      .formatted((CodeVersion.MOST_BYTES - bytes(model)) >> 20),
-                              search.corpus().path()))
-                  .line()
-              : String.format(
-                  Locale.ROOT,
-                  "text %s takes %,d file%s (%,d KiB) from %s",
-                  snapshot,
-                  text.count(),
-                  text.count() == 1 ? "" : "s",
-                  (text.bytes() + 1023) >> 10,
-                  search.corpus().path()));
-      return fits || model.isEmpty()
-          ? text.version(snapshot).text()
-          : text.versionBeside(sendAlone(model, client)).text();
+                          .formatted(attempt.refusal(), search.corpus().path()))
+                  .line());
+      return (beside.isEmpty() ? text.version(attempt.snapshot()) : text.versionBeside(beside))
+          .text();
     } catch (SearchFailedException e) {
       lines.accept(
           Diagnostic.note(
@@ -68,27 +60,40 @@ final class TextUpload {
     }
   }
 
-  /** Lists the files of the base model; none if there is no such model, or if it is too large. */
-  private static List<Path> model(SearchConfig search, Consumer<String> lines) {
-    List<Path> files = search.corpus().base().map(BaseModel::files).orElse(List.of());
-    if (bytes(files) <= CodeVersion.MOST_BYTES) {
-      return files;
-    }
-    lines.accept(
-        Diagnostic.note(
-                "model-not-sent",
-                "the model is not sent, because it has more than %d MiB. Each node needs the same files at %s"
-                    .formatted(CodeVersion.MOST_BYTES >> 20, search.corpus().base().orElseThrow()))
-            .line());
-    return List.of();
-  }
-
-  private static String sendAlone(List<Path> model, ClusterClient client)
+  private static String sendAlone(
+      SearchConfig search, List<Path> model, ClusterClient client, Consumer<String> lines)
       throws ClusterException, InterruptedException, IOException {
-    return model.isEmpty() ? "" : client.upload(SentText.archive(model, Optional.empty()));
+    if (model.isEmpty()) {
+      return "";
+    }
+    Attempt attempt = Attempt.of(SentText.archive(model, Optional.empty()), client);
+    if (!attempt.isSent()) {
+      lines.accept(
+          Diagnostic.note(
+                  "model-not-sent",
+                  "the model is not sent, because %s. Each node needs the same files at %s"
+                      .formatted(attempt.refusal(), search.corpus().base().orElseThrow()))
+              .line());
+    }
+    return attempt.snapshot();
   }
 
-  private static long bytes(List<Path> files) {
-    return files.stream().mapToLong(file -> file.toFile().length()).sum();
+  /** An upload that may fail for its size, because the nodes can have copies of their own. */
+  private record Attempt(String snapshot, String refusal) {
+    static Attempt of(SnapshotArchive archive, ClusterClient client)
+        throws ClusterException, InterruptedException, IOException {
+      try {
+        return new Attempt(client.upload(archive, Optional.empty()), "only a core node takes it");
+      } catch (ClusterException e) {
+        if (archive.isSmall()) {
+          throw e;
+        }
+        return new Attempt("", String.valueOf(e.getMessage()));
+      }
+    }
+
+    boolean isSent() {
+      return !snapshot.isEmpty();
+    }
   }
 }

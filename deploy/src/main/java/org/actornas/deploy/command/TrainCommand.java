@@ -173,6 +173,7 @@ final class TrainCommand implements Callable<Integer> {
     Path run = run();
     if (run != null) {
       TrainingRun.requireSettings(run);
+      newRun.requireCopy(run);
     }
     if (newRun.areGiven()) {
       return inNewRun(run);

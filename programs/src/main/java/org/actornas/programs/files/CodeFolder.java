@@ -8,8 +8,10 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
+import org.actornas.runs.CodeVersion;
 
 /**
  * A snapshot on a worker node. Links supply all that it lacks and the node has, so a program finds
@@ -50,14 +52,26 @@ public final class CodeFolder {
         && Files.isDirectory(project);
   }
 
-  /** The archive gets its name last, so that a crash leaves no incomplete code in use. */
-  public void unpack(byte[] archive) throws IOException {
+  /**
+   * The archive gets its name last, so that a crash leaves no incomplete code in use.
+   *
+   * @param data the files and folders that were sent beside the code, by their paths in the project
+   */
+  public void unpack(Path archive, Map<Path, Path> data) throws IOException {
     free(root);
-    Path arriving = Files.write(Files.createDirectories(root).resolve(ARCHIVE + ".new"), archive);
+    Path arriving = Files.createDirectories(root).resolve(ARCHIVE + ".new");
+    Files.copy(archive, arriving, StandardCopyOption.REPLACE_EXISTING);
     // The time tells unpacked files from those that a program writes in the same second.
     Files.setLastModifiedTime(
         arriving, FileTime.from(Files.getLastModifiedTime(arriving).toInstant().minusSeconds(2)));
-    CodeArchive.unpack(arriving, project);
+    SnapshotArchive.unpack(arriving, project, CodeVersion.MOST_BYTES);
+    for (Map.Entry<Path, Path> sent : data.entrySet()) {
+      Path place = project.resolve(sent.getKey());
+      if (Files.notExists(place, LinkOption.NOFOLLOW_LINKS) && Files.exists(sent.getValue())) {
+        Files.createDirectories(place.resolveSibling(""));
+        Files.createSymbolicLink(place, sent.getValue().toAbsolutePath());
+      }
+    }
     Files.move(arriving, root.resolve(ARCHIVE), StandardCopyOption.ATOMIC_MOVE);
   }
 

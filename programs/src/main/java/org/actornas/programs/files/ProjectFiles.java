@@ -49,6 +49,7 @@ public final class ProjectFiles {
 
   private final Path project;
   private final Predicate<Path> isSecret;
+  private final List<Path> sentApart;
   private final List<Path> taken = new ArrayList<>();
   private final Map<Path, String> leftOut = new TreeMap<>();
 
@@ -59,8 +60,11 @@ public final class ProjectFiles {
 
   /**
    * @param isSecret whether a file holds the cluster's token
+   * @param sentApart the files and folders that travel in a snapshot of data
    */
-  public ProjectFiles(Path project, Predicate<Path> isSecret) throws IOException {
+  public ProjectFiles(Path project, Predicate<Path> isSecret, List<Path> sentApart)
+      throws IOException {
+    this.sentApart = sentApart;
     this.project = project;
     this.isSecret = isSecret;
     visit(project, GitView.of(project), "");
@@ -98,6 +102,7 @@ public final class ProjectFiles {
    */
   private void visit(Path folder, GitView git, String untracked) throws IOException {
     List<Path> entries = new ArrayList<>(Disk.list(folder));
+    entries.removeAll(sentApart);
     // A folder with only Git's own files must arrive empty, so that it leads to the node's own.
     entries.removeIf(
         path ->

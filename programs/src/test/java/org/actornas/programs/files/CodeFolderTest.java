@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CodeFolderTest {
   @TempDir private Path dir;
   private Project node;
+  private Project sent;
   private CodeFolder copy;
 
   @BeforeEach
@@ -30,7 +33,13 @@ class CodeFolderTest {
         new Project(dir.resolve("lab/node"))
             .with("run.sh", "data/all.bin", "model/__init__.py", "data.py", "../corpus.txt");
     copy = new CodeFolder(dir.resolve("copy"), Path.of("/project"), List.of(node.folder()));
-    copy.unpack(user.archive());
+    sent = new Project(dir.resolve("sent")).with("data/images/1.png", "job.pickle");
+    node.with("data/images/stale.png", "job.pickle");
+    copy.unpack(
+        Files.write(dir.resolve("code.zip"), user.archive()),
+        Map.of(
+            Path.of("data/images"), sent.folder().resolve("data/images"),
+            Path.of("job.pickle"), sent.folder().resolve("job.pickle")));
     copy.link();
   }
 
@@ -68,7 +77,15 @@ class CodeFolderTest {
     CodeFolder.free(dir.resolve("copy"));
     assertThat(copy.isUnpacked()).isFalse();
     assertThat(FolderArchive.files(dir.resolve("copy"))).containsExactly(at("out/model.pt"));
-    assertThat(FolderArchive.files(dir.resolve("lab"))).hasSize(5);
+    assertThat(FolderArchive.files(dir.resolve("lab"))).hasSize(7);
+  }
+
+  @Test
+  void sent_data_hides_the_files_of_the_node_but_not_their_neighbours() throws IOException {
+    assertThat(at("data/images").toFile().list()).containsExactly("1.png");
+    assertThat(at("job.pickle").toRealPath())
+        .isEqualTo(sent.folder().resolve("job.pickle").toRealPath());
+    assertThat(at("data/all.bin")).exists();
   }
 
   @Test
@@ -78,7 +95,9 @@ class CodeFolderTest {
       try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
         zip.putNextEntry(new ZipEntry(name));
       }
-      assertThatThrownBy(() -> copy.unpack(bytes.toByteArray())).hasMessageContaining("outside");
+      assertThatThrownBy(
+              () -> copy.unpack(Files.write(dir.resolve("bad.zip"), bytes.toByteArray()), Map.of()))
+          .hasMessageContaining("outside");
       assertThat(dir.resolve("escaped")).doesNotExist();
       assertThat(copy.isUnpacked()).isFalse();
     }

@@ -299,6 +299,10 @@ public enum LogEvent implements Labelled {
       Level.INFO,
       List.of("evaluation"),
       "The core node has taken files for which it had no room before. The worker's node logs it."),
+  SNAPSHOT_RECEIVED(
+      Level.INFO,
+      List.of("kind", "snapshot", "bytes"),
+      "A worker node has downloaded the `code`, `text` or `data` of a search, and checked its hash."),
   FILES_KEPT(
       Level.INFO,
       List.of("folder"),

@@ -1,6 +1,7 @@
 package org.actornas.protocol.transfer;
 
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -88,19 +89,20 @@ public final class FolderCopier implements FolderShelf {
     }
   }
 
-  /** Downloads the snapshot of the search's code. */
-  public byte[] code() throws IOException {
-    return download(LeaderRequests.CODE);
+  /** Reads a snapshot that is on its way. */
+  public interface SnapshotReader<T> {
+    T read(long bytes, InputStream content) throws IOException;
   }
 
-  /** Downloads the snapshot of the search's text. */
-  public byte[] text() throws IOException {
-    return download(LeaderRequests.TEXT);
-  }
-
-  private byte[] download(byte kind) throws IOException {
-    try (FrameChannel frames = request(kind, new byte[0])) {
-      return PieceStream.from(frames, () -> {}).readAllBytes();
+  /**
+   * Downloads one of the search's snapshots, and returns the reader's result.
+   *
+   * @param kind the name of the run's folder that has it
+   */
+  public <T> T download(String kind, SnapshotReader<T> reader) throws IOException {
+    try (FrameChannel frames = request(LeaderRequests.SNAPSHOT, kind, node)) {
+      InputStream content = PieceStream.from(frames, () -> {});
+      return reader.read(new DataInputStream(content).readLong(), content);
     }
   }
 
@@ -123,9 +125,11 @@ public final class FolderCopier implements FolderShelf {
   }
 
   /** Opens a connection and sends a request on it. */
-  FrameChannel request(byte kind, String name) throws IOException {
+  FrameChannel request(byte kind, String... names) throws IOException {
     ByteArrayOutputStream fields = new ByteArrayOutputStream();
-    new DataOutputStream(fields).writeUTF(name);
+    for (String name : names) {
+      new DataOutputStream(fields).writeUTF(name);
+    }
     return request(kind, fields.toByteArray());
   }
 

@@ -86,8 +86,7 @@ final class FolderCopies implements FolderShelf {
     InputStream pieces = PieceStream.from(frames, () -> {});
     String failure = "";
     try {
-      replace(
-          copy, file -> write(pieces, file, Files.getFileStore(folder).getUsableSpace(), share));
+      replace(copy, file -> write(pieces, file, FreeSpace.orUnlimited(folder), share));
     } catch (NoRoomException e) {
       pieces.transferTo(OutputStream.nullOutputStream());
       failure = String.valueOf(e.getMessage());

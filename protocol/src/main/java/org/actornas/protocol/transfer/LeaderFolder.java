@@ -1,6 +1,7 @@
 package org.actornas.protocol.transfer;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.ProtocolException;
 import java.nio.file.Path;
 
@@ -34,14 +35,19 @@ public interface LeaderFolder {
   /** The folder for the copies of a {@link FolderShelf}. */
   Path copies();
 
-  /** The snapshot of the search's code. */
-  default Path code() throws IOException {
-    throw new ProtocolException("the search has no code");
+  /** Receives a snapshot. */
+  interface Download {
+    /** Announces the length, and returns the stream for the content. The caller leaves it open. */
+    OutputStream begin(long bytes) throws IOException;
   }
 
-  /** The snapshot of the search's text. */
-  default Path text() throws IOException {
-    throw new ProtocolException("the search has no text");
+  /**
+   * Sends one of the search's snapshots to a node.
+   *
+   * @param kind the name of the run's folder that has it
+   */
+  default void send(String kind, String node, Download download) throws IOException {
+    throw new ProtocolException("the search has no " + kind);
   }
 
   /** Replaces the folder of an evaluation, or rejects the files. */

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ProtocolException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 
 /**
  * Answers the requests of a {@link FolderCopier} for the {@link LeaderFolder}. All content travels
@@ -16,29 +15,32 @@ import java.nio.file.Files;
  *
  * <pre>
  * kind         fields                              answer
- * 12 Code                                          the snapshot
+ * 12 Snapshot  kind:UTF node:UTF                   bytes:int64, and the snapshot
  * 13 Deliver   name:UTF node:UTF bytes:int64       a receipt; or nothing, which asks for the files
  *                                                  and is followed by a receipt
- * 16 Text                                          the snapshot of the text
  * </pre>
  */
 final class LeaderRequests {
-  static final byte CODE = 12;
+  static final byte SNAPSHOT = 12;
   static final byte DELIVER = 13;
-  static final byte TEXT = 16;
 
   private LeaderRequests() {}
 
   static boolean isRequest(Frame.Head message) {
-    return message.kind() == CODE || message.kind() == TEXT || message.kind() == DELIVER;
+    return message.kind() == SNAPSHOT || message.kind() == DELIVER;
   }
 
   static void answer(Frame.Head request, FrameChannel frames, LeaderFolder run) throws IOException {
     OutputStream answer = PieceStream.to(frames);
-    if (request.kind() == CODE) {
-      Files.copy(run.code(), answer);
-    } else if (request.kind() == TEXT) {
-      Files.copy(run.text(), answer);
+    if (request.kind() == SNAPSHOT) {
+      DataInputStream fields = new DataInputStream(new ByteArrayInputStream(request.fields()));
+      run.send(
+          fields.readUTF(),
+          fields.readUTF(),
+          bytes -> {
+            new DataOutputStream(answer).writeLong(bytes);
+            return answer;
+          });
     } else {
       LeaderFolder.Receipt receipt =
           run.receive(

@@ -54,8 +54,10 @@ class FolderCopierTest {
               }
 
               @Override
-              public Path code() {
-                return dir.resolve("17/state.txt");
+              public void send(String kind, String node, Download download) throws IOException {
+                Path file = dir.resolve("17/state.txt");
+                Files.copy(
+                    file, download.begin(Files.size(file) + (kind.equals("data") ? 1L << 32 : 0)));
               }
 
               @Override
@@ -193,7 +195,10 @@ class FolderCopierTest {
   void a_node_gets_the_code_and_delivers_the_files_that_the_leader_takes() throws IOException {
     Path folder = folder("text");
     List<Path> files = FolderArchive.files(folder);
-    assertThat(copier.code()).asString().isEqualTo("text");
+    byte[] code = copier.download("code", (bytes, content) -> content.readAllBytes());
+    long announced = copier.download("data", (bytes, content) -> bytes);
+    assertThat(code).asString().isEqualTo("text");
+    assertThat(announced).isEqualTo((1L << 32) + 4);
     assertThat(copier.deliver(new LeaderFolder.Delivery("a", "3/1", 1), folder, files, () -> {}))
         .isEqualTo(LeaderFolder.Receipt.TAKEN);
     assertThat(copier.deliver(new LeaderFolder.Delivery("a", "4", 2), folder, files, () -> {}))

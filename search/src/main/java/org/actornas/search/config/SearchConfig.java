@@ -118,6 +118,7 @@ public record SearchConfig(
           "nas.evaluation.max-files",
           "nas.evaluation.keep-files",
           "nas.evaluation.snapshot",
+          "nas.evaluation.data",
           "nas.evaluation.working-directory",
           "nas.evaluation.link-paths");
 
@@ -464,14 +465,26 @@ public record SearchConfig(
    * What travels between the user and the worker nodes, and what stays.
    *
    * @param code the text of the submitted {@link CodeVersion}
+   * @param data the files and folders that travel beside the code, relative to the start folder
+   * @param dataSnapshot the hash of their snapshot; empty if they were not sent
    * @param maxFiles the most bytes that a trial sends to the core node, besides its output
    * @param keepFiles how many of the best architectures keep their files; empty for all
    */
   public record Shipping(
-      boolean snapshot, String code, String text, long maxFiles, OptionalInt keepFiles) {
+      boolean snapshot,
+      String code,
+      String text,
+      List<String> data,
+      String dataSnapshot,
+      long maxFiles,
+      OptionalInt keepFiles) {
     /** The snapshot of the text, if it was sent, and the text's name and hash. */
     public CodeVersion sentText() {
       return CodeVersion.of(text);
+    }
+
+    public CodeVersion sentData() {
+      return new CodeVersion(snapshot ? dataSnapshot : "", "");
     }
 
     public CodeVersion version() {

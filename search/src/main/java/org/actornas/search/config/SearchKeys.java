@@ -397,6 +397,14 @@ final class SearchKeys {
               flag("evaluation.snapshot"),
               Key.text("run.code", "a text", any -> true),
               Key.text("run.text", "a text", any -> true),
+              Key.texts(
+                  "evaluation.data",
+                  "a list of files or folders inside the start folder, as relative paths without ..",
+                  path -> path.matches("(?s)(?!/|(.*/)?\\.\\.(/|$)|[./]*$)[^\\x00]+")),
+              Key.text(
+                  "run.data",
+                  "12 hexadecimal digits, or nothing",
+                  hash -> hash.matches("([0-9a-f]{12})?")),
               size("evaluation.max-files", 0),
               Key.wholeOr("all", "evaluation.keep-files", 1, 1_000_000_000)),
           choice("search.replacement", Replacement.class),

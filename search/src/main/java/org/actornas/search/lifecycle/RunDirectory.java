@@ -55,7 +55,14 @@ public record RunDirectory(String id, Path path) {
 
   /** The files of a run whose search has not started. */
   private static final List<RunFile> INITIAL =
-      List.of(RunFile.CONFIG, RunFile.CLUSTER_SEARCH, RunFile.CODE, RunFile.LOGS, RunFile.LOCK);
+      List.of(
+          RunFile.CONFIG,
+          RunFile.CLUSTER_SEARCH,
+          RunFile.CODE,
+          RunFile.TEXT,
+          RunFile.DATA,
+          RunFile.LOGS,
+          RunFile.LOCK);
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT);

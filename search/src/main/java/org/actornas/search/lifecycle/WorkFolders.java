@@ -14,20 +14,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.actornas.checkpoint.Disk;
-import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.Sha256;
 import org.actornas.programs.files.CodeFolder;
+import org.actornas.programs.files.SnapshotArchive;
 import org.actornas.programs.files.TrialFiles;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.transfer.FolderArchive;
 import org.actornas.protocol.transfer.FolderCopier;
-import org.actornas.runs.CodeVersion;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SearchProgram;
+import org.actornas.search.problem.SentData;
 import org.actornas.search.problem.SentText;
+import org.actornas.search.problem.SnapshotKind;
 import org.actornas.search.problem.StartFolder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +64,8 @@ public final class WorkFolders {
   }
 
   /**
-   * Unpacks a search's snapshot, if it has one, and checks that this node can start its program.
+   * Unpacks a search's code and data, if they were sent, and checks that this node can start its
+   * program.
    *
    * @param run the folder in which this node's workers write
    * @return the settings that say where the program's files are on this node, as HOCON
@@ -76,15 +78,34 @@ public final class WorkFolders {
     String snapshot = search.shipping().version().snapshot();
     Path project = start.onNode();
     List<String> command = search.command();
-    if (search.hasCommand() && !snapshot.isEmpty()) {
+    boolean hasData = SnapshotKind.DATA.isSent(search);
+    if (search.hasCommand() && (hasData || !snapshot.isEmpty())) {
+      Path data = SnapshotKind.DATA.unpacked(search, of(identity));
+      String name = leader.node() + "-" + snapshot + (hasData ? "-" + data.getFileName() : "");
       CodeFolder copy =
           new CodeFolder(
-              RunFile.CODE.in(of(identity)).resolve(leader.node() + "-" + snapshot),
-              submitted,
-              start.besideSnapshot());
-      install(copy, snapshot, leader);
+              RunFile.CODE.in(of(identity)).resolve(name), submitted, start.besideSnapshot());
+      Map<Path, Path> links = new HashMap<>();
+      try {
+        if (hasData) {
+          install(SnapshotKind.DATA, search, identity, run, leader);
+          new SentData(search, data).names().forEach(path -> links.put(path, data.resolve(path)));
+        }
+        if (!use(copy)) {
+          fetch(
+              SnapshotKind.CODE,
+              search,
+              identity,
+              run,
+              leader,
+              (archive, scratch) -> unpack(copy, archive, links));
+        }
+      } catch (ArrivingSnapshot.DiskTooSmallException e) {
+        throw withoutRoom(e);
+      }
       project = copy.project();
-      command = command.stream().map(word -> inCopy(word, submitted, copy.project())).toList();
+      command =
+          command.stream().map(word -> inCopy(word, submitted, copy.project(), data)).toList();
     }
     SearchProgram.require(search, project, command);
     start.requireScript(
@@ -100,42 +121,76 @@ public final class WorkFolders {
             command.stream().map(ConfigUtil::quoteString).toList());
   }
 
-  /** Downloads a search's text and base model if they were sent, and lets it read them. */
-  public SearchConfig withText(SearchConfig search, String identity, FolderCopier leader)
+  /**
+   * Downloads a search's text and base model if they were sent, and lets it read them.
+   *
+   * @param run as in {@link #prepare}
+   */
+  public SearchConfig withText(SearchConfig search, String identity, Path run, FolderCopier leader)
       throws IOException, SearchFailedException {
-    Path texts = RunFile.TEXT.in(of(identity));
-    CodeVersion sent = search.shipping().sentText();
-    if (SentText.isNeeded(texts, search) && Files.notExists(texts.resolve(sent.snapshot()))) {
-      byte[] archive = leader.text();
-      if (!Sha256.brief(archive).equals(sent.snapshot())) {
-        throw new SearchFailedException(
-            SearchFailedException.Reason.FILES,
-            "the run's file text/%s.zip is damaged. Submit the search again"
-                .formatted(sent.snapshot()));
-      }
-      FileChanges.unfenced().write(sent.in(Files.createDirectories(texts)), archive);
-      SentText.unpack(texts, sent);
+    if (!SentText.isNeeded(RunFile.TEXT.in(run), search)
+        || Files.exists(SnapshotKind.TEXT.unpacked(search, run))) {
+      return SentText.readFrom(RunFile.TEXT.in(run), search);
     }
-    return SentText.readFrom(texts, search);
+    try {
+      install(SnapshotKind.TEXT, search, identity, run, leader);
+      return SentText.readFrom(RunFile.TEXT.in(of(identity)), search);
+    } catch (ArrivingSnapshot.DiskTooSmallException e) {
+      if (Files.notExists(Path.of(search.corpus().path()))) {
+        throw withoutRoom(e);
+      }
+      return search; // the leader rejects this node if its own copy differs
+    }
+  }
+
+  private static SearchFailedException withoutRoom(ArrivingSnapshot.DiskTooSmallException e) {
+    return new SearchFailedException(
+        SearchFailedException.Reason.FILES, String.valueOf(e.getMessage()), e);
+  }
+
+  /** Unpacks text or data, unless this node has them. */
+  private void install(
+      SnapshotKind kind, SearchConfig search, String identity, Path run, FolderCopier leader)
+      throws IOException, SearchFailedException {
+    Path unpacked = kind.unpacked(search, of(identity));
+    if (Files.notExists(unpacked)) {
+      fetch(
+          kind,
+          search,
+          identity,
+          run,
+          leader,
+          (archive, scratch) -> SnapshotArchive.install(archive, scratch, unpacked));
+    }
+  }
+
+  private interface Unpacking {
+    void from(Path archive, Path scratch) throws IOException;
   }
 
   /** The download holds no lock, because a leader that has vanished may never answer. */
-  private void install(CodeFolder copy, String snapshot, FolderCopier leader)
+  private void fetch(
+      SnapshotKind kind,
+      SearchConfig search,
+      String identity,
+      Path run,
+      FolderCopier leader,
+      Unpacking unpacking)
       throws IOException, SearchFailedException {
-    if (!use(copy)) {
-      byte[] archive = leader.code();
-      if (!Sha256.brief(archive).equals(snapshot)) {
-        throw new SearchFailedException(
-            SearchFailedException.Reason.FILES,
-            "the run's file code/%s.zip is damaged. Stop the search, and resume it with --code"
-                .formatted(snapshot));
-      }
+    try (ArrivingSnapshot arriving = new ArrivingSnapshot(kind, search, leader, of(identity))) {
+      Path archive = arriving.archive(run);
       synchronized (this) {
-        if (!use(copy)) {
-          copy.unpack(archive);
-          copy.link();
-        }
+        unpacking.from(archive, arriving.scratch());
       }
+    } finally {
+      prepared.add(identity); // the search may have ended meanwhile
+    }
+  }
+
+  private void unpack(CodeFolder copy, Path archive, Map<Path, Path> data) throws IOException {
+    if (!use(copy)) {
+      copy.unpack(archive, data);
+      copy.link();
     }
   }
 
@@ -149,13 +204,14 @@ public final class WorkFolders {
   }
 
   /** Lets an absolute path of the user's machine name the snapshot's file, if there is one. */
-  private static String inCopy(String word, Path submitted, Path project) {
+  private static String inCopy(String word, Path submitted, Path project, Path data) {
     int at = word.indexOf('=') + 1;
     if (!submitted.isAbsolute() || !word.startsWith(submitted + "/", at)) {
       return word;
     }
     Path file = project.resolve(submitted.relativize(Path.of(word.substring(at))));
-    return Files.isRegularFile(file) && CodeFolder.has(project, file)
+    return (Files.isRegularFile(file) && CodeFolder.has(project, file))
+            || CodeFolder.has(data, file)
         ? word.substring(0, at) + file
         : word;
   }
@@ -200,7 +256,16 @@ public final class WorkFolders {
   }
 
   private static void free(Path run, boolean isFinished) throws IOException {
-    Disk.deleteAny(RunFile.TEXT.in(run));
+    // After a rename, a kill cannot leave a part that looks complete.
+    Path trash = run.resolve(".trash");
+    Disk.deleteAny(trash);
+    for (Path sent :
+        List.of(run.resolve(ArrivingSnapshot.FOLDER), RunFile.TEXT.in(run), RunFile.DATA.in(run))) {
+      if (Files.exists(sent)) {
+        Files.move(sent, trash);
+        Disk.deleteAll(trash);
+      }
+    }
     for (Path copy : list(RunFile.CODE.in(run))) {
       CodeFolder.free(copy);
     }

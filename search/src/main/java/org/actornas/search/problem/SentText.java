@@ -5,18 +5,15 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.Sha256;
-import org.actornas.programs.files.CodeArchive;
+import org.actornas.programs.files.SnapshotArchive;
 import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.SearchFailedException;
@@ -51,14 +48,6 @@ public final class SentText {
         : Optional.of(new SentText(Path.of(text.get().path()), text.get().files()));
   }
 
-  public long bytes() {
-    return files.stream().mapToLong(file -> file.toFile().length()).sum();
-  }
-
-  public int count() {
-    return files.size();
-  }
-
   public String name() {
     return name(path);
   }
@@ -68,12 +57,13 @@ public final class SentText {
   }
 
   /** Returns a ZIP file with the files of a base model, and those of a text if one is given. */
-  public static byte[] archive(List<Path> model, Optional<SentText> text) throws IOException {
+  public static SnapshotArchive archive(List<Path> model, Optional<SentText> text) {
     Map<String, Path> entries = new LinkedHashMap<>();
     text.ifPresent(
-        one -> entries.putAll(CodeArchive.entries(one.path.resolveSibling(""), one.files)));
+        one ->
+            entries.putAll(SnapshotArchive.of(one.path.resolveSibling(""), one.files).entries()));
     model.forEach(file -> entries.put(BASE + "/" + file.getFileName(), file));
-    return CodeArchive.of(entries);
+    return new SnapshotArchive(entries);
   }
 
   /**
@@ -189,28 +179,5 @@ public final class SentText {
                         "nas.corpus.files",
                         config.settings().corpus().reading().ofCopy().listing().label()))
         .orElse(config);
-  }
-
-  /**
-   * Unpacks a snapshot that is in a folder, unless that has happened. Other nodes may do the same.
-   */
-  public static void unpack(Path folder, CodeVersion sent) throws IOException {
-    Path unpacked = folder.resolve(sent.snapshot());
-    if (Files.exists(unpacked)) {
-      return;
-    }
-    Path arriving = folder.resolve(UUID.randomUUID().toString());
-    try {
-      CodeArchive.unpack(sent.in(folder), arriving);
-      // the rules of a repository around the node's folder must not hide any of these files
-      Files.writeString(arriving.resolve(".gitignore"), "!*\n");
-      Files.move(arriving, unpacked, StandardCopyOption.ATOMIC_MOVE);
-    } catch (IOException e) {
-      if (Files.notExists(unpacked)) {
-        throw e;
-      }
-    } finally {
-      Disk.deleteAny(arriving);
-    }
   }
 }

@@ -3,9 +3,9 @@ package org.actornas.search.problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.actornas.checkpoint.RunFile;
-import org.actornas.checkpoint.Sha256;
+import java.util.Map;
 import org.actornas.programs.files.CodeFolder;
+import org.actornas.programs.files.SnapshotArchive;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.search.config.SearchConfig;
 import org.slf4j.LoggerFactory;
@@ -42,14 +42,12 @@ final class StrategyFolder {
           ? new StartFolder(config).onNode()
           : start;
     }
-    byte[] archive = Files.readAllBytes(config.shipping().version().in(RunFile.CODE.in(run)));
-    if (!Sha256.brief(archive).equals(snapshot)) {
-      throw new IOException(
-          "the run's file code/%s.zip is damaged. Resume the search with --code"
-              .formatted(snapshot));
+    Path archive = SnapshotKind.CODE.archive(config, run);
+    if (!SnapshotArchive.hash(archive).equals(snapshot)) {
+      throw new IOException(SnapshotKind.CODE.damage(config));
     }
     CodeFolder code = new CodeFolder(copy, start, new StartFolder(config).besideSnapshot());
-    code.unpack(archive);
+    code.unpack(archive, Map.of());
     code.link();
     return code.project();
   }

@@ -10,7 +10,6 @@ import java.util.Optional;
 import org.actornas.analysis.measure.MeasureSettings;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.checkpoint.Sha256;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.recurrent.export.BaseModel;
 import org.actornas.recurrent.form.ArchitectureJson;
@@ -49,17 +48,15 @@ class BaseModelRunTest {
     RecurrentCell cell =
         ArchitectureText.parse(Files.readString(RunFile.BEST_ARCHITECTURE.in(first)))
             .architecture();
-    byte[] archive = SentText.archive(BaseModel.files(best), Optional.empty());
-    CodeVersion sent = CodeVersion.of(Sha256.brief(archive));
+    Path node = folder.resolve("node");
+    Path texts = RunFile.TEXT.in(node);
+    CodeVersion sent =
+        SavedSnapshot.unpackedIn(texts, SentText.archive(BaseModel.files(best), Optional.empty()));
     ResolvedConfig config =
         BaseKeys.with(LifeCycle.stored(first), best, new ArchitectureJson(cell, NodeForm.HIGHWAY))
             .with(SentText.KEY, sent.text())
             .with("nas.run.id", "second")
             .on(2);
-    Path node = folder.resolve("node");
-    Path texts = Files.createDirectories(RunFile.TEXT.in(node));
-    Files.write(sent.in(texts), archive);
-    SentText.unpack(texts, sent);
     assertThat(RunModel.hasBase(first)).isFalse();
     Disk.deleteAll(first);
 

@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.actornas.checkpoint.RunFile;
-import org.actornas.checkpoint.Sha256;
 import org.actornas.controller.strategy.Member;
-import org.actornas.programs.files.CodeArchive;
+import org.actornas.programs.files.SnapshotArchive;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.runs.CodeVersion;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.config.StrategyReference;
@@ -115,13 +115,12 @@ class PythonStrategyTest {
   @Test
   void a_core_node_runs_the_submitted_code_unless_it_is_damaged() throws Exception {
     Path file = Files.writeString(folder.resolve("mine.py"), "submitted");
-    byte[] archive = CodeArchive.of(folder, List.of(file));
-    Files.writeString(file, "edited");
-    SearchConfig onCore = config("run.code=" + Sha256.brief(archive)).onNode(config(), "run", 1);
     Path run = folder.resolve("runs/run");
-    Path zip =
-        Files.write(
-            onCore.shipping().version().in(Files.createDirectories(RunFile.CODE.in(run))), archive);
+    CodeVersion sent =
+        SavedSnapshot.in(RunFile.CODE.in(run), SnapshotArchive.of(folder, List.of(file)));
+    Files.writeString(file, "edited");
+    SearchConfig onCore = config("run.code=" + sent.text()).onNode(config(), "run", 1);
+    Path zip = sent.in(RunFile.CODE.in(run));
     StrategyFolder code = new StrategyFolder(onCore);
 
     Path copy = code.open(run).resolve(code.file(file.toString()));

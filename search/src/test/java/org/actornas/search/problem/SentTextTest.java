@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.checkpoint.Disk;
-import org.actornas.checkpoint.Sha256;
 import org.actornas.runs.CodeVersion;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
@@ -46,13 +45,14 @@ class SentTextTest {
       throws Exception {
     Path notes = notes();
     SentText text = SentText.of(search(notes, "")).orElseThrow();
-    CodeVersion sent = text.version(Sha256.brief(SentText.archive(List.of(), Optional.of(text))));
     Files.createDirectories(dir.resolve("node/.git"));
     Files.writeString(dir.resolve("node/.gitignore"), "*.log\n");
     Path texts = Files.createDirectories(dir.resolve("node/text"));
-    Files.write(sent.in(texts), SentText.archive(List.of(), Optional.of(text)));
 
-    SentText.unpack(texts, sent);
+    CodeVersion sent =
+        text.version(
+            SavedSnapshot.unpackedIn(texts, SentText.archive(List.of(), Optional.of(text)))
+                .snapshot());
 
     SearchConfig submitted = search(notes, sent.text());
     Path copy = SentText.in(texts, submitted).orElseThrow();

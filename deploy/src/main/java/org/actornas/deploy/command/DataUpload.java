@@ -1,0 +1,94 @@
+package org.actornas.deploy.command;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.actornas.cluster.client.ClusterClient;
+import org.actornas.cluster.client.ClusterException;
+import org.actornas.programs.files.SnapshotArchive;
+import org.actornas.protocol.log.Diagnostic;
+import org.actornas.search.config.SearchConfig;
+import org.actornas.search.problem.SentData;
+import org.actornas.search.problem.SnapshotKind;
+import org.actornas.search.text.FailureText;
+
+/** Sends the files that {@code evaluation.data} names to a cluster. */
+record DataUpload(ClusterClient client, Consumer<String> lines) {
+
+  /** The Python package keeps its job's file when it reads this. */
+  private static final String NOT_SENT = "the data is not sent, because ";
+
+  private static final String REMEDY =
+      "If the worker nodes share your folder, set evaluation.snapshot = false";
+
+  /** Returns the value of {@code run.data}; empty if nothing is sent. */
+  String send(SentData data) throws CommandException, ClusterException, InterruptedException {
+    SearchConfig search = data.search();
+    if (data.names().isEmpty()) {
+      return "";
+    }
+    if (!search.hasCommand() || !search.shipping().snapshot()) {
+      String reason =
+          search.hasCommand()
+              ? "evaluation.snapshot is false"
+              : "the workers run no program of yours";
+      lines.accept(Diagnostic.note("data-not-sent", NOT_SENT + reason).line());
+      return "";
+    }
+    if (!data.missing().isEmpty()) {
+      throw new CommandException(
+          ExitCode.CONFIGURATION,
+          "evaluation.data names %s, which is not in %s. It must name files or folders of this machine"
+              .formatted(data.missing().get(0), data.project()));
+    }
+    try {
+      return send(data.archive(client::isTokenFile), data);
+    } catch (IOException e) {
+      throw new CommandException(
+          ExitCode.CONFIGURATION, "evaluation.data can't be read: " + FailureText.of(e), e);
+    }
+  }
+
+  private String send(SnapshotArchive archive, SentData data)
+      throws CommandException, ClusterException, InterruptedException, IOException {
+    if (archive.entries().size() > SentData.MOST_FILES) {
+      throw new CommandException(
+          ExitCode.CONFIGURATION,
+          String.format(
+              Locale.ROOT,
+              "evaluation.data has more than %,d files and folders, which is the limit. Pack them into fewer files. %s",
+              SentData.MOST_FILES,
+              REMEDY));
+    }
+    Optional<Path> largest =
+        archive.entries().values().stream()
+            .filter(Files::isRegularFile)
+            .max(Comparator.comparingLong(file -> file.toFile().length()));
+    String snapshot;
+    try {
+      snapshot = client.upload(archive, largest);
+    } catch (ClusterException e) {
+      if (e.reason() != ClusterException.Reason.REJECTED || archive.isSmall()) {
+        throw e;
+      }
+      throw new CommandException(
+          ExitCode.of(e),
+          "evaluation.data %s cannot be sent: %s. %s"
+              .formatted(data.names(), e.getMessage(), REMEDY),
+          e);
+    }
+    lines.accept(
+        snapshot.isEmpty()
+            ? Diagnostic.warning(
+                    "data-not-sent",
+                    "%sthe node cannot take its %d MiB. Each worker node needs %s in %s"
+                        .formatted(NOT_SENT, archive.bytes() >> 20, data.names(), data.project()))
+                .line()
+            : ProjectUpload.summary(SnapshotKind.DATA, snapshot, archive, data.project()));
+    return snapshot;
+  }
+}
