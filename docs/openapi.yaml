@@ -100,13 +100,16 @@ paths:
       responses: {"200": {$ref: "#/components/responses/Message"}, "409": {$ref: "#/components/responses/Message"}}
   /code:
     post:
-      summary: Send a snapshot of code to a core node
+      summary: Send a snapshot of code, text or data to a core node
       description: >-
-        The message is the value for nas.run.code in a search that is submitted or amended within an hour. The files may
-        have 50 MiB together. An entry with the comment "executable" gets that permission.
+        The message is the start of the body's SHA-256. It is the value for nas.run.code or nas.run.data in a search that is
+        submitted or amended within an hour. The files may have 4 GiB together, and those of code 50 MiB. An entry with the
+        comment "executable" gets that permission. A request without a body asks for room, and gets 400 if there is enough.
       security: [{token: []}]
+      parameters:
+        - {name: bytes, in: query, schema: {type: integer}, description: The size of the files. The status is 409 if the node cannot take them.}
+        - {name: path, in: query, schema: {type: string}, description: "If the node has this file, it answers with an empty message in place of that 409."}
       requestBody:
-        required: true
         content:
           application/zip: {}
       responses:

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.actornas.benchmarks.checkpoints.CheckpointProcess;
+import org.actornas.benchmarks.cluster.TransferProcess;
 import org.actornas.benchmarks.demo.InferenceProcess;
 import org.actornas.benchmarks.demo.OneStageProcess;
 import org.actornas.benchmarks.demo.StoppedProcess;
@@ -32,6 +33,7 @@ enum Part {
   SCALING,
   SLOW_WORKER,
   STOPPED,
+  TRANSFER,
   RANKING,
   DEMO,
   ONE_STAGE,
@@ -57,6 +59,7 @@ enum Part {
       case STEP, MIXTURE, PYTORCH -> List.of("64", "200", "650", "1000");
       case PROFILE, CHECKPOINT, DEMO -> List.of("");
       case SCALING, STOPPED, INFERENCE -> List.of("4");
+      case TRANSFER -> List.of("1024");
       case SLOW_WORKER -> List.of("4", "5");
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
       case WORTH, ONE_STAGE, LONGER -> List.of(ConfiguredCorpus.GLOSSES);
@@ -115,6 +118,7 @@ enum Part {
       case SCALING -> ScalingProcess.measure(variant);
       case SLOW_WORKER -> SlowWorkerProcess.measure(variant);
       case STOPPED -> StoppedProcess.measure(variant, directory);
+      case TRANSFER -> TransferProcess.measure(Integer.parseInt(variant), rounds);
       case RANKING -> RankingProcess.measure(RankingProcess.Variant.valueOf(variant));
       case DEMO -> OneStageProcess.measureDemo(directory);
       case ONE_STAGE -> OneStageProcess.measure(variant, directory);

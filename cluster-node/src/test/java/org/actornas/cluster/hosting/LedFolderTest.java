@@ -119,7 +119,7 @@ class LedFolderTest {
   }
 
   @Test
-  void after_a_crash_the_next_leader_takes_the_refused_files_once() throws IOException {
+  void after_a_crash_the_next_leader_takes_the_refused_files_once() throws Exception {
     assertThat(deliver("gpu-1", Long.MAX_VALUE, holder)).isEqualTo(LeaderFolder.Receipt.NO_ROOM);
     holder = "nobody-1";
     lead();

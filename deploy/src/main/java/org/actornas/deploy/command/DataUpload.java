@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.ClusterException;
 import org.actornas.programs.files.SnapshotArchive;
+import org.actornas.programs.supernet.Caller;
 import org.actornas.protocol.log.Diagnostic;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SentData;
@@ -64,9 +65,11 @@ record DataUpload(ClusterClient client, Consumer<String> lines) {
               SentData.MOST_FILES,
               REMEDY));
     }
+    // The job of a Python call may lie in a shared folder without any setting that says so.
+    boolean isJob = Caller.implied(data.search().command()) != Caller.NONE;
     Optional<Path> largest =
         archive.entries().values().stream()
-            .filter(Files::isRegularFile)
+            .filter(file -> isJob && Files.isRegularFile(file))
             .max(Comparator.comparingLong(file -> file.toFile().length()));
     String snapshot;
     try {

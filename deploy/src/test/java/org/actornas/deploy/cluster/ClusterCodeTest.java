@@ -102,6 +102,34 @@ class ClusterCodeTest {
   }
 
   @Test
+  void data_reaches_a_node_stays_with_a_resumed_search_and_goes_with_the_run() throws Exception {
+    NodeProcess worker = worker(1);
+    Files.write(
+        Files.createDirectory(project.resolve("rows")).resolve("all.bin"), new byte[60 << 20]);
+    Files.writeString(
+        project.resolve("train.py"), "print('loss=%d' % len(open('rows/all.bin', 'rb').read()))");
+    Files.writeString(
+        project.resolve("s.conf"),
+        CONFIG + "nas.evaluation { data = [rows], working-directory = start }");
+    cluster.awaitWorkerNodes(1);
+    assertThat(nas(0, "submit --config s.conf --evaluations 1 --wait"))
+        .contains("1 file (61,440 KiB)");
+    Disk.deleteAll(project.resolve("rows"));
+
+    nas(0, "resume run --evaluations 2 --code --wait");
+
+    assertThat(history())
+        .extracting(line -> line.required("reward").asLong())
+        .containsExactly(-(60L << 20), -(60L << 20));
+    nas(0, "rm run");
+    assertThat(cluster.run().resolveSibling(".uploads")).isEmptyDirectory();
+    Awaitility.await()
+        .ignoreExceptions()
+        .atMost(Duration.ofSeconds(30))
+        .until(() -> FolderArchive.files(home(worker).resolve("runs")).isEmpty());
+  }
+
+  @Test
   @Tag("slow")
   void the_submitted_code_runs_despite_edits_and_losses_and_the_winner_comes_home()
       throws Exception {

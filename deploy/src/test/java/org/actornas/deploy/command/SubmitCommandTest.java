@@ -74,6 +74,27 @@ class SubmitCommandTest {
   }
 
   @Test
+  void data_that_is_missing_is_rejected_before_the_search_is_submitted() {
+    SmallSearch.Ended ended =
+        submit(
+            "--set=evaluation.kind=command",
+            "--set=evaluation.command=[true]",
+            "--set=evaluation.data=[no-such-rows]");
+
+    assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());
+    assertThat(ended.err()).contains("evaluation.data", "no-such-rows");
+    assertThat(submitted).isEmpty();
+  }
+
+  @Test
+  void a_further_training_of_a_run_that_only_the_cluster_has_names_the_way_to_a_copy() {
+    SmallSearch.Ended ended = SmallSearch.plain("train", "only-there", "--submit");
+
+    assertThat(ended.code()).isEqualTo(ExitCode.UNREADABLE_RUN.code());
+    assertThat(ended.err()).contains("nas fetch only-there --as-run");
+  }
+
+  @Test
   void keys_of_nodes_in_a_file_are_not_submitted() throws Exception {
     Path file = folder.resolve("search.conf");
     Files.writeString(
