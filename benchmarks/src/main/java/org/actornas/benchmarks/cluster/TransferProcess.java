@@ -39,9 +39,7 @@ public final class TransferProcess {
     this.bytes = bytes;
   }
 
-  /**
-   * @param mebibytes the size of the job
-   */
+  /** Measures a job of this size. */
   public static List<Result> measure(int mebibytes, int rounds) throws Exception {
     try (TemporaryFolder temporary = TemporaryFolder.create()) {
       TransferProcess cluster = new TransferProcess(temporary.path(), (long) mebibytes << 20);
@@ -191,7 +189,7 @@ public final class TransferProcess {
       }
     }
     nas("stop", "job");
-    nas("rm", "job");
+    nas("rm", "job", "--yes");
     await(
         "all copies are deleted",
         () ->

@@ -121,7 +121,7 @@ class ClusterCodeTest {
     assertThat(history())
         .extracting(line -> line.required("reward").asLong())
         .containsExactly(-(60L << 20), -(60L << 20));
-    nas(0, "rm run");
+    nas(0, "rm run --yes");
     assertThat(cluster.run().resolveSibling(".uploads")).isEmptyDirectory();
     Awaitility.await()
         .ignoreExceptions()
