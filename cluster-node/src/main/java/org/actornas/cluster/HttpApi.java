@@ -44,7 +44,7 @@ import org.actornas.cluster.disk.RunsDisk;
 import org.actornas.cluster.disk.WatchedThread;
 import org.actornas.cluster.hosting.Uploads;
 import org.actornas.cluster.metrics.NodeMetrics;
-import org.actornas.programs.files.SnapshotArchive;
+import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.HostProtocol.Answered;
 import org.actornas.protocol.HostProtocol.Overview;

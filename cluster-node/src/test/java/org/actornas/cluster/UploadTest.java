@@ -23,7 +23,7 @@ import org.actornas.cluster.client.Token;
 import org.actornas.cluster.disk.RunsDisk;
 import org.actornas.cluster.hosting.Uploads;
 import org.actornas.cluster.metrics.NodeMetrics;
-import org.actornas.programs.files.SnapshotArchive;
+import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SnapshotKind;

@@ -32,7 +32,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.actornas.cluster.client.CommandBody.Answer;
-import org.actornas.programs.files.SnapshotArchive;
+import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.runs.json.JsonText;
 import org.actornas.runs.json.ObjectiveRow;
 import org.actornas.search.Version;

@@ -8,7 +8,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import org.actornas.programs.files.SnapshotArchive;
+import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.protocol.transfer.DaemonThreads;
 
 /** Writes an archive while the HTTP client reads it, so that it needs neither heap nor disk. */

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
-import org.actornas.programs.files.SnapshotArchive;
+import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.transfer.FreeSpace;
 import org.actornas.runs.CodeVersion;

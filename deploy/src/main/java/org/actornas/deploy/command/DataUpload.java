@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.ClusterException;
-import org.actornas.programs.files.SnapshotArchive;
+import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.programs.supernet.Caller;
 import org.actornas.protocol.log.Diagnostic;
 import org.actornas.search.config.SearchConfig;

@@ -20,7 +20,7 @@ import org.actornas.programs.command.CommandPaths;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.files.ProjectFiles;
 import org.actornas.programs.files.ScriptHash;
-import org.actornas.programs.files.SnapshotArchive;
+import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.CodeVersion;
 import org.actornas.runs.RunState;

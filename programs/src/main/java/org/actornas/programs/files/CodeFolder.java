@@ -1,5 +1,6 @@
 package org.actornas.programs.files;
 
+import org.actornas.runs.snapshots.SnapshotArchive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

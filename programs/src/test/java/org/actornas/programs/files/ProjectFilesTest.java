@@ -145,4 +145,9 @@ class ProjectFilesTest {
     project.write("train.py", "other");
     assertThat(project.archive()).isNotEqualTo(first);
   }
+
+  @Test
+  void the_code_leaves_out_what_travels_as_data(@TempDir Path folder) throws IOException {
+    assertThat(new Project(folder).with("train.py", "sent/rows.csv").taken()).containsExactly("train.py");
+  }
 }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Sha256;
-import org.actornas.programs.files.SnapshotArchive;
+import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.protocol.transfer.FolderCopier;
 import org.actornas.protocol.transfer.FreeSpace;

@@ -17,7 +17,7 @@ import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.Sha256;
 import org.actornas.programs.files.CodeFolder;
-import org.actornas.programs.files.SnapshotArchive;
+import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.programs.files.TrialFiles;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.log.LogEvent;

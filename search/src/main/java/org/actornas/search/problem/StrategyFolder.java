@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.actornas.programs.files.CodeFolder;
-import org.actornas.programs.files.SnapshotArchive;
+import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.protocol.log.LogEvent;
 import org.actornas.search.config.SearchConfig;
 import org.slf4j.LoggerFactory;

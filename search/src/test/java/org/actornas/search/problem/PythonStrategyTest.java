@@ -14,7 +14,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.strategy.Member;
-import org.actornas.programs.files.SnapshotArchive;
+import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.runs.CodeVersion;
 import org.actornas.search.config.ConfigSources;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.actornas.programs.files.SnapshotArchive;
+import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.runs.CodeVersion;
 
 /** Puts an archive into a folder of snapshots, as a core node does. */

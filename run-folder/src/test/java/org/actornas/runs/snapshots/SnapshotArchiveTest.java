@@ -1,5 +1,7 @@
-package org.actornas.programs.files;
+package org.actornas.runs.snapshots;
 
+import org.actornas.runs.CodeVersion;
+import java.io.RandomAccessFile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,8 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import org.actornas.programs.Project;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,13 +19,13 @@ class SnapshotArchiveTest {
   @TempDir private Path dir;
 
   private Path archive(int mebibytes) throws IOException {
-    Project user = new Project(dir.resolve("user"));
-    user.large("data/zeros.bin", mebibytes);
+    Path zeros = Files.createDirectories(dir.resolve("user/data")).resolve("zeros.bin");
+    try (RandomAccessFile file = new RandomAccessFile(zeros.toFile(), "rw")) {
+      file.setLength((long) mebibytes << 20);
+    }
     Path zip = dir.resolve("sent.zip");
     try (OutputStream out = Files.newOutputStream(zip)) {
-      String hash =
-          SnapshotArchive.of(user.folder(), List.of(user.folder().resolve("data/zeros.bin")))
-              .write(out);
+      String hash = SnapshotArchive.of(dir.resolve("user"), List.of(zeros)).write(out);
       assertThat(SnapshotArchive.hash(zip)).isEqualTo(hash);
     }
     return zip;
@@ -46,7 +46,7 @@ class SnapshotArchiveTest {
     assertThat(dir.resolve("node/data/data/zeros.bin")).hasSize(51L << 20);
     assertThatThrownBy(
             () ->
-                new CodeFolder(dir.resolve("code"), Path.of("/p"), List.of()).unpack(zip, Map.of()))
+                SnapshotArchive.unpack(zip, dir.resolve("code"), CodeVersion.MOST_BYTES))
         .hasMessageContaining("beyond the limit");
   }
 
@@ -68,11 +68,5 @@ class SnapshotArchiveTest {
             () ->
                 SnapshotArchive.save(new ByteArrayInputStream(new byte[11]), dir.resolve("a"), 10))
         .hasMessageContaining("10 bytes");
-  }
-
-  @Test
-  void the_code_leaves_out_what_travels_as_data() throws IOException {
-    assertThat(new Project(dir).with("train.py", "sent/rows.csv").taken())
-        .containsExactly("train.py");
   }
 }

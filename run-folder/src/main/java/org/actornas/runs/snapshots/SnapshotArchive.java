@@ -1,5 +1,6 @@
-package org.actornas.programs.files;
+package org.actornas.runs.snapshots;
 
+import org.actornas.runs.CodeVersion;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +26,6 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Sha256;
-import org.actornas.runs.CodeVersion;
 
 /**
  * A snapshot of code, text or data as a ZIP file. The same files give the same bytes, so their hash
@@ -175,7 +175,7 @@ public record SnapshotArchive(Map<String, Path> entries) {
    *
    * @param most the most bytes that the files may have together
    */
-  static void unpack(Path archive, Path into, long most) throws IOException {
+  public static void unpack(Path archive, Path into, long most) throws IOException {
     Path folder = Files.createDirectories(into).toAbsolutePath().normalize();
     byte[] buffer = new byte[BUFFER_BYTES];
     long room = most;
