@@ -96,7 +96,7 @@ class Supernet:
     def runner(self, model: Any) -> Callable[[Any], Any]:
         """Returns the work whose cost counts: the first call of a model in loss, or all of loss if it has none."""
         batch, call = self._example(model, self.rows)
-        return lambda one: one(*call.args, **call.kwargs) if call else self.task.loss(one, batch)
+        return lambda one: call.repeat(one) if call else self.task.loss(one, batch)
 
     def _example(self, model: Any, count: int) -> tuple[Any, Any]:
         """Returns a batch that is the same in all processes, and the call that loss makes with it."""

@@ -10,13 +10,27 @@ from typing import Any
 import torch
 from torch.utils import _pytree as pytree
 
+_DEVICE_TYPES = ("cpu", "cuda", "mps", "xpu")
+
 
 @dataclasses.dataclass(frozen=True)
 class Call:
-    """The arguments of one call of the model."""
+    """The arguments of one call of the model.
+
+    Attributes:
+        autocast: each kind of device for which torch.autocast was on, with its type.
+    """
 
     args: tuple[Any, ...]
     kwargs: dict[str, Any]
+    autocast: tuple[tuple[str, Any], ...] = ()
+
+    def repeat(self, model: Any) -> Any:
+        """Calls a model with these arguments, in the same precision."""
+        with contextlib.ExitStack() as contexts:
+            for kind, dtype in self.autocast:
+                contexts.enter_context(torch.autocast(kind, dtype))
+            return model(*self.args, **self.kwargs)
 
     def leaves(self) -> tuple[list[Any], Any]:
         return pytree.tree_flatten((self.args, dict(sorted(self.kwargs.items()))))
@@ -32,12 +46,18 @@ class Call:
 
     def each(self, change: Callable[[Any], Any]) -> Call:
         """Returns the call with other tensors."""
-        return Call(*pytree.tree_map_only(torch.Tensor, change, (self.args, self.kwargs)))
+        args, kwargs = pytree.tree_map_only(torch.Tensor, change, (self.args, self.kwargs))
+        return Call(args, kwargs, self.autocast)
 
 
 @contextlib.contextmanager
 def calls_of(model: Any) -> Iterator[list[Call]]:
     """Records the calls of a model."""
     calls: list[Call] = []
-    with model.register_forward_pre_hook(lambda _, args, kwargs: calls.append(Call(args, kwargs)), with_kwargs=True):
+
+    def record(_: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -> None:
+        kinds = filter(torch.is_autocast_enabled, _DEVICE_TYPES)
+        calls.append(Call(args, kwargs, tuple((kind, torch.get_autocast_dtype(kind)) for kind in kinds)))
+
+    with model.register_forward_pre_hook(record, with_kwargs=True):
         yield calls

@@ -82,6 +82,6 @@ def _apply(graph: Any, change: Callable[[Any], Any], recurse: bool = True) -> An
 
 def latencies(models: Sequence[Callable[..., Any]], call: Call, rounds: int) -> list[float]:
     """Returns the median seconds of a call for each model."""
-    runs = [functools.partial(model, *call.args, **call.kwargs) for model in models]
+    runs = [functools.partial(call.repeat, model) for model in models]
     with torch.no_grad():
         return seconds_of(runs, call.tensors()[0].device, rounds)

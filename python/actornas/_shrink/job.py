@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
+import functools
 import json
 import os
 import sys
@@ -19,13 +20,14 @@ from .._job.worker import serve_file
 from .._runtime.channel import Channel
 from .._supernet.recipe import Choices, Recipe
 from .._supernet.server import Server
-from .._supernet.torch_tensors import bytes_of, worker_device
+from .._supernet.torch_tensors import bytes_of, to_device, worker_device
 from .._supernet.weights_file import FILE, write_weights
 from . import blueprints, distillation, export
 from .distillation import Part, Teacher
 from .elastic import Shape
 from .network import Network, Variant
 from .search_space import SIZE, Space
+from .tracing import call_of
 
 BOUND = "bound"
 """The second objective: the tightest bound that an architecture meets."""
@@ -168,9 +170,15 @@ class _Server(JobServer):
             return job.space.share(shape)
         key = repr((shape.widths, sorted(shape.skipped)))
         if key not in self._shares:
-            call = job.timed.each(lambda one: one.to(self._device))
+            call = dataclasses.replace(job.timed.each(lambda one: one.to(self._device)), autocast=self._autocast)
             self._shares[key] = latency_share(self._teacher.network, variant, call) + job.latency_offset
         return self._shares[key]
+
+    @functools.cached_property
+    def _autocast(self) -> tuple[tuple[str, Any], ...]:
+        """The loss may choose its precision by the device, and the caller's may be of another kind."""
+        [batch] = self._splits["train"].minibatches(0, [0], self._job.data.batch_size)
+        return call_of(self._teacher.network, self._job.task.loss, to_device(batch, self._device)).autocast
 
     def _save(self, network: Network, choices: Choices, folder: str) -> Any:
         program, small = self._elastic.program, self._job.write(network, choices, folder)
