@@ -16,6 +16,7 @@ from torch.utils import _pytree as pytree
 
 from .._client.launcher import ConfigurationError
 from .._job import checks
+from .._job.copies import return_memory
 from .._job.table import short
 from .._job.timing import seconds_of
 from .._supernet.torch_gradients import NO_GRADIENT
@@ -91,13 +92,22 @@ class Preparation:
         self._source = random.Random(0)
         self.splits = job.data.splits()
         self._net = Supernet(job, device, self.splits)
-        self.space = self._net.build()
+        self._net.build()
         self._measures = [FLOPS, PARAMETERS, *[LATENCY] * (LATENCY in bounds)]
         self._check_functions()
         self._run = self._net.runner(self.space.model)
         self.estimates = self._estimate()
         self.usual = self._within_bounds()
         self._time(self.space.choices(self.usual))
+
+    @property
+    def space(self) -> ModelSpace:
+        return self._net.space
+
+    def free(self) -> None:
+        """Leaves the device's memory to the workers. Afterwards, only trained models can be measured."""
+        self._net.free()
+        return_memory()
 
     @torch.no_grad()
     def _numbers(self, model: Any, split: str = "valid") -> Numbers:

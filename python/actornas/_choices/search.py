@@ -30,6 +30,7 @@ from .learning_rate import USUAL
 from .preparation import Preparation, listed
 from .results import FoundModel
 from .server import METRIC_BATCHES
+from .space import ModelSpace
 
 _KIND = Kind("search_model", "actornas._choices")
 # The names of runs have a hash of these values, whatever the plan of a search is.
@@ -50,7 +51,8 @@ class ModelSearch:
 
     def __init__(self, job: Job, device: Any, bounds: Mapping[str, float], is_local: bool, quiet: bool) -> None:
         self._prepared = Preparation(job, device, bounds, is_local)
-        self._space, self._bounds, self._quiet = self._prepared.space, bounds, quiet
+        # The job's model has the same decisions, and takes no memory of the device.
+        self._space, self._bounds, self._quiet = ModelSpace(job.model), bounds, quiet
         estimates = self._prepared.estimates.items()
         costs = {name: one if one.is_additive and name != LATENCY else None for name, one in estimates}
         self._job = dataclasses.replace(job, costs=costs)
@@ -101,6 +103,7 @@ class ModelSearch:
                 )
         count = len(self._space.options)
         scope = f"with {counted(count, 'decision')}" + f" and at most {listed(self._bounds)}" * bool(self._bounds)
+        self._prepared.free()
         found = self._result(self._launch.search(keys, stem, cluster, scope))
         if deadline and found.minibatches < _HARDLY_TRAINED:
             _warn(found, f"The time has allowed only {counted(found.minibatches, 'minibatch')}. Give the call more time.")

@@ -12,7 +12,7 @@ from typing import Any
 import torch
 
 from .._client.launcher import ConfigurationError
-from .._job.copies import like, tensors_in
+from .._job.copies import deep_copy, like, tensors_in
 from .._supernet.recipe import Choices
 from ..nn import _Choice
 
@@ -160,7 +160,7 @@ class ModelSpace:
             if site.branch in running and id(site.choice) not in memo:
                 made = memo[id(site.choice)] = site.choice._plain(lambda module: copy.deepcopy(module, memo))
                 made.training &= site.choice.training
-        return copy.deepcopy(self.model, memo)
+        return deep_copy(self.model, memo)
 
     def _idle_parameters(self, running: list[Branch]) -> set[Any]:
         def of(branches: list[Branch]) -> set[Any]:
@@ -170,7 +170,7 @@ class ModelSpace:
 
     def copy_on(self, device: Any) -> Any:
         """Returns a copy of the model with all its choices, and with the modes of its modules."""
-        return copy.deepcopy(self.model, _copied_tensors(self.model, device))
+        return deep_copy(self.model, _copied_tensors(self.model, device))
 
     def places(self, architecture: Architecture) -> list[dict[str, str]]:
         """Says what an architecture has at each place, beside the first choices. An absent place has an empty text."""

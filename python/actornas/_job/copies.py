@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import copy
 import functools
+import gc
 import random
 import sys
 from collections.abc import Callable, Collection, Iterator
@@ -13,6 +14,8 @@ from typing import Any
 import torch
 from torch.overrides import TorchFunctionMode
 from torch.utils import _pytree as pytree
+
+from .._runtime.randomness import has_mps
 
 _DROPOUTS = {"dropout", "dropout1d", "dropout2d", "dropout3d", "alpha_dropout", "feature_alpha_dropout"}
 
@@ -46,7 +49,16 @@ def copy_of(model: Any, values: Callable[[Any], Any] = lambda tensor: tensor) ->
     # deepcopy itself rejects a tensor that has a gradient function, such as a stored attention map.
     memo = {id(one): like(one, values(one.detach())) for one in tensors_in(model)}
     with torch.no_grad():
-        return copy.deepcopy(model, memo).eval()
+        return deep_copy(model, memo).eval()
+
+
+def deep_copy(model: Any, memo: dict[int, Any]) -> Any:
+    """Copies a module as deepcopy does. cuDNN needs the weights of a recurrent layer in one piece of memory."""
+    made = copy.deepcopy(model, memo)
+    for module in made.modules():
+        if isinstance(module, torch.nn.RNNBase):
+            module.flatten_parameters()
+    return made
 
 
 def working_copy(model: Any, training: Collection[type] = (), device: Any = "cpu") -> Any:
@@ -61,6 +73,12 @@ def working_copy(model: Any, training: Collection[type] = (), device: Any = "cpu
         if getattr(getattr(module, "config", None), "use_cache", False):
             module.config.use_cache = False
     return _within(made, _NoDropout) if training else made
+
+
+def return_memory() -> None:
+    """Gives the memory of dropped copies back to the GPU. PyTorch would keep it from other processes."""
+    gc.collect()
+    torch.cuda.empty_cache()
 
 
 def on_cpu(model: Any) -> Any:
@@ -120,10 +138,13 @@ def own_generators() -> Iterator[None]:
     numpy = sys.modules.get("numpy")
     plain, arrays = random.getstate(), numpy and numpy.random.get_state()
     gpus = range(torch.cuda.device_count() if torch.cuda.is_initialized() else 0)  # type: ignore[no-untyped-call]
+    on_mps = torch.mps.get_rng_state() if has_mps(torch) else None
     try:
         with torch.random.fork_rng(gpus), torch.enable_grad():
             yield
     finally:
         random.setstate(plain)
+        if on_mps is not None:
+            torch.mps.set_rng_state(on_mps)
         if numpy:
             numpy.random.set_state(arrays)

@@ -5,9 +5,9 @@ from __future__ import annotations
 import functools
 import hashlib
 import math
-import os
 import random
 import sys
+from typing import Any
 
 
 def seed_all(seed: int, step: int | None = None) -> None:
@@ -21,8 +21,13 @@ def seed_all(seed: int, step: int | None = None) -> None:
         torch.default_generator.manual_seed(number)
         if step is None or torch.cuda.is_initialized():
             torch.cuda.manual_seed_all(number)
-        if os.environ.get("NAS_DEVICE") == "mps" and torch.backends.mps.is_available():
+        if has_mps(torch):  # a worker of the CPU may use the device of the user's model
             torch.mps.manual_seed(number)
+
+
+def has_mps(torch: Any) -> bool:
+    """Whether this process can use Apple's GPU."""
+    return bool(torch.backends.mps.is_available() and not torch.mps._is_in_bad_fork())
 
 
 def rows(seed: int, step: int, size: int, batch_size: int) -> list[int]:

@@ -20,6 +20,7 @@ from .._job.calls import Call, calls_of
 from .._job.copies import (
     copy_of,
     on_cpu,
+    return_memory,
     tensors_in,
     unwrapped,
     without_fast_path,
@@ -93,7 +94,6 @@ class Preparation:
 
     Attributes:
         pristine: a copy of the model on the CPU.
-        original: a copy on the model's device that runs as the traced model does.
         quality: its numbers on all validation and test data.
         timed: the call with which latency is measured.
         distinctions: what else tells this call from others that have the same decisions.
@@ -121,7 +121,6 @@ class Preparation:
             self.pristine, lambda copy: task.loss(copy, batch), self.device, self._wishes.mode
         )
         self.distinctions = [*["train"] * bool(self._training), *filter(None, [self._wishes.multiple_of])]
-        self.original = self.as_traced(self.pristine, self.device)
         try:
             with packing.explained(self.original):
                 self._prepare(measure, latency_rows)
@@ -129,6 +128,16 @@ class Preparation:
             if not self._training:
                 raise
             raise ConfigurationError(f"loss needs training mode, so shrink runs the model in it. {error}") from error
+
+    @functools.cached_property
+    def original(self) -> Any:
+        """A copy on the model's device that runs as the traced model does."""
+        return self.as_traced(self.pristine, self.device)
+
+    def free(self) -> None:
+        """Leaves the device's memory to the workers. Afterwards, only trained models can be measured."""
+        del self._network, self.original
+        return_memory()
 
     def _prepare(self, measure: str, latency_rows: int | None) -> None:
         task, data = self._task, self._data

@@ -120,6 +120,7 @@ class Shrinking:
         if deadline is not None:
             keys["budget.time"] = timedelta(seconds=max(1, round(deadline - monotonic() - closing)))
         recipe = f"with distill={self._job.task.distill!r} and learning_rate={self._job.learning_rate:g}"
+        self._prepared.free()
         trials = self._launch.search(keys, stem, cluster, recipe)
         with step("measuring the chosen models", self._quiet):
             models = self._models(trials)
@@ -182,7 +183,7 @@ class Shrinking:
         call = prepared.timed
         costs = [
             {
-                "flops": flops(module, *call.args, **call.kwargs) / prepared.timed_rows,
+                "flops": flops(call.repeat, module) / prepared.timed_rows,
                 "parameters": sum(one.numel() for one in module.parameters()),
                 "latency_ms": 1000 * seconds,
             }

@@ -31,6 +31,7 @@ def counted() -> Iterator[Callable[[], int]]:
         getattr(torch.ops.aten, name): _attention for name in names if hasattr(torch.ops.aten, name)
     }
     missing[torch.ops.aten.mkldnn_rnn_layer] = _recurrent
+    missing[torch.ops.aten._lstm_mps] = _all_layers
     counter = FlopCounterMode(display=False, custom_mapping=missing)
     # Its tracking of modules fails on the slices of parameters, and only the total matters here.
     vars(counter)["mod_tracker"] = _NoModules()
@@ -59,3 +60,7 @@ def _attention(query: list[int], key: list[int], value: list[int], *_: Any, **__
 
 def _recurrent(inputs: list[int], of_input: list[int], of_state: list[int], *_: Any, **__: Any) -> int:
     return 2 * math.prod(inputs[:-1]) * (math.prod(of_input) + math.prod(of_state))
+
+
+def _all_layers(inputs: list[int], states: Any, parameters: list[list[int]], *_: Any, **__: Any) -> int:
+    return 2 * math.prod(inputs[:-1]) * sum(math.prod(one) for one in parameters if len(one) == 2)
