@@ -53,12 +53,13 @@ class Split:
         """Returns a copy of these rows as one batch."""
         data = self.data
         if (parts := parts_of(data)) is not None:
-            columns = [part[chosen] for part in parts]
+            columns = _rows_of(parts, chosen)
             if isinstance(data, tuple):
                 return self._collate(list(zip(*columns))) if self._collate else tuple(columns)
             return self._collate([like(data, row) for row in zip(*columns)]) if self._collate else like(data, columns)
         if is_array(data):
-            return self._collate(list(data[chosen])) if self._collate else data[chosen]
+            [batch] = _rows_of([data], chosen)
+            return self._collate(list(batch)) if self._collate else batch
         return (self._collate or _collated)([data[row] for row in chosen])
 
     def minibatches(self, seed: int, steps: Iterable[int], batch_size: int) -> Iterator[Any]:
@@ -102,6 +103,15 @@ class Split:
             readings.append([tuple(_summaries(column, _SAMPLED_NUMBERS)) for column in columns])
         stable = [versions[0] for versions in zip(*readings) if len(set(versions)) == 1]
         return f"{self.size} rows, sample {hashlib.sha256(repr(stable).encode()).hexdigest()[:12]}"
+
+
+def _rows_of(parts: list[Any], chosen: list[int]) -> list[Any]:
+    """PyTorch would convert the list for each tensor, and wait for a GPU while it copies the list there."""
+    torch = sys.modules.get("torch")
+    if not (torch and all(type(part) is torch.Tensor for part in parts)):
+        return [part[chosen] for part in parts]
+    numbers = torch.tensor(chosen, dtype=torch.int64, device="cpu")
+    return [part[numbers.to(part.device, non_blocking=True) if part.is_cuda else numbers] for part in parts]
 
 
 def _without_frames(name: str, data: Any) -> Any:

@@ -9,7 +9,7 @@ from typing import Any
 
 import torch
 
-from .torch_tensors import eagerly, read_at_once
+from .torch_tensors import bytes_of, eagerly
 
 # The functions that copy chosen elements of a tensor.
 _COPYING = {"__getitem__", "index_select", "masked_select", "gather", "take", "clone", "contiguous", "to", "float"}
@@ -53,18 +53,21 @@ class Statistics:
         return {name: buffer for name, buffer in named if buffer.is_floating_point() and buffer.dim() in (1, 2)}
 
     def calibrate(
-        self, batches: Callable[[], Iterable[Any]], evaluate: Callable[[Any], Any], rehearse: Rehearse
+        self, modules: list[Any], batches: Callable[[], Iterable[Any]], evaluate: Callable[[Any], Any], rehearse: Rehearse
     ) -> None:
         """Overwrites the statistics that `evaluate` uses with those of some training batches.
 
         Args:
+            modules: those that the architecture may run.
             rehearse: runs the model on a batch within a context, as a step of training would, and leaves it unchanged.
         """
         if not self._initial:
             return
-        buffers = {name: buffer for name, buffer in self._buffers().items() if name in self._initial}
-        changes = read_at_once([(buffer != self._initial[name]).any() for name, buffer in buffers.items()])
-        moved = {name for name, has_moved in zip(buffers, changes) if has_moved}
+        used = {id(one) for module in modules for one in module._buffers.values()}
+        buffers = {name: one for name, one in self._buffers().items() if id(one) in used and name in self._initial}
+        if not buffers:
+            return
+        moved = self._moved(buffers)
         # Statistics that have never moved may be frozen. They may also be pretrained, or used through a copy.
         if not moved and not self._live:
             if any("var" in name.rpartition(".")[2] for name in buffers.keys() - self._probed):
@@ -80,6 +83,14 @@ class Statistics:
             calibration.reject_copies([buffers[name] for name in moved])
         for name in [*self._scripted, *sorted(calibration.bypassed & moved)][:1]:
             self._out_of_reach(f"in {name.removesuffix('.running_mean') or 'the model'} ")
+
+    def _moved(self, buffers: dict[str, Any]) -> set[str]:
+        """Returns the buffers that have lost their initial values. One comparison covers all of them."""
+        initial = [self._initial[name] for name in buffers]
+        now, before = ([one.flatten().to(initial[0].device) for one in own] for own in (buffers.values(), initial))
+        differs = bytes(bytes_of(torch.cat(now) != torch.cat(before)))
+        ends = [0, *itertools.accumulate(map(len, before))]
+        return {name for name, start, end in zip(buffers, ends, ends[1:]) if differs.find(1, start, end) >= 0}
 
     def _run(
         self, buffers: dict[str, Any], live: set[str], batches: Iterable[Any], evaluate: Callable[[Any], Any]
@@ -210,18 +221,22 @@ class _Calibration(_Tracking):
         if _storage(mean) in self._copies:  # a copy has a new address in each call
             self._in_batch[name] = self._in_batch.get(name, 0) + 1
             key = name, self._in_batch[name]
-        self.calls[key] = self.calls.get(key, 0) + 1
-        if self.calls[key] == 1:
-            self._varied[key] = torch.zeros_like(variance), variance.clamp(min=1)
-            mean.zero_()
-            variance.fill_(1)
-        varied, otherwise = self._varied[key]
-        of_all = variance * (varied / max(1, self.calls[key] - 1))
-        options.update(training=True, momentum=1 / self.calls[key])
-        result = torch.nn.functional.batch_norm(inputs, mean, of_all, **options)
+        count = self.calls[key] = self.calls.get(key, 0) + 1
+        options.update(training=True, momentum=1 / count)
         others = [0, *range(2, inputs.dim())]
-        varied += inputs.amax(others) != inputs.amin(others)
-        variance.copy_(torch.where(varied > 0, of_all / (varied / self.calls[key]), otherwise))
+        varies = inputs.amax(others) != inputs.amin(others)
+        if count == 1:  # the only call of most trials, for which the formulas below need half of their operations
+            varied, otherwise, of_all = varies, variance.clamp(min=1), torch.zeros_like(variance)
+            result = torch.nn.functional.batch_norm(inputs, mean.zero_(), of_all, **options)
+            torch.where(varies, of_all, otherwise, out=variance)
+        else:
+            varied, otherwise = self._varied[key]
+            varied = varied.to(variance.dtype)
+            of_all = variance * (varied / (count - 1))
+            result = torch.nn.functional.batch_norm(inputs, mean, of_all, **options)
+            varied += varies
+            torch.where(varied > 0, of_all / (varied / count), otherwise, out=variance)
+        self._varied[key] = varied, otherwise
         self._write_back(mean)
         self._write_back(variance)
         return result

@@ -33,21 +33,23 @@ class Guard:
 
     def __call__(self, optimizer: Any, *_: Any) -> None:
         used = [p for group in optimizer.param_groups for p in group["params"] if p.grad is not None]
-        size: Any = 0.0
+        sizes = []
         if used:
-            size = _size([p.grad for p in used]) if self._max_norm is None else _clip(used, self._max_norm)
-            if torch.is_tensor(self.loss):
-                size, self.loss = read_at_once([size, self.loss.squeeze()])
-        if not (math.isfinite(size) and math.isfinite(self.loss)):
+            sizes = _sizes([p.grad for p in used]) if self._max_norm is None else [_clip(used, self._max_norm)]
+        if torch.is_tensor(self.loss):
+            *sizes, self.loss = read_at_once([*sizes, self.loss.squeeze() if self.loss.dim() else self.loss])
+        else:
+            sizes = read_at_once(sizes)
+        if not all(map(math.isfinite, [*sizes, self.loss])):
             raise NotFiniteError
 
 
-def _size(gradients: list[Any]) -> Any:
-    """Returns a number that is finite only if all gradients are."""
+def _sizes(gradients: list[Any]) -> list[Any]:
+    """Returns numbers that are finite only if the gradients are."""
     dense = [one._values() if one.is_sparse else one for one in gradients]
     if all(one.dtype is torch.float32 for one in dense):
-        return torch.stack(torch._foreach_norm(dense)).sum()
-    return torch.stack([one.sum(dtype=torch.float32) for one in dense]).sum()
+        return list(torch._foreach_norm(dense))
+    return [one.sum(dtype=torch.float32) for one in dense]
 
 
 def _clip(used: list[Any], max_norm: float) -> Any:

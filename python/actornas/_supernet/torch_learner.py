@@ -17,14 +17,13 @@ from .torch_average import Average
 from .torch_batch_norm import Statistics
 from .torch_gradients import without_training
 from .torch_guard import Guard, NotFiniteError
+from .torch_marks import Marks
 from .torch_optimizer import OptimizerState, Parameters, Several
 from .torch_saved import SavedModel, save, save_weights
 from .torch_tensors import (
     assign,
     bytes_of,
-    checksum,
     from_bytes,
-    read_at_once,
     summary,
     to_device,
     worker_device,
@@ -55,6 +54,7 @@ class TorchLearner:
         self._round()
         self._average = Average(self.weights)
         self._statistics = Statistics(model, recipe.batch_size, doubt)
+        self._marks = Marks()
         self._latest: tuple[Choices, Used] | None = None
         self._digests: dict[str, bytes] = {}
         self._trained: set[Used] = set()
@@ -149,13 +149,16 @@ class TorchLearner:
 
     @contextmanager
     def evaluating(self, choices: Choices, calibration: Callable[[], Iterable[Any]]) -> Iterator[None]:
-        restore = self._used(choices).snapshot()
+        used = self._used(choices)
+        restore = used.snapshot()
         modes = [module.training for module in self._modules]
-        marks = self._marks(choices)
+        guarded = {*used.parameters} - {module.weight for module in used.renormed}
+        changed = self._marks.watch({name: one for name, one in self._parameters.named.items() if one in guarded})
         self._model.eval()
         try:
             with torch.no_grad():
                 self._statistics.calibrate(
+                    used.modules,
                     calibration,
                     functools.partial(self.evaluate, choices),
                     functools.partial(self._rehearse, choices, modes),
@@ -165,9 +168,8 @@ class TorchLearner:
             self._train_in(modes)
             restore()
         clear_gradients(self._parameters)
-        for name, mark in self._marks(choices).items():
-            if mark != marks[name]:
-                raise RuntimeError(f"evaluate or extract changed the weight {name}. Change a copy instead.")
+        if name := changed():
+            raise RuntimeError(f"evaluate or extract changed the weight {name}. Change a copy instead.")
 
     def evaluate(self, choices: Choices, batch: Any) -> Any:
         return self._recipe.evaluate(self._model, choices, to_device(batch, self._device))
@@ -224,14 +226,6 @@ class TorchLearner:
             modules = self._recipe.used(choices) if self._recipe.used else self._modules
             self._latest = dict(choices), Used(modules, self._optimizer)
         return self._latest[1]
-
-    def _marks(self, choices: Choices) -> dict[str, tuple[int, int]]:
-        """Returns numbers that change with each parameter. Its version alone misses edits through .data."""
-        used = self._used(choices)
-        guarded = {*used.parameters} - {module.weight for module in used.renormed}
-        named = {name: p for name, p in self._parameters.named.items() if p in guarded}
-        sums = read_at_once([checksum(p) for p in named.values()])
-        return {name: (p._version, total) for (name, p), total in zip(named.items(), sums)}
 
     def _round(self) -> None:
         """Drops the bits that the store lacks, so that a restart changes nothing."""

@@ -38,10 +38,12 @@ def worker_device() -> Any:
 
 def to_device(batch: Any, device: Any) -> Any:
     """Moves all tensors of a batch, and turns NumPy's numeric arrays into tensors."""
+    if type(batch) is torch.Tensor and device.type == "cuda":
+        return batch.to(device, non_blocking=True)  # or else each tensor would wait for all earlier work
     if hasattr(batch, "to"):
         return batch.to(device)
     if hasattr(batch, "dtype") and batch.dtype.kind in "biufc":
-        return torch.as_tensor(batch, device=device)
+        return to_device(torch.as_tensor(batch), device)
     if isinstance(batch, Mapping):
         return {key: to_device(part, device) for key, part in batch.items()}
     if isinstance(batch, (tuple, list)):
@@ -77,8 +79,13 @@ def summary(tensor: Any) -> memoryview:
 
 def checksum(tensor: Any) -> Any:
     """Adds the elements' bits as integers, which needs no copy and gives the same sum in any order."""
-    bits = {1: torch.int8, 2: torch.int16, 4: torch.int32, 8: torch.int64}[tensor.element_size()]
-    return tensor.detach().view(bits).sum(dtype=bits).long()
+    bits = bits_of(tensor)
+    return bits.sum(dtype=bits.dtype).long()
+
+
+def bits_of(tensor: Any) -> Any:
+    """Returns a view of the elements as integers."""
+    return tensor.detach().view({1: torch.int8, 2: torch.int16, 4: torch.int32, 8: torch.int64}[tensor.element_size()])
 
 
 def read_at_once(scalars: list[Any]) -> list[Any]:

@@ -15,6 +15,7 @@ class Used:
     """Lists the tensors of some modules once, because loops over modules would slow each step of a small model."""
 
     def __init__(self, modules: list[Any], optimizer: Any) -> None:
+        self.modules = modules
         by_id = {id(p): p for module in modules for p in module._parameters.values() if p is not None}
         self.parameters = list(by_id.values())
         self._groups = [(group, [p for p in group["params"] if id(p) in by_id]) for group in optimizer.param_groups]
@@ -44,17 +45,23 @@ class Used:
 
     def snapshot(self) -> Callable[[], None]:
         """Copies the tensors of the state_dict that a forward pass may change. The result restores them."""
-        saved: list[tuple[tuple[Any, str], Any, Any]] = []
+        saved = []
         for dtype, places in self._places.items():
             tensors = [owner[name] for owner, name in places]
             with torch.no_grad():
                 at_once = dtype in (torch.float32, torch.int64)  # one kernel on a GPU
-                saved += zip(places, tensors, torch._foreach_mul(tensors, 1) if at_once else map(torch.clone, tensors))
+                saved.append((places, tensors, torch._foreach_mul(tensors, 1) if at_once else [*map(torch.clone, tensors)]))
 
         def restore() -> None:
-            for (owner, name), tensor, values in saved:
-                assign(tensor, values)
-                owner[name] = tensor
+            for places, tensors, values in saved:
+                if any(0 in one.stride() for one in tensors):
+                    for pair in zip(tensors, values):
+                        assign(*pair)
+                else:
+                    with torch.no_grad():
+                        torch._foreach_copy_(tensors, values)
+                for (owner, name), tensor in zip(places, tensors):
+                    owner[name] = tensor
 
         return restore
 

@@ -21,6 +21,7 @@ import org.actornas.benchmarks.harness.BenchmarkMachine;
 import org.actornas.benchmarks.harness.PyTorch;
 import org.actornas.benchmarks.harness.Result;
 import org.actornas.benchmarks.harness.SupernetJobs;
+import org.actornas.benchmarks.supernet.FinalStep;
 import org.actornas.benchmarks.supernet.LayerChoices;
 import org.actornas.benchmarks.supernet.Shrinking;
 import org.actornas.benchmarks.supernet.SmallTables;
@@ -52,7 +53,7 @@ public final class Benchmarks implements Callable<Integer> {
       description =
           "Parts to measure: step, mixture, profile, checkpoint, scaling, slow_worker, stopped, ranking, demo, writing; transfer, which needs 8 GiB of disk; one_stage, which needs 7z and zpaq;"
               + " optuna, conditions and held_out, which need Optuna; pytorch, inference, worth, supernet_overhead, supernet_memory,"
-              + " supernet_optuna, choices, small_tables and shrink, which need PyTorch. Default: those that need nothing.")
+              + " supernet_optuna, final_step, choices, small_tables and shrink, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
       EnumSet.of(
           Part.STEP,
@@ -205,6 +206,7 @@ public final class Benchmarks implements Callable<Integer> {
       case SUPERNET_MEMORY -> SupernetMemory.measure(jobs, shown);
 
       case CHOICES -> LayerChoices.measure(jobs, shown);
+      case FINAL_STEP -> FinalStep.measure(jobs, shown);
       case SMALL_TABLES -> SmallTables.measure(jobs, shown);
       case SHRINK -> Shrinking.measure(jobs, shown);
       case SUPERNET_OPTUNA -> SupernetOptuna.measure(jobs, shown);
