@@ -145,6 +145,11 @@ def search(
         return concluded(submitting.search(cluster, keys, given_name, stem, quiet), declared, NasWarnings())
     if callable(objective):
         keys = declared.encode(keys)
+        if keys["workers.count"] == 1 and (gpu := further_gpu(keys)):
+            warn(
+                f"workers.devices names gpu:{gpu}, but one worker runs the function in this process, which sees all GPUs. "
+                f'So "cuda" is the first one. Use "cuda:{gpu}", or set CUDA_VISIBLE_DEVICES before Python starts.'
+            )
     runs = Path(keys.get("run.directory", "runs")).absolute()
     folder = runs / str(keys.pop("run.id", None) or next_name(_stem(objective, keys), runs))
     try:
@@ -176,6 +181,12 @@ def _with_results(results: Any, keys: Mapping[str, Any]) -> dict[str, Any]:
     return changed
 
 
+def further_gpu(keys: Mapping[str, Any]) -> int | None:
+    """Returns the number of the first worker's GPU, unless that is the first GPU or none."""
+    named = re.match(r"\W*gpu:(\d+)", str(keys.get("workers.devices", "")))  # a text or a list
+    return (named and int(named[1])) or None
+
+
 def run(
     calls: Callable[[Notes], Calls] | None,
     keys: Mapping[str, Any],
@@ -184,10 +195,11 @@ def run(
     quiet: bool,
     strategy: object = None,
     shows_status: bool = False,
+    apart: bool = False,
 ) -> NasWarnings:
     """Starts or continues the search in a folder. `calls` serves its workers, unless it has a command of its own.
 
-    With `shows_status`, a quiet search still shows how far it is.
+    With `shows_status`, a quiet search still shows how far it is. With `apart`, even one worker gets a process.
     """
     resumes = (folder / "config.conf").exists()
     history = folder / "history.jsonl"
@@ -200,8 +212,9 @@ def run(
         file = scratch / "search.conf"
         file.write_text(configuration.hocon(keys), encoding="utf-8")
         server, notes = None, Notes(scratch, quiet)
+        in_processes = apart or keys.get("workers.count") != 1
         if calls:
-            server = FunctionServer(calls(notes), scratch, keys["workers.count"] != 1)
+            server = FunctionServer(calls(notes), scratch, in_processes)
             stack.callback(server.close)
         which = f"--resume={folder}" if resumes else f"--run-id={os.path.relpath(folder, runs)}"
         reason = scratch / "reason"
@@ -220,7 +233,7 @@ def run(
             proposer.start(nas)
         if shows_status or not quiet:
             # A line that is redrawn would run into what the user's code prints in this process.
-            may_print = bool(proposer or (server and keys["workers.count"] == 1))
+            may_print = bool(proposer or (server and not in_processes))
             nas.show_progress(Progress(folder, keys), stays=not quiet and (may_print or in_notebook()))
         if server:
             server.serve(nas)

@@ -38,6 +38,10 @@ class Calls:
         """Returns the variables of a fresh process, from those that nas has set."""
         return dict(given)
 
+    def works_in_forks(self) -> bool:
+        """Whether forks of this process may replace fresh ones. Only its user knows that of a function."""
+        return True
+
     def run(self, out: TextIO, err: TextIO, before_work: Callable[[], None] = lambda: None) -> int:
         """Returns the exit code that a program would have. What `before_work` prints or raises belongs to no trial."""
         Current.streams, Current.decode, Current.holds = (out, err), self._declared.decode, not self._reads_prints

@@ -15,6 +15,7 @@ from pathlib import Path
 from types import CodeType, FunctionType, ModuleType
 from typing import BinaryIO
 
+from .._runtime import torch_settings
 from .pickling import dumps
 
 _CONSTANTS = (type(None), int, float, str, bytes, tuple, frozenset, type)
@@ -66,7 +67,8 @@ def _functions(module: ModuleType) -> Iterator[CodeType]:
 class ModuleState:
     """The variables of the user's modules and of their classes, and the libraries' settings that change results."""
 
-    def __init__(self) -> None:
+    def __init__(self, is_limited: bool) -> None:
+        self._is_limited = is_limited
         modules = own_modules()
         # A module that calls search() during its import would do so again.
         self._importing = [name for name, one in modules.items() if getattr(one.__spec__, "_initializing", False)]
@@ -82,11 +84,11 @@ class ModuleState:
                     raise pickle.PicklingError(f"another import of {name} could empty its file {key}")
                 self.variables.setdefault(name, []).append((owner, key, id(value)))
                 if id(value) not in self._pickled:
-                    self._pickled[id(value)] = type(value).__name__, dumps(value)
+                    self._pickled[id(value)] = type(value).__name__, dumps(value, is_limited)
                     if not isinstance(value, _CONSTANTS) and not inspect.isroutine(value):
                         self.places[id(value)] = f"{name} {id(value)}"
-        torch, sklearn = sys.modules.get("torch"), sys.modules.get("sklearn")
-        self._dtype = str(torch.get_default_dtype()).removeprefix("torch.") if torch else None
+        sklearn = sys.modules.get("sklearn")
+        self._torch = torch_settings.current()
         self._sklearn = sklearn.get_config() if sklearn else None
 
     def unpickler(self, file: BinaryIO) -> pickle.Unpickler:
@@ -116,10 +118,13 @@ class ModuleState:
                     own = vars(target).get(key)
                     if pickled is None and type(own).__name__ != kind:
                         raise pickle.PicklingError(f"{name}.{key} is a {kind}, which cannot be pickled")
-                    self._restored[identity] = pickle.loads(pickled) if pickled and dumps(own) != pickled else own
+                    if pickled and dumps(own, self._is_limited) != pickled:
+                        own = pickle.loads(pickled)
+                    self._restored[identity] = own
                 setattr(target, key, self._restored[identity])
-        if self._dtype and (torch := sys.modules.get("torch")):
-            torch.set_default_dtype(getattr(torch, self._dtype))
+        if sys.modules.get("torch"):
+            torch_settings.apply(self._torch)
+            self._torch = {}  # a later import must not undo what the function has set
         if self._sklearn and (sklearn := sys.modules.get("sklearn")):
             sklearn.set_config(**self._sklearn)
 

@@ -9,11 +9,12 @@ import functools
 import importlib
 import io
 import linecache
+import os
 import pickle
 import pkgutil
 import sys
 from collections.abc import Mapping
-from types import CodeType, FunctionType
+from types import CodeType, FunctionType, ModuleType
 from typing import IO, Any
 
 from .._aliases import ALIASES, MOVED
@@ -24,7 +25,7 @@ MOST_BYTES = 1 << 30
 _SINGLETONS = {"random": "_inst", "numpy.random.mtrand": "_rand", "torch": "default_generator", "os": "environ"}
 # PyTorch's own pickles copy each storage, which matters from this size on.
 _LARGE_STORAGE = 1 << 16
-_SHARED_TYPES = {("numpy", "memmap"), ("multiprocessing.connection", "Connection")}
+_MEMMAP, _CONNECTION = ("numpy", "memmap"), ("multiprocessing.connection", "Connection")
 
 
 def _library() -> Any:
@@ -39,20 +40,34 @@ _Base: Any = _library().Pickler
 HAS_CLOUDPICKLE = _Base is not pickle.Pickler
 
 
+class _ModulePickler(_Base):  # type: ignore[misc]
+    """Also names the modules that have a class of their own, such as torch.backends.cudnn."""
+
+    def reducer_override(self, value: Any) -> Any:
+        kind = type(value)
+        if kind is not ModuleType and issubclass(kind, ModuleType) and sys.modules.get(value.__name__) is value:
+            return importlib.import_module, (value.__name__,)
+        return super().reducer_override(value) if HAS_CLOUDPICKLE else NotImplemented
+
+
 class _LimitedBuffer(io.BytesIO):
+    def __init__(self, is_limited: bool) -> None:
+        super().__init__()
+        self._is_limited = is_limited
+
     def write(self, data: Any) -> int:
-        if self.tell() + memoryview(data).nbytes > MOST_BYTES:
+        if self._is_limited and self.tell() + memoryview(data).nbytes > MOST_BYTES:
             raise MemoryError(f"its data exceed {MOST_BYTES >> 30} GiB")
         return super().write(data.raw() if isinstance(data, pickle.PickleBuffer) else data)
 
 
-class Pickler(_Base):  # type: ignore[misc]
+class Pickler(_ModulePickler):
     """Also collects what the pickled code needs by name."""
 
-    def __init__(self, places: Mapping[int, str]) -> None:
+    def __init__(self, places: Mapping[int, str], is_limited: bool) -> None:
         """The objects with these ids are not copied. The pickle has only their places."""
         self._places = places
-        self.buffer = _LimitedBuffer()
+        self.buffer = _LimitedBuffer(is_limited)
         super().__init__(self.buffer, pickle.HIGHEST_PROTOCOL)
         self.definitions: dict[str, object] = {}
         self.imports: set[str] = set()
@@ -69,13 +84,15 @@ class Pickler(_Base):  # type: ignore[misc]
     def reducer_override(self, value: Any) -> Any:
         if id(value) in self._singletons:
             return pkgutil.resolve_name, (self._singletons[id(value)],)
-        if (type(value).__module__, type(value).__name__) in _SHARED_TYPES or value is sys.modules["__main__"]:
+        if (kind := (type(value).__module__, type(value).__name__)) == _MEMMAP and value._mmap is not None:
+            return _mapped, _place_of(value)
+        if kind == _CONNECTION or value is sys.modules["__main__"]:
             raise pickle.PicklingError(f"it shares a {type(value).__name__} with this process")
         if isinstance(value, CodeType):
             self._inspect(value)
         elif callable(value) and id(value) in self._main:
             self.definitions[self._main[id(value)]] = value
-        return super().reducer_override(value) if HAS_CLOUDPICKLE else NotImplemented
+        return super().reducer_override(value)
 
     def _inspect(self, code: CodeType) -> None:
         entry: Any = linecache.cache.get(code.co_filename, ())
@@ -88,9 +105,30 @@ class Pickler(_Base):  # type: ignore[misc]
                 raise pickle.PicklingError(f"{code.co_name} finds variables by {one.argval}()")
 
 
-def dumps(value: object) -> bytes | None:
+def _place_of(array: Any) -> tuple[Any, ...]:
+    """Returns the arguments of `_mapped` for a numpy.memmap, or for a view of one."""
+    file, whole = array.filename, array
+    if array.mode != "r":
+        raise pickle.PicklingError(f'it has a numpy.memmap with the mode "{array.mode}" instead of "r"')
+    if not (file and os.path.isfile(file) and os.path.getsize(file) == array._mmap.size()):
+        raise pickle.PicklingError(f"the file {file} of its numpy.memmap is gone")
+    while whole.base is not array._mmap:  # a view has the offset of the whole array
+        whole = whole.base
+    offset = whole.offset + array.ctypes.data - whole.ctypes.data
+    return os.fspath(file), array.shape, array.dtype, offset, array.strides
+
+
+def _mapped(file: str, shape: tuple[int, ...], dtype: Any, offset: int, strides: tuple[int, ...]) -> Any:
+    numpy = importlib.import_module("numpy")
+    whole = numpy.memmap(file, mode="r")
+    array = numpy.ndarray.__new__(numpy.memmap, shape, dtype, whole, offset, strides)
+    array.__array_finalize__(whole)
+    return array
+
+
+def dumps(value: object, is_limited: bool) -> bytes | None:
     """Returns None for a value that cannot be pickled."""
-    pickler = Pickler({})
+    pickler = Pickler({}, is_limited)
     try:
         pickler.dump(value)
     except MemoryError:
@@ -123,7 +161,7 @@ def _is_large_tensor(value: Any) -> bool:
     return not any(extras) and bool(value.untyped_storage().nbytes() >= _LARGE_STORAGE)
 
 
-class _ClusterPickler(_Base):  # type: ignore[misc]
+class _ClusterPickler(_ModulePickler):
     """Names this package's definitions by the aliases of their modules, and writes a storage once for all its slices."""
 
     def __init__(self, file: IO[bytes]) -> None:
@@ -142,7 +180,7 @@ class _ClusterPickler(_Base):  # type: ignore[misc]
             for alias, module in ALIASES.items():
                 if value.__module__ == module and getattr(sys.modules[module], name, None) is value:
                     return pkgutil.resolve_name, (f"{alias}:{name}",)
-        return super().reducer_override(value) if HAS_CLOUDPICKLE else NotImplemented
+        return super().reducer_override(value)
 
 
 def dump_for_cluster(value: object, file: IO[bytes]) -> None:

@@ -18,7 +18,7 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import NoReturn
 
-from .._client.launcher import NasProcess
+from .._client.launcher import ConfigurationError, NasProcess
 from .._runtime.trial import Current, TrialEnded, mark, text_stream
 from .calls import Calls
 from .process_reset import reseed, reset_fork
@@ -62,6 +62,8 @@ class FunctionServer:
     def __init__(self, calls: Calls, folder: Path, in_processes: bool) -> None:
         self._calls = calls
         self._fresh = FreshProcesses(calls, folder) if in_processes else None
+        if self._fresh:
+            _obstacle_of(self._fresh)
         self._children: dict[int, _Relay] = {}
         self._listener = socket.socket(socket.AF_UNIX)
         self._listener.bind(str(folder / "socket"))
@@ -138,7 +140,7 @@ class FunctionServer:
             thread.join(_SIGN_SECONDS)
 
     def _start(self, relay: _Relay, fresh: FreshProcesses, nas: NasProcess) -> None:
-        if obstacle := fresh.obstacle():
+        if obstacle := _obstacle_of(fresh):
             self._calls.notes.add_warning(
                 f"The function cannot move to a fresh process ({obstacle}), so it runs in forks of this one. "
                 "CUDA, TensorFlow, JAX and your own pools or threads may fail or hang there if you have used them. "
@@ -193,6 +195,17 @@ class FunctionServer:
             if not kill:
                 relay.tell("exit", code if code >= 0 else 128 - code)
             relay.close()
+
+
+def _obstacle_of(fresh: FreshProcesses) -> str | None:
+    """Returns why forks must replace the fresh processes. Raises ConfigurationError if they cannot."""
+    if (obstacle := fresh.obstacle()) and not fresh.may_fork:
+        raise ConfigurationError(
+            f"The model, the data or a function cannot move to a worker's own process ({obstacle}). A fork of this "
+            "process computes no gradient, because PyTorch has seen a GPU. Remove that obstacle, or use one worker "
+            "without workers.devices. It runs in this process, on the model's device."
+        )
+    return obstacle
 
 
 @contextlib.contextmanager

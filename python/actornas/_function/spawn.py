@@ -32,6 +32,7 @@ class FreshProcesses:
 
     def __init__(self, calls: Calls, folder: Path) -> None:
         self._folder = folder
+        self.may_fork = calls.works_in_forks()
         try:
             self._save(calls)
         except Exception as error:  # noqa: BLE001 - an object's own methods may raise anything
@@ -39,13 +40,13 @@ class FreshProcesses:
 
     def _save(self, calls: Calls) -> None:
         script = vars(sys.modules["__main__"])
-        state = ModuleState()
-        pickler = Pickler(state.places)
+        state = ModuleState(self.may_fork)
+        pickler = Pickler(state.places, self.may_fork)
         # The pickler fills its collections while it writes the calls.
         pickler.dump((calls, pickler.definitions, pickler.imports, pickler.sources))
         with (self._folder / "function").open("wb") as file:
             pickle.dump((sys.argv, script.get("__file__"), set(script), state), file)
-            file.write(pickler.buffer.getvalue())
+            file.write(pickler.buffer.getbuffer())
         for path in edited_files():
             calls.notes.add_warning(
                 f"{path} has changed since its import. Fresh processes run its new code with its old variables. "

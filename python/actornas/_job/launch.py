@@ -21,6 +21,7 @@ from .._client.results import Trials, load
 from .._client.wording import relative
 from .._function import pickling
 from .._function.server import COMMAND
+from .._runtime import torch_settings
 from .folder import DATA
 from .worker import Job, JobCalls
 
@@ -72,8 +73,6 @@ class Launch:
         keys = {"workers.count": "auto" if "workers.devices" in keys else 1, "evaluation.command": command, **keys}
         job = copy.copy(self._job)
         job.device = None if "workers.devices" in keys else self._device
-        if keys["workers.count"] != 1 and self._device.type != "cpu":
-            self._require_fresh_processes()
         runs = Path(keys.get("run.directory", "runs")).absolute()
         is_named = bool(keys.get("run.id"))
         folder = runs / str(keys.pop("run.id", None) or _search.next_name(stem, runs))
@@ -85,28 +84,18 @@ class Launch:
             warn(f"This call continues the search in {folder}. If your code or data have changed, use another name.")
         self._require_same_data(folder / "best", folder.name)
         try:
-            self._raised = _search.run(calls, keys, runs, folder, quiet=True, shows_status=not self._quiet)
+            # This process sees all GPUs, and the user's own .cuda() would take the first.
+            apart = _search.further_gpu(keys) is not None
+            self._raised = _search.run(calls, keys, runs, folder, quiet=True, shows_status=not self._quiet, apart=apart)
         except KeyboardInterrupt:
             self.say(f"To continue, repeat the call of {self._kind.function}().")
             raise
         return load(folder)
 
-    def _require_fresh_processes(self) -> None:
-        """A fork of a process that has used a GPU computes no gradient."""
-        try:
-            obstacle = None if pickling.dumps(self._job) else "loss, evaluate or the data cannot be pickled"
-        except MemoryError as error:
-            obstacle = str(error)
-        if obstacle or not pickling.HAS_CLOUDPICKLE:
-            raise ConfigurationError(
-                f"With a model on {self._device}, several workers need processes of their own, but "
-                f"{obstacle if pickling.HAS_CLOUDPICKLE else 'cloudpickle is not installed'}. "
-                "Change that, or use one worker."
-            )
-
     def _search_on(self, cluster: str, keys: dict[str, Any], stem: str, recipe: str) -> Trials:
         if not pickling.HAS_CLOUDPICKLE:
             raise ConfigurationError("A cluster needs a copy of loss. Install cloudpickle here and on the nodes.")
+        self._job.task.torch_settings = torch_settings.current()
         file = Path(f"{stem}job.pickle")
         was_left = file.exists()
         try:

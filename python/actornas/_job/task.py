@@ -21,6 +21,8 @@ class Task:
     loss: Callable[[Any, Any], Any]
     evaluate: Callable[[Any, Any], Mapping[str, Any]] | None
     distill: str | None
+    torch_settings: Mapping[str, Any] | None = None
+    """Those of the caller's process, for the nodes of a cluster."""
 
     def numbers(self, model: Any, batch: Any) -> Numbers:
         numbers = {"loss": as_number(self.loss(model, batch), "The result of loss")}

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import os
 import pickle
+import signal
 import sys
+import warnings
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any, Protocol, TextIO
@@ -14,10 +16,12 @@ import torch
 from .._client.choice_encoding import DeclaredChoices
 from .._client.diagnostics import Notes
 from .._function.calls import Calls
+from .._runtime import torch_settings
 from .._runtime.channel import Channel
 from .._supernet.server import Server
 
 _VISIBLE = "CUDA_VISIBLE_DEVICES"
+_FORK_SECONDS = 10
 
 
 class Job(Protocol):
@@ -45,6 +49,23 @@ class JobCalls(Calls):
             return dict(given)
         return {name: value for name, value in given.items() if name != _VISIBLE} | self._visible
 
+    def works_in_forks(self) -> bool:
+        """Tries it. Where PyTorch sees a GPU, any backward pass starts threads that a fork lacks, even one on the CPU."""
+        if self._job.device is not None and self._job.device.type != "cpu":
+            return False
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")  # Python warns of each fork beside other threads
+            pid = os.fork()
+        if not pid:
+            try:
+                signal.signal(signal.SIGALRM, signal.SIG_DFL)
+                signal.alarm(_FORK_SECONDS)
+                torch.autograd.backward(torch.ones((), device="cpu", requires_grad=True))
+                os._exit(0)
+            finally:
+                os._exit(1)
+        return os.waitpid(pid, 0)[1] == 0
+
     def run(self, out: TextIO, err: TextIO, before_work: Callable[[], None] = lambda: None) -> int:
         before_work()
         try:
@@ -63,6 +84,7 @@ def serve_file(file: str, function: str) -> None:
         )
     with open(file, "rb") as content:
         job = pickle.load(content)
+    torch_settings.apply(job.task.torch_settings or {})
     _serve(job)
 
 
