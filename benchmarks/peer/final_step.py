@@ -128,7 +128,7 @@ class Counter(TorchDispatchMode):
 
 
 def counted(work: Callable[[], None], times: int = 1) -> dict[str, float]:
-    counter = Counter()  # type: ignore[no-untyped-call]
+    counter = Counter()
     sys.setprofile(counter.note)
     try:
         with counter:

@@ -45,8 +45,8 @@ class _ModulePickler(_Base):  # type: ignore[misc]
 
     def reducer_override(self, value: Any) -> Any:
         kind = type(value)
-        if kind is not ModuleType and issubclass(kind, ModuleType) and sys.modules.get(value.__name__) is value:
-            return importlib.import_module, (value.__name__,)
+        if kind is not ModuleType and issubclass(kind, ModuleType) and sys.modules.get(name := value.__name__) is value:
+            return importlib.import_module, (name,)
         return super().reducer_override(value) if HAS_CLOUDPICKLE else NotImplemented
 
 
