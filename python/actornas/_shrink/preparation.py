@@ -287,6 +287,7 @@ class Preparation:
         job, elastic = self.job, self._space.elastic
         shape = self._space.shape(self._space.uniform(0.25))
         small = self._network.extract(elastic.variant(shape))
+        tensors = {name: small.tensor(name) for name in elastic.variant(shape).cuts}  # the export leaves fake ones there
         doing = "be saved"
         try:
             with tempfile.TemporaryDirectory() as folder, torch.no_grad():
@@ -303,7 +304,6 @@ class Preparation:
             ) from error
         if job.timed:  # trials measure the graph, step by step
             if job.blueprint:
-                tensors = {name: small.tensor(name) for name in elastic.variant(shape).cuts}
                 module = rebuild(self.pristine, tensors, blueprints.recipe(job.blueprint, shape))
                 result = self.as_traced(module, self.device)
             part, original = export.latencies([result, self.original], self.timed, 15)
