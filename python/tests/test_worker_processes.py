@@ -13,7 +13,7 @@ import choices_case
 import numpy
 import torch
 from actornas._client.diagnostics import Notes
-from actornas._function import pickling
+from actornas._function import module_state, pickling
 from actornas._function.spawn import FreshProcesses
 from actornas._job import launch, worker
 from actornas._runtime import torch_settings
@@ -67,7 +67,7 @@ class WorkerProcessesTest(SearchCase):
             return FreshProcesses(worker.JobCalls(job, Notes(self.folder, True)), self.folder / device).obstacle()
 
         # The variables of the other tests' modules are no part of this job.
-        with mock.patch.object(pickling, "MOST_BYTES", 1 << 20), mock.patch("actornas._function.module_state.own_modules", dict):
+        with mock.patch.object(pickling, "MOST_BYTES", 1 << 20), mock.patch.object(module_state, "own_modules", dict):
             self.assertIn("MemoryError", obstacle("cpu"))
             self.assertIsNone(obstacle("cuda"))
 

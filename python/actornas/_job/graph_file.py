@@ -53,7 +53,8 @@ def _follow(node: Any, anchor: Any) -> None:
         return
     result, options = node.meta.get("val"), {key: one for key, one in node.kwargs.items() if key != "device"}
     if node.target in _FACTORIES:
-        node.target, node.args, node.kwargs = _FACTORIES[node.target], (anchor, *node.args), options | {"dtype": result.dtype}
+        node.target, node.args = _FACTORIES[node.target], (anchor, *node.args)
+        node.kwargs = options | {"dtype": result.dtype}
         return
     if node.target is _ATEN.to.device:
         node.target, node.args = _ATEN.to.dtype, (node.args[0], *node.args[2:])

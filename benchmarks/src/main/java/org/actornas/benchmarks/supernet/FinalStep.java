@@ -15,12 +15,13 @@ public final class FinalStep {
   public static void measure(SupernetJobs jobs, Consumer<Result> results)
       throws IOException, InterruptedException {
     for (String model : List.of("cnn", "transformer", "mlp")) {
-      List<String> command = SupernetJobs.python("final_step.py", model, jobs.smoke() ? 1 : 101);
+      List<String> command = SupernetJobs.python("final_step.py", model, jobs.smoke() ? 1 : 61);
       jobs.await(model, jobs.start(model, command));
       JsonNode found = LayerChoices.read(jobs, model);
       double[] ours = rounds(found, "milliseconds");
       double[] plain = rounds(found, "plain_milliseconds");
-      double[] ratios = IntStream.range(0, ours.length).mapToDouble(i -> ours[i] / plain[i]).toArray();
+      double[] ratios =
+          IntStream.range(0, ours.length).mapToDouble(i -> ours[i] / plain[i]).toArray();
       results.accept(
           Result.of("A final step and a trial", model)
               .with("ms of the loop's step", plain)
