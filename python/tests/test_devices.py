@@ -15,6 +15,7 @@ from actornas._job import launch
 from actornas._job.copies import own_generators
 from actornas._job.task import Data, Task
 from actornas._shrink import export
+from actornas._shrink.job import latency_share
 from actornas._shrink.preparation import Preparation
 from actornas._supernet.flop_counter import counted
 from actornas.nn import LayerChoice
@@ -73,6 +74,12 @@ class LatencyTest(unittest.TestCase):
 
         timed = [model for call in latencies.call_args_list for model in call.args[0]]
         self.assertEqual({type(one) for model in timed for one in model.parameters()}, {nn.Parameter})
+
+    def test_a_noisy_correction_leaves_a_share_above_zero(self):
+        with mock.patch.object(export, "latencies", return_value=[2, 5]):
+            shares = [latency_share(mock.Mock(), None, None, offset) for offset in (0.1, -0.7)]
+
+        self.assertEqual(shares, [0.5, 0.1])
 
 
 class MemoryTest(unittest.TestCase):

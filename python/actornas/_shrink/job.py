@@ -34,6 +34,8 @@ BOUND = "bound"
 # Batches for the statistics of batch normalization: few in a trial, and more where the numbers are reported.
 _IN_TRIALS, _IN_RESULTS = 1, 16
 _LATENCY_ROUNDS = 7
+# The correction is measured too. On a busy machine, it could make a model seem to take no time.
+_LEAST_CORRECTED = 0.25
 
 
 @dataclasses.dataclass
@@ -171,7 +173,7 @@ class _Server(JobServer):
         key = repr((shape.widths, sorted(shape.skipped)))
         if key not in self._shares:
             call = dataclasses.replace(job.timed.each(lambda one: one.to(self._device)), autocast=self._autocast)
-            self._shares[key] = latency_share(self._teacher.network, variant, call) + job.latency_offset
+            self._shares[key] = latency_share(self._teacher.network, variant, call, job.latency_offset)
         return self._shares[key]
 
     @functools.cached_property
@@ -187,10 +189,10 @@ class _Server(JobServer):
         return export.load(path, program.output_form, program.attributes, self._device)
 
 
-def latency_share(whole: Network, variant: Variant, call: Call) -> float:
-    """Returns the measured time of a variant, as a share of the whole network's."""
+def latency_share(whole: Network, variant: Variant, call: Call, offset: float) -> float:
+    """Returns the measured time of a variant, as a share of the whole network's, with the job's correction."""
     part, original = export.latencies([whole.extract(variant), whole], call, _LATENCY_ROUNDS)
-    return part / original
+    return max(part / original + offset, _LEAST_CORRECTED * part / original)
 
 
 def main(file: str) -> None:

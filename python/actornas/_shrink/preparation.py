@@ -373,7 +373,7 @@ class Preparation:
         if self.job.timed is None:
             return self._space.share(shape)
         variant = self._space.elastic.variant(shape)
-        return latency_share(self._network.eval(), variant, self.timed) + self.job.latency_offset
+        return latency_share(self._network.eval(), variant, self.timed, self.job.latency_offset)
 
     def whole(self) -> str:
         return self._whole(self._space.elastic)
