@@ -119,6 +119,7 @@ class SupernetTest(unittest.TestCase):
             self.assertRaises(KeyError),
         ):
             channel().__enter__().__iter__.return_value = requests
+            channel().__enter__().is_over = False
             actornas.supernet(model=lambda: {"a": 0.5, "count": 0}, step=step, evaluate=max, train=DATA, valid=DATA)
         self.assertIn("with the choices {'x': 2}", stderr.getvalue())
 

@@ -9,6 +9,7 @@ import re
 import shutil
 import sys
 import tempfile
+from datetime import timedelta
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -56,6 +57,8 @@ class Launch:
         """Returns when the search has ended. The names of all runs of the same call begin with the stem."""
         data = self._job.data
         data.fingerprints = {name: split.fingerprint() for name, split in data.splits().items()}
+        if (cluster or self._device.type != "cpu") and "finals.minibatches-per-lease" not in keys:
+            self.fitted["workers.lease-length"] = timedelta(minutes=1)  # such a search does not repeat exactly anyway
         try:
             if cluster is None:
                 trials = self._search_here(keys, stem, recipe)

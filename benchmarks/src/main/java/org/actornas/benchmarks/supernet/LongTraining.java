@@ -9,7 +9,10 @@ import org.actornas.benchmarks.harness.Result;
 import org.actornas.benchmarks.harness.SupernetJobs;
 import org.actornas.benchmarks.harness.TemporaryFolder;
 
-/** Measures what leases cost a training of {@code actornas.search_model}, and what a second node gives. */
+/**
+ * Measures what leases cost a training of {@code actornas.search_model}, and what a second node
+ * gives.
+ */
 public final class LongTraining {
   private static final int SEED = 4;
 
@@ -19,7 +22,12 @@ public final class LongTraining {
       throws IOException, InterruptedException {
     try (TemporaryFolder temporary = TemporaryFolder.create()) {
       for (JsonNode phase :
-          run(jobs, "between_leases", temporary.path(), jobs.smoke() ? 30 : 900, jobs.smoke() ? 64 : 2500)) {
+          run(
+              jobs,
+              "between_leases",
+              temporary.path(),
+              jobs.smoke() ? 30 : 900,
+              jobs.smoke() ? 64 : 2500)) {
         double seconds = phase.required("seconds").asDouble();
         results.accept(
             Result.of("The work between leases", phase.required("phase").asText())
@@ -32,22 +40,30 @@ public final class LongTraining {
   public static void measureNodes(SupernetJobs jobs, Consumer<Result> results)
       throws IOException, InterruptedException {
     try (TemporaryFolder temporary = TemporaryFolder.create()) {
-      List<JsonNode> trainings = run(jobs, "two_nodes", temporary.path(), SEED, jobs.smoke() ? 200 : 6000);
+      List<JsonNode> trainings =
+          run(jobs, "two_nodes", temporary.path(), SEED, jobs.smoke() ? 200 : 6000);
       JsonNode alone = trainings.get(0);
       for (JsonNode one : trainings) {
         results.accept(
-            Result.of("One model on a cluster", "%s nodes, %s minibatches".formatted(one.required("nodes"), one.required("minibatches")))
+            Result.of(
+                    "One model on a cluster",
+                    "%s nodes, %s minibatches"
+                        .formatted(one.required("nodes"), one.required("minibatches")))
                 .with("validation loss", one.required("loss").asDouble())
                 .with("training, s", one.required("training").asDouble())
-                .with("/ one node's", one.required("training").asDouble() / alone.required("training").asDouble())
+                .with(
+                    "/ one node's",
+                    one.required("training").asDouble() / alone.required("training").asDouble())
                 .with("whole call, s", one.required("call").asDouble()));
       }
     }
   }
 
-  private static List<JsonNode> run(SupernetJobs jobs, String script, Path folder, int first, int second)
+  private static List<JsonNode> run(
+      SupernetJobs jobs, String script, Path folder, int first, int second)
       throws IOException, InterruptedException {
-    jobs.await(script, jobs.start(script, SupernetJobs.python(script + ".py", folder, first, second)));
+    jobs.await(
+        script, jobs.start(script, SupernetJobs.python(script + ".py", folder, first, second)));
     return SupernetJobs.read(jobs.output(script));
   }
 }

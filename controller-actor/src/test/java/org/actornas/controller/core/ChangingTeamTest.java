@@ -250,8 +250,7 @@ class ChangingTeamTest {
     team.broken.add("other-1");
     team.after(3000 * SECOND, () -> team.join("other-1", 1));
 
-    assertThat(statuses(team, 6000).get(0).workers().toString())
-        .contains(WorkerStatus.SET_ASIDE);
+    assertThat(statuses(team, 6000).get(0).workers().toString()).contains(WorkerStatus.SET_ASIDE);
     assertThat(team.revoked.get("w0")).hasSize(1);
   }
 

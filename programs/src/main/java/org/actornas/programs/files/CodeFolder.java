@@ -1,6 +1,5 @@
 package org.actornas.programs.files;
 
-import org.actornas.runs.snapshots.SnapshotArchive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
 import org.actornas.runs.CodeVersion;
+import org.actornas.runs.snapshots.SnapshotArchive;
 
 /**
  * A snapshot on a worker node. Links supply all that it lacks and the node has, so a program finds

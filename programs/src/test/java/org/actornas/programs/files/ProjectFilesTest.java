@@ -148,6 +148,7 @@ class ProjectFilesTest {
 
   @Test
   void the_code_leaves_out_what_travels_as_data(@TempDir Path folder) throws IOException {
-    assertThat(new Project(folder).with("train.py", "sent/rows.csv").taken()).containsExactly("train.py");
+    assertThat(new Project(folder).with("train.py", "sent/rows.csv").taken())
+        .containsExactly("train.py");
   }
 }

@@ -1,6 +1,5 @@
 package org.actornas.runs.snapshots;
 
-import org.actornas.runs.CodeVersion;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,6 +25,7 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.Sha256;
+import org.actornas.runs.CodeVersion;
 
 /**
  * A snapshot of code, text or data as a ZIP file. The same files give the same bytes, so their hash

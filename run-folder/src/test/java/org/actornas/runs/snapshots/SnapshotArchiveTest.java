@@ -1,17 +1,17 @@
 package org.actornas.runs.snapshots;
 
-import org.actornas.runs.CodeVersion;
-import java.io.RandomAccessFile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.actornas.runs.CodeVersion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,8 +45,7 @@ class SnapshotArchiveTest {
 
     assertThat(dir.resolve("node/data/data/zeros.bin")).hasSize(51L << 20);
     assertThatThrownBy(
-            () ->
-                SnapshotArchive.unpack(zip, dir.resolve("code"), CodeVersion.MOST_BYTES))
+            () -> SnapshotArchive.unpack(zip, dir.resolve("code"), CodeVersion.MOST_BYTES))
         .hasMessageContaining("beyond the limit");
   }
 

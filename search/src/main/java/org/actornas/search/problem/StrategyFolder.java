@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.actornas.programs.files.CodeFolder;
-import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.search.config.SearchConfig;
 import org.slf4j.LoggerFactory;
 

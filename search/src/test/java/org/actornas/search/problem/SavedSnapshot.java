@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.runs.CodeVersion;
+import org.actornas.runs.snapshots.SnapshotArchive;
 
 /** Puts an archive into a folder of snapshots, as a core node does. */
 public final class SavedSnapshot {
