@@ -506,6 +506,7 @@ paths:
                       loss: {$ref: "#/components/schemas/Number"}
                       learning_rate: {$ref: "#/components/schemas/Number"}
                       tokens_per_second: {$ref: "#/components/schemas/Number"}
+                      minibatches_per_second: {$ref: "#/components/schemas/Number"}
                       validation: {$ref: "#/components/schemas/Number"}
                   finalists:
                     type: array
@@ -1200,6 +1201,7 @@ components:
             training_loss: {$ref: "#/components/schemas/Number", description: mean of about ten seconds}
             training_learning_rate: {$ref: "#/components/schemas/Number", description: at the latest step}
             training_tokens_per_second: {$ref: "#/components/schemas/Number", description: of all workers of that model}
+            training_minibatches_per_second: {$ref: "#/components/schemas/Number", description: of all workers of that model}
             last_failure: {type: string, description: of a worker or a checkpoint; may be empty}
             failure_seconds: {type: number, description: since the last failure; 0 if it lasts}
             checkpoint_seconds:

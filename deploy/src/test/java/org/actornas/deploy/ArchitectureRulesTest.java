@@ -393,7 +393,8 @@ class ArchitectureRulesTest {
           "RunFacts",
           "RunSummary",
           "SearchConfig",
-          "Standing");
+          "Standing",
+          "TrainingPoint");
 
   @ArchTest
   static void every_event_is_logged_by_the_program(JavaClasses program) {

@@ -8,7 +8,6 @@ import java.time.Duration;
  * @param size the number of leases in a round; 0 for one lease of each worker that is present
  * @param limit how many workers may train at the same time; 0 for any number
  * @param usesRoundsAlone whether a single worker's changes also go through the outer optimizer
- * @param longestLease the most minibatches that a lease of an elastic team may grow to
  * @param compresses whether the rounds of an elastic team spare the network
  * @param weightsBytes the size of the shared weights; 0 if it is not known
  */
@@ -16,28 +15,10 @@ public record Team(
     int size,
     int limit,
     boolean usesRoundsAlone,
-    int longestLease,
+    LeaseLengths lengths,
     boolean compresses,
     long weightsBytes,
-    PerModel perModel,
-    Timing timing) {
-
-  /**
-   * How leases follow measured times.
-   *
-   * @param lease the usual limit on a lease of the final stage; 0 if leases do not follow times
-   * @param longestAlone the most minibatches in a single worker's lease of shared training
-   */
-  public record Timing(Duration lease, int longestAlone) {
-    public static final Timing NONE = new Timing(Duration.ZERO, 0);
-
-    /** A lease should last this many times as long as the work between two leases. */
-    public static final double STEPS_PER_GAP = 30;
-
-    public boolean isOn() {
-      return !lease.isZero();
-    }
-  }
+    PerModel perModel) {
 
   /**
    * The workers that train one model of the finals together.
@@ -62,11 +43,10 @@ public record Team(
         size,
         limit,
         usesRoundsAlone,
-        longestLease,
+        new LeaseLengths(longestLease, Duration.ZERO, 0),
         compresses,
         weightsBytes,
-        perModel,
-        Timing.NONE);
+        perModel);
   }
 
   /** A team without compression, in whose finals each worker trains a model of its own. */

@@ -2,7 +2,7 @@ package org.actornas.controller.scaling;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.actornas.controller.lease.Team;
+import org.actornas.controller.lease.LeaseLengths;
 import org.actornas.controller.task.Finalist;
 import org.actornas.controller.task.Task;
 import org.actornas.protocol.work.StepTally;
@@ -16,7 +16,7 @@ final class LeaseTimes {
   /** A lease may have this multiple of its wanted time, so that it seldom ends early. */
   private static final double TOLERANCE = 1.5;
 
-  private final Team.Timing timing;
+  private final LeaseLengths lengths;
   private final Map<Long, Running> running = new HashMap<>();
 
   /** The time of a minibatch in each model's latest lease. */
@@ -41,12 +41,12 @@ final class LeaseTimes {
     }
   }
 
-  LeaseTimes(Team.Timing timing) {
-    this.timing = timing;
+  LeaseTimes(LeaseLengths lengths) {
+    this.lengths = lengths;
   }
 
   void leased(Task task, long now) {
-    if (timing.isOn()) {
+    if (lengths.followTime()) {
       running.put(task.id(), new Running(now));
     }
   }
@@ -67,7 +67,7 @@ final class LeaseTimes {
       double pace = (double) lease.stepping / done;
       paces.put(task.finalist().name(), pace);
       double limit =
-          Math.max((double) timing.lease().toNanos(), TOLERANCE * Team.Timing.STEPS_PER_GAP * gap);
+          Math.max((double) lengths.time().toNanos(), TOLERANCE * LeaseLengths.STEPS_PER_GAP * gap);
       lease.isEnding |=
           now - lease.firstStep > limit
               && pace * (task.until() - tally.minibatches()) > (TOLERANCE - 1) * limit;
@@ -91,7 +91,7 @@ final class LeaseTimes {
   /** The minibatches that a model's next lease should have at least; 0 if that is unknown. */
   int fewest(Finalist model) {
     return (int)
-        (Team.Timing.STEPS_PER_GAP
+        (LeaseLengths.STEPS_PER_GAP
             * gap
             / paces.getOrDefault(model.name(), Double.POSITIVE_INFINITY));
   }

@@ -67,7 +67,7 @@ final class ParallelTraining implements Scaling {
     this.closing = new ClosingTime(sizes, speeds, costs);
     this.team = team;
     this.teams = new ModelTeams(team, log);
-    this.times = new LeaseTimes(team.timing());
+    this.times = new LeaseTimes(team.lengths());
     this.settings = settings;
     this.schedule = schedule;
     this.log = log;
@@ -213,7 +213,7 @@ final class ParallelTraining implements Scaling {
         DataParallel.SHORTEST_PERIOD,
         Math.min(
             minibatchesPerLease,
-            Math.max(team.longestLease(), settings.shared().minibatchesPerLease())));
+            Math.max(team.lengths().longest(), settings.shared().minibatchesPerLease())));
   }
 
   @Override
@@ -407,7 +407,7 @@ final class ParallelTraining implements Scaling {
     }
     return isLong
         || (team.isElastic() && changesTeam)
-        || ((team.isElastic() || team.timing().isOn())
+        || ((team.isElastic() || team.lengths().followTime())
             && schedule.isOverdue(lease.task(), tally.minibatches()));
   }
 

@@ -1,6 +1,7 @@
 package org.actornas.controller.scaling;
 
 import java.util.Optional;
+import org.actornas.controller.lease.LeaseLengths;
 import org.actornas.controller.lease.Team;
 import org.actornas.protocol.work.DataParallel;
 import org.actornas.runs.plan.SearchSettings;
@@ -39,7 +40,7 @@ record PhasePlan(
    */
   int trainers() {
     int minibatches = settings.shared().minibatches();
-    int leases = Math.min(MOST, (minibatches - 1) / team.longestLease() + 1);
+    int leases = Math.min(MOST, (minibatches - 1) / team.lengths().longest() + 1);
     return cost.map(usual -> Math.max(leases, paying(minibatches * usual.perMinibatch(), usual)))
         .orElseGet(this::unmeasured);
   }
@@ -77,15 +78,16 @@ record PhasePlan(
    */
   int leaseLength(int workers) {
     int shortest = settings.shared().minibatchesPerLease();
-    if (workers == 1 && team.sizeWith(1) == 1 && team.timing().isOn()) {
+    if (workers == 1 && team.sizeWith(1) == 1 && team.lengths().followTime()) {
       double paying =
-          cost.map(usual -> Team.Timing.STEPS_PER_GAP * usual.transfer() / usual.perMinibatch())
+          cost.map(usual -> LeaseLengths.STEPS_PER_GAP * usual.transfer() / usual.perMinibatch())
               .orElse(0.0);
       return (int)
           Math.max(
               shortest,
               Math.min(
-                  paying, Math.min(settings.shared().minibatches(), team.timing().longestAlone())));
+                  paying,
+                  Math.min(settings.shared().minibatches(), team.lengths().longestAlone())));
     }
     double wanted =
         cost.map(
@@ -94,13 +96,13 @@ record PhasePlan(
                         ? COMPUTING_PER_TRANSFER * usual.transfer() / usual.perMinibatch()
                         : 0)
             .orElse(team.hasLargeWeights() ? Double.POSITIVE_INFINITY : 0);
-    double length = Math.min(wanted, team.longestLease());
+    double length = Math.min(wanted, team.lengths().longest());
     if (length <= shortest || workers == 1) {
       return shortest;
     }
     double perWorker = (double) settings.shared().minibatches() / workers;
     double fullRounds =
-        Math.max(Math.ceil(perWorker / team.longestLease()), Math.rint(perWorker / length));
+        Math.max(Math.ceil(perWorker / team.lengths().longest()), Math.rint(perWorker / length));
     return Math.max(shortest, (int) Math.ceil(perWorker / fullRounds));
   }
 

@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.actornas.controller.Cells;
+import org.actornas.controller.lease.LeaseLengths;
 import org.actornas.controller.lease.Team;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.status.WorkerStatus;
@@ -48,19 +49,26 @@ class ChangingTeamTest {
   }
 
   private static TimedTeam search(int fixedSize, boolean hasYardstick, double... workers) {
-    return search(WINNER, Team.Timing.NONE, fixedSize, hasYardstick, workers);
+    return search(WINNER, Duration.ZERO, fixedSize, hasYardstick, workers);
   }
 
   private static TimedTeam search(
       FinalStageRules rules,
-      Team.Timing timing,
+      Duration leaseLength,
       int fixedSize,
       boolean hasYardstick,
       double... workers) {
     TimedTeam team =
         new TimedTeam(
             1,
-            new Team(fixedSize, 0, true, 2, true, 0, new Team.PerModel(8, true), timing),
+            new Team(
+                fixedSize,
+                0,
+                true,
+                new LeaseLengths(2, leaseLength, 0),
+                true,
+                0,
+                new Team.PerModel(8, true)),
             OptionalInt.empty(),
             new Budget(0, Duration.ofSeconds(10_000), OptionalDouble.empty(), false),
             Schedule.ALTERNATING,
@@ -173,12 +181,7 @@ class ChangingTeamTest {
       boolean isWinner, boolean hasYardstick, int workers, int second) {
     double[] speeds = DoubleStream.generate(() -> 1).limit(workers).toArray();
     TimedTeam team =
-        search(
-            isWinner ? WINNER : Variants.NONE,
-            new Team.Timing(Duration.ofSeconds(100), 0),
-            0,
-            hasYardstick,
-            speeds);
+        search(isWinner ? WINNER : Variants.NONE, Duration.ofSeconds(100), 0, hasYardstick, speeds);
     team.after(
         second * SECOND,
         () -> IntStream.range(0, workers).forEach(id -> team.slowDown("w" + id, 10)));
@@ -195,17 +198,16 @@ class ChangingTeamTest {
   @Test
   void a_third_worker_helps_two_models() {
     FinalStageRules rules = Variants.NONE;
-    TimedTeam three = search(rules, Team.Timing.NONE, 0, true, 1, 1, 1);
+    TimedTeam three = search(rules, Duration.ZERO, 0, true, 1, 1, 1);
 
     assertThat(statuses(three, 7000, 8000, 9000)).allMatch(status -> idle(status).isEmpty());
     assertThat((double) trained(three))
-        .isGreaterThan(1.2 * trained(search(rules, Team.Timing.NONE, 0, true, 1, 1)));
+        .isGreaterThan(1.2 * trained(search(rules, Duration.ZERO, 0, true, 1, 1)));
   }
 
   @Test
   void a_lease_of_slow_steps_ends_after_its_time() {
-    TimedTeam team =
-        search(Variants.NONE, new Team.Timing(Duration.ofSeconds(100), 0), 1, false, 1);
+    TimedTeam team = search(Variants.NONE, Duration.ofSeconds(100), 1, false, 1);
 
     assertThat(team.run(100).history.stream().filter(line -> line.stage() == Phase.FINALS))
         .hasSizeGreaterThan(80);
@@ -216,7 +218,7 @@ class ChangingTeamTest {
   void a_lease_grows_if_its_model_takes_long_to_save() {
     List<Long> longest = new ArrayList<>();
     for (Duration length : List.of(Duration.ZERO, Duration.ofSeconds(100))) {
-      TimedTeam team = search(Variants.NONE, new Team.Timing(length, 0), 1, false, 0.1);
+      TimedTeam team = search(Variants.NONE, length, 1, false, 0.1);
       team.saving = 10 * SECOND;
       longest.add(
           team.run(100).legs.stream()
@@ -235,7 +237,13 @@ class ChangingTeamTest {
     for (Duration length : List.of(Duration.ZERO, Duration.ofMinutes(1))) {
       Team alone =
           new Team(
-              1, 0, false, 8, false, 0, new Team.PerModel(1, false), new Team.Timing(length, 1000));
+              1,
+              0,
+              false,
+              new LeaseLengths(8, length, 1000),
+              false,
+              0,
+              new Team.PerModel(1, false));
       TimedTeam team = new TimedTeam(alone, OptionalInt.empty(), 1);
       team.transfer = Duration.ofSeconds(2);
       last.add(team.run(2).training.get(team.training.size() - 1).architectures().size());

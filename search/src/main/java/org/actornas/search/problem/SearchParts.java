@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.actornas.checkpoint.Identity;
 import org.actornas.controller.core.ControllerSettings;
 import org.actornas.controller.lease.LeaseDesk;
+import org.actornas.controller.lease.LeaseLengths;
 import org.actornas.controller.lease.Team;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.schedule.Distinct;
@@ -305,22 +306,21 @@ public final class SearchParts {
             + problem.space().decisions().stream()
                 .mapToLong(decision -> decision.levels().count() <= 128 ? 1 : 5)
                 .sum();
+    int most = (int) (Lease.MAX_BYTES / architectureBytes);
+    long grown =
+        (long) workers.maxLeaseGrowth() * problem.schedule().shared().minibatchesPerLease();
     return new Team(
         workers.roundSize(),
         workers.trainAtOnce(),
         config.weights().momentum() == SearchConfig.Momentum.ALWAYS,
-        (int)
-            Math.min(
-                (long) workers.maxLeaseGrowth() * problem.schedule().shared().minibatchesPerLease(),
-                Lease.MAX_BYTES / architectureBytes),
+        new LeaseLengths((int) Math.min(grown, most), workers.leaseLength(), most),
         config.weights().compression(),
         weightsBytes(),
         new Team.PerModel(
             problem.trainsJointly()
                 ? workers.perModel().orElse(work().finalStage().mostWorkers())
                 : 1,
-            config.weights().averagesGradients()),
-        new Team.Timing(workers.leaseLength(), (int) (Lease.MAX_BYTES / architectureBytes)));
+            config.weights().averagesGradients()));
   }
 
   /**
