@@ -6,6 +6,7 @@ Each worker node has one core, and the core node has none of its own. Prints a J
 from __future__ import annotations
 
 import contextlib
+import importlib
 import json
 import os
 import secrets
@@ -18,7 +19,6 @@ from pathlib import Path
 
 import actornas
 import choice_tasks
-import cloudpickle
 import shrinking
 import torch
 from actornas._choices.plan import ONLY_GIVEN
@@ -69,7 +69,7 @@ def train(folder: Path, nodes: int, seed: int, minibatches: int) -> None:
 def main(folder: Path, seed: int, minibatches: int) -> None:
     os.environ["NAS_TOKEN"] = secrets.token_hex(16)
     for module in choice_tasks, shrinking:
-        cloudpickle.register_pickle_by_value(module)
+        importlib.import_module("cloudpickle").register_pickle_by_value(module)
     (folder / "user").mkdir(parents=True)
     os.chdir(folder / "user")
     subprocess.run([find(), "corpus", "--out", str(folder / "glosses")], check=True, capture_output=True)

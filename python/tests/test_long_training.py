@@ -1,6 +1,7 @@
 """Checks what a program does for a long training: progress, a stop, kept blocks and a model at any time."""
 
 import json
+import os
 import shutil
 import signal
 import socket
@@ -13,6 +14,7 @@ from unittest import mock
 import actornas
 import choices_case
 import torch
+from actornas._job import unfinished
 from actornas._runtime.channel import Channel
 from actornas._supernet import server
 from actornas._supernet.torch_tensors import summary
@@ -91,6 +93,20 @@ class ProtocolTest(unittest.TestCase):
 
 
 class StoppedSearchTest(SearchCase):
+    def test_the_newest_download_counts_and_each_bound_has_its_model(self):
+        for age, name, bracket in (3, "best", 0), (2, "latest", 0), (1, "latest-2", 0), (1, "latest-2/front-2", 2):
+            (folder := Path("run", name)).mkdir(parents=True)
+            (folder / "layers.json").write_text(json.dumps({"bounds": [0.25, 0.5, 0.75]}))
+            (folder / "unfinished.json").write_text(json.dumps({"minibatches": 5, "total": 9, "bracket": bracket}))
+            os.utime(folder / "unfinished.json", (0, 1e9 - age))
+
+        with self.assertWarnsRegex(UserWarning, "5 of 9"):
+            found = [unfinished.folder_of(Path("run"), bound).as_posix() for bound in (0.75, 0.5, 0.25)]
+            found.append(unfinished.folder_of(Path("run/latest/layers.json"), None).as_posix())
+
+        self.assertEqual(found, ["run/latest-2", "run/latest-2/front-2", "run/latest-2/front-2", "run/latest"])
+        self.assertRaisesRegex(actornas.ConfigurationError, "one of the bounds", unfinished.folder_of, Path("run"), None)
+
     def interrupt_after(self, is_due):
         def interrupt():
             self.wait_until(is_due)

@@ -57,7 +57,7 @@ class Launch:
         """Returns when the search has ended. The names of all runs of the same call begin with the stem."""
         data = self._job.data
         data.fingerprints = {name: split.fingerprint() for name, split in data.splits().items()}
-        if (cluster or self._device.type != "cpu") and "finals.minibatches-per-lease" not in keys:
+        if self._device.type != "cpu" and "finals.minibatches-per-lease" not in keys:
             self.fitted["workers.lease-length"] = timedelta(minutes=1)  # such a search does not repeat exactly anyway
         try:
             if cluster is None:
@@ -119,7 +119,7 @@ class Launch:
             raise ConfigurationError(f"The model, data or loss cannot go to a cluster: {error!r:.300}") from error
 
     def _submit(self, cluster: str, keys: dict[str, Any], file: Path, stem: str, recipe: str) -> Trials:
-        # The user may name another interpreter. The module tells nas its caller, as an older core rejects run.caller.
+        # The user may name another interpreter. The module tells nas its caller.
         python = keys.get("evaluation.command", ["python3"])
         keys["evaluation.command"] = [
             *([python] if isinstance(python, str) else python),

@@ -23,10 +23,11 @@ def folder_of(given: Path, bound: float | None) -> Path | None:
         if shown.returncode:
             raise ConfigurationError(shown.stderr.strip().removeprefix("nas: "))
         start = Path(shown.stdout.rstrip("\n"))
-    places = [start.parent] if start.is_file() else [start, start / "best", start / "latest"]
-    if not (folder := next((one for one in places if (one / _FILE).exists()), None)):
+    places = [start.parent] if start.is_file() else [start, start / "best", *start.glob("latest*")]
+    if not (files := [one / _FILE for one in places if (one / _FILE).exists()]):
         return None
-    if (folder / LAYERS).exists() and (bound is not None or folder != given):
+    folder = max(files, key=lambda file: file.stat().st_mtime_ns).parent  # the newest of several downloads
+    if (folder / LAYERS).exists() and (bound is not None or folder not in (given, given.parent)):
         folder = _within(folder, bound, given)
     facts = _read(folder / _FILE)
     warn(f"The training is unfinished: the model in {folder} has had {facts['minibatches']:,} of {facts['total']:,} minibatches.")

@@ -85,7 +85,7 @@ final class TextUpload {
       try {
         return new Attempt(client.upload(archive, Optional.empty()), "only a core node takes it");
       } catch (ClusterException e) {
-        if (archive.isSmall()) {
+        if (e.reason() != ClusterException.Reason.REJECTED || archive.isSmall()) {
           throw e;
         }
         return new Attempt("", String.valueOf(e.getMessage()));

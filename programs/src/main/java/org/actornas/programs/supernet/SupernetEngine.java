@@ -1,5 +1,6 @@
 package org.actornas.programs.supernet;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -72,11 +73,18 @@ public final class SupernetEngine implements Engine {
   /** The shared weights. The arrays are those of the worker's replica, so they cost no memory. */
   private final Map<BlockName, float[]> shared = new TreeMap<>();
 
-  public SupernetEngine(SupernetChannel program, Settings settings) {
+  /**
+   * @param copies the run's folder of saved states on this node, which is cleared when it ends
+   */
+  public SupernetEngine(SupernetChannel program, Settings settings, Path copies) {
     this.program = program;
     this.model = new ProgramModel(program, settings.training().seed());
     this.settings = settings;
-    this.validated = new ValidatedModel(program.folder().resolve("model"));
+    this.validated =
+        new ValidatedModel(
+            copies
+                .toAbsolutePath()
+                .resolve(Work.TrainModel.PREFIX + program.folder().getFileName()));
     this.optimizer = new OwnOptimizer(settings.training().ownOptimizers());
   }
 

@@ -99,7 +99,7 @@ public final class SupernetPresentation implements Presentation {
 
   private String unfinished() {
     return caller == Caller.NONE
-        ? "The training is unfinished. nas show --model names the folder with the best weights so far."
+        ? "The training is unfinished. nas show --model names the folder with the best weights so far, if the program has written them."
         : "The training is unfinished. actornas.restore loads the best weights so far.";
   }
 

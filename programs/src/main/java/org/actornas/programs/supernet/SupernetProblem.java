@@ -117,7 +117,7 @@ public record SupernetProblem(
             ValidatedModel.copy(state, folder);
             if (Files.notExists(folder.resolve(RunFile.WINNER_WEIGHTS.fileName()))) {
               throw new IOException(
-                  "the program wrote no weights when it validated the model. Resume the search with the package actornas of this nas");
+                  "the program wrote no weights into the folder of the request evaluate, as the package actornas of this nas does. Resume the search to get its model");
             }
             Files.writeString(
                 folder.resolve(RunFile.BEST_ARCHITECTURE.fileName()),
@@ -144,7 +144,8 @@ public record SupernetProblem(
     return new SupernetEngine(
         program,
         new SupernetEngine.Settings(
-            training, objectives(), this::json, seat.shelf(), seat.progress()::incrementAndGet));
+            training, objectives(), this::json, seat.shelf(), seat.progress()::incrementAndGet),
+        RunFile.copies(seat.run()));
   }
 
   @Override

@@ -335,7 +335,7 @@ class SupernetEngineTest {
 
     assertThat(folder.resolve("at-15/latest/weights.safetensors")).hasContent("after 15");
     assertThat(folder.resolve("at-105/latest/weights.safetensors")).hasContent("after 20");
-    assertThat(folder.resolve("program-1/model")).doesNotExist();
+    assertThat(folder.resolve("finals-program-1")).doesNotExist();
   }
 
   @Test
@@ -441,6 +441,7 @@ class SupernetEngineTest {
                 new Objective("accuracy", Objective.Goal.MAX, -1), Objectives.Span.STAGE),
             SPACE::json,
             FolderShelf.in(folder),
-            () -> {}));
+            () -> {}),
+        folder);
   }
 }

@@ -101,7 +101,10 @@ record ConfigCheck(ConfigLayers layers, ConfigMessages messages, Origin origin) 
       values = OneStageKeys.reconciled(values, layers.commandLine());
     }
     return new ProgramDefaults(
-            layers.commandLine(), layers.file.withFallback(layers.preset), layers.stored)
+            layers.commandLine(),
+            layers.file.withFallback(layers.preset),
+            layers.stored,
+            layers.forCluster)
         .over(values);
   }
 

@@ -25,6 +25,10 @@ final class ConfigLayers {
   ConfigResolveOptions resolving = ConfigResolveOptions.defaults();
   Purpose purpose = Purpose.SEARCH;
   boolean isDemo;
+
+  /** Whether the search is submitted to a cluster. */
+  boolean forCluster;
+
   boolean readsWords;
 
   /** What a configuration is for. Only a single search has finals. */

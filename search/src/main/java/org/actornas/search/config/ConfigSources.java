@@ -46,7 +46,6 @@ public final class ConfigSources {
   private final ConfigLayers layers = new ConfigLayers();
   private final ConfigMessages messages = new ConfigMessages();
   private ConfigCheck.Origin fileOrigin = ConfigCheck.Origin.USER;
-  private boolean forCluster;
 
   /** Whether the command in the config.conf of the continued run is the one that it runs. */
   private boolean storesItsCommand;
@@ -415,7 +414,7 @@ public final class ConfigSources {
    * run's config.conf.
    */
   public ConfigSources forCluster() {
-    forCluster = true;
+    layers.forCluster = true;
     return this;
   }
 
@@ -452,11 +451,11 @@ public final class ConfigSources {
    */
   public ResolvedConfig resolve() throws InvalidConfigException {
     messages.requireNoMistake();
-    if (forCluster) {
+    if (layers.forCluster) {
       rejectNodeKeys();
     }
     ResolvedConfig resolved = new ConfigCheck(layers, messages, fileOrigin).resolved();
-    if (forCluster) {
+    if (layers.forCluster) {
       ConfigLimits.requireSubmittable(
           resolved.searchText(), ConfigCheck.placeOfDecisions(resolved.merged()));
     }

@@ -23,8 +23,9 @@ import org.actornas.text.corpus.Reading;
  * @param commandLine the options and assignments
  * @param files the user's file and the preset
  * @param stored the configuration of the run that is continued
+ * @param forCluster whether the search is submitted, so that its workers are unknown
  */
-record ProgramDefaults(Config commandLine, Config files, Config stored) {
+record ProgramDefaults(Config commandLine, Config files, Config stored, boolean forCluster) {
 
   private static final String STRATEGY = "nas.run.strategy";
   private static final String TIMEOUT = "nas.evaluation.timeout";
@@ -112,7 +113,8 @@ record ProgramDefaults(Config commandLine, Config files, Config stored) {
   /** Leases follow the time in a new search that cannot repeat exactly anyway. */
   private Config withLeaseLength(Config config, Budget budget, SettingsReader reader) {
     boolean varies =
-        budget.has(Budget.Part.TIME)
+        forCluster
+            || budget.has(Budget.Part.TIME)
             || SearchKeys.DEVICES.read(reader).orElse(List.of()).stream()
                 .anyMatch(one -> !one.equals(Device.CPU));
     return varies

@@ -312,6 +312,7 @@ public final class FinishedRun {
             # How this run divided its time. nas run --config plan.conf repeats it, unless it was extended.
             include "config.conf"
             nas.budget.time = 0
+            nas.workers.lease-length = 0 s
             nas.search.epochs = %d
             """
                 .formatted(epochs));
