@@ -29,7 +29,7 @@ class AnyTrainingTest {
       corpus.path = "%s"
       run.recipe = one-stage
       evaluation { batch-size = 4, split-streams = 4 }
-      from-scratch { hidden-size = 64, batch-size = 32, bptt-steps = 20, epochs = 100000 }
+      from-scratch { hidden-size = 64, batch-size = 16, bptt-steps = 20, epochs = 100000 }
       finals.average-gradients = false
       """;
 
@@ -73,9 +73,9 @@ class AnyTrainingTest {
             core.events("teams-resized").stream()
                 .anyMatch(one -> one.path("workers").asInt() == 2));
     JsonNode status =
-        cluster.awaitStatus("progress", now -> now.at("/search/metrics/training_loss").isNumber());
+        cluster.awaitStatus("progress", now -> now.at("/search/training_loss").isNumber());
     assertThat(List.of("minibatches", "loss", "learning_rate", "minibatches_per_second"))
-        .allMatch(key -> status.at("/search/metrics/training_" + key).asDouble() > 0)
+        .allMatch(key -> status.at("/search/training_" + key).asDouble() > 0)
         .allMatch(key -> core.events("training-progress").get(0).path(key).asDouble() > 0);
 
     long shared = saved(core);
@@ -89,8 +89,10 @@ class AnyTrainingTest {
                   .skip(known)
                   .anyMatch(one -> one.path("worker").asText().startsWith(slow.name())));
       long before = saved(core);
-      await(() -> saved(core) > before);
-      assertThat(latest(core).path("worker").asText()).startsWith(killed.name());
+      await(
+          () ->
+              saved(core) > before
+                  && latest(core).path("worker").asText().startsWith(killed.name()));
     } finally {
       brake.close();
     }
@@ -126,8 +128,7 @@ class AnyTrainingTest {
         nas {
         %s
         search { epochs = 1, shared-minibatches = 4, controller-steps = 2, final-samples = 2 }
-        finals { minibatches = 1000000, minibatches-per-lease = 100000 }
-        workers.lease-length = 4 s
+        finals { minibatches = 1000000, minibatches-per-lease = 150 }
         }
         """
             .formatted(

@@ -150,8 +150,9 @@ final class NodeProcess {
         new ProcessBuilder(
                 "sh",
                 "-c",
-                "trap 'kill -CONT $0; exit' TERM; while kill -STOP $0; do sleep 0.45; kill -CONT $0; sleep 0.05; done; kill -CONT $0",
+                "trap 'kill -CONT $0; exit' TERM; while kill -0 ${0%% *}; do kill -STOP $0; sleep 0.45; kill -CONT $0; sleep 0.05; done",
                 all)
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
     return () -> {
       brake.destroy();
