@@ -54,7 +54,7 @@ def train(folder: Path, nodes: int, seed: int, minibatches: int) -> None:
     torch.manual_seed(seed)
     begun = time.monotonic()
     found = actornas.search_model(
-        task.network(), loss=choice_tasks.loss, train=rows, valid=valid, batch_size=64, minibatches=minibatches, learning_rate=0.005,
+        task.network(), loss=choice_tasks.loss, train=rows, valid=valid, batch_size=64, minibatches=minibatches,
         baseline=False, seed=seed, name=name, cluster=CORE, quiet=True, settings={**ONLY_GIVEN, "evaluation.command": sys.executable},
     )
     whole = time.monotonic() - begun

@@ -24,6 +24,7 @@ _LEAST_EPOCHS, _MOST_EPOCHS, _USUAL_EPOCH = 2, 4, 2000
 _SHORTEST_EPOCH, _LONGEST_EPOCH, _MOST_TRIALS = 10, 100_000, 400
 _LEAST_SAMPLES, _MOST_SAMPLES = 6, 20
 _LAST_RATE = 0.3
+_TEAM_MOMENTUM, _SHORTEST_PERIOD = 0.6, 20
 # A model gains little after so many passes and steps. The comparisons get the spare time, between two shares.
 _ENOUGH_PASSES, _ENOUGH_STEPS = 60, 3000
 _LEAST_HALVING, _MOST_HALVING = 0.35, 0.7
@@ -39,6 +40,11 @@ def within(steps: float, trial: float, validation: float, one_pass: int, models:
 def around(minibatches: int, trial: float) -> dict[str, Any]:
     """Returns the keys of a search whose chosen model trains for so many steps."""
     return _keys(minibatches / 2, trial, _MOST_SAMPLES, halving_share=0.72)
+
+
+def of_teams(averages_often: bool) -> dict[str, Any]:
+    """Returns the keys for workers that train one model together."""
+    return {"supernet.team-momentum": _TEAM_MOMENTUM, "finals.average-every": _SHORTEST_PERIOD if averages_often else 0}
 
 
 def _keys(steps: float, trial: float, samples: int, halving_share: float) -> dict[str, Any]:

@@ -37,6 +37,7 @@ _DESCENTS = 10
 _DRAWS_FOR_RATE = 4
 _TIMED_STEPS = 3
 _LATENCY_ROUNDS = 9
+_SMALL_MODEL, _LONG_STEP, _FLOPS_PER_WEIGHT = 2e6, 1e7, 200
 
 
 def device_of(model: Any) -> Any:
@@ -279,6 +280,12 @@ class Preparation:
         flops, parameters = (self.estimates[measure].of(self.usual) for measure in (FLOPS, PARAMETERS))
         rows = len(self.splits["train"].rows_of(0, 0, self._job.data.batch_size))
         return affordable_size(rows * flops / 2 / max(1, parameters)) if self._device.type == "cpu" else 0
+
+    def averages_cheaply(self) -> bool:
+        """Whether an exchange of the weights takes far less time than twenty steps."""
+        flops, parameters = (self.estimates[measure].of(self.usual) for measure in (FLOPS, PARAMETERS))
+        work = flops * len(self.splits["train"].rows_of(0, 0, self._job.data.batch_size))
+        return bool(self._device.type == "cpu" and parameters <= _SMALL_MODEL and work >= _LONG_STEP + _FLOPS_PER_WEIGHT * parameters)
 
     def learning_rate(self, steps: int, soap_size: int) -> float:
         """Tries rates for some steps each. A large architecture within the bounds does that, as it diverges first."""

@@ -101,6 +101,7 @@ class ModelSearch:
                     f"The baseline model trains {ratio:.0f} times as slowly as a model within the bounds, so it will take "
                     "most of the time. Pass baseline=False to give that to the chosen model, or list cheaper choices first."
                 )
+        self._launch.fitted |= plan.of_teams(self._prepared.averages_cheaply() and "workers.devices" not in keys)
         count = len(self._space.options)
         scope = f"with {counted(count, 'decision')}" + f" and at most {listed(self._bounds)}" * bool(self._bounds)
         self._prepared.free()

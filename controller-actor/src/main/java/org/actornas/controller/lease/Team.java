@@ -24,8 +24,13 @@ public record Team(
    * The workers that train one model of the finals together.
    *
    * @param averagesGradients whether they average their gradients at every step, if that pays
+   * @param period the steps between two averages of their weights; 0 to follow the shared training
    */
-  public record PerModel(int most, boolean averagesGradients) {}
+  public record PerModel(int most, boolean averagesGradients, int period) {
+    public PerModel(int most, boolean averagesGradients) {
+      this(most, averagesGradients, 0);
+    }
+  }
 
   /** Moving this many bytes takes a tenth of a second at 10 Gbit/s. */
   private static final long LARGE = 125_000_000;

@@ -209,6 +209,9 @@ final class ParallelTraining implements Scaling {
   }
 
   private int period() {
+    if (team.perModel().period() > 0) {
+      return Math.max(DataParallel.SHORTEST_PERIOD, team.perModel().period());
+    }
     return Math.max(
         DataParallel.SHORTEST_PERIOD,
         Math.min(

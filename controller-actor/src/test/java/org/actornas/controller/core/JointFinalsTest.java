@@ -57,6 +57,17 @@ class JointFinalsTest {
   }
 
   @Test
+  void a_team_averages_as_often_as_the_user_says() {
+    TimedTeam team =
+        beforeFinals(new Team(0, 0, true, 2, true, 0, new Team.PerModel(8, false, 25)), 1, 1, 1, 1)
+            .run(9);
+
+    assertThat(team.legs.stream().flatMap(work -> work.team().stream()).map(DataParallel::period))
+        .isNotEmpty()
+        .containsOnly(25);
+  }
+
+  @Test
   void the_winner_and_the_yardstick_each_get_half_of_the_workers() {
     TimedTeam eight = beforeFinals(ELASTIC, 1, 1, 1, 1, 1, 1, 1, 1);
     TimedTeam three = beforeFinals(ELASTIC, 1, 1, 1);

@@ -270,7 +270,7 @@ final class TrainableSubnet implements Trainable {
     }
     Map<BlockName, float[]> weights = new HashMap<>(blocks);
     weights.keySet().removeIf(model.description()::isState);
-    return new JointWeights(worker, weights, model.description()::columnsOf, 0);
+    return new JointWeights(worker, weights, model.description()::columnsOf, rules.teamMomentum());
   }
 
   /** Returns one of this worker's steps. Workers that share a work take minibatches in turns. */

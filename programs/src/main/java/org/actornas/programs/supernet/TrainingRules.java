@@ -9,6 +9,7 @@ package org.actornas.programs.supernet;
  * @param uniformShare the share of the shared training in which all options take turns
  * @param designs whether simple designs and their mixtures enter the finals
  * @param soapSize the longest side of a matrix that search_model rotates in a model's own training
+ * @param teamMomentum Nesterov's, on the mean changes of workers that train one model together
  */
 public record TrainingRules(
     boolean keepsBest,
@@ -16,7 +17,8 @@ public record TrainingRules(
     int warmUp,
     float uniformShare,
     boolean designs,
-    int soapSize) {
+    int soapSize,
+    float teamMomentum) {
   // The moving average of the weights covers one of so many parts of a training, in about so many
   // samples.
   private static final int AVERAGED_PART = 10;

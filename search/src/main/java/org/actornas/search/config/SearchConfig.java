@@ -425,7 +425,8 @@ public record SearchConfig(
       float stalenessExponent,
       boolean compression,
       boolean ownOptimizers,
-      boolean averagesGradients) {}
+      boolean averagesGradients,
+      int averagingSteps) {}
 
   /** When the store uses its outer optimizer. */
   public enum Momentum {

@@ -379,7 +379,8 @@ final class SearchKeys {
               real("weights.staleness-exponent", Range.NOT_NEGATIVE),
               flag("weights.compression"),
               flag("weights.own-optimizers"),
-              GRADIENTS),
+              GRADIENTS,
+              whole("finals.average-every", 0, 100_000)),
           record(
               SearchConfig.Threads.class,
               whole("tensorflow.intra-op-threads", 0, 1024),
@@ -415,7 +416,8 @@ final class SearchKeys {
               whole("supernet.warm-up", 0, 1_000_000_000),
               real("supernet.uniform-share", Range.BELOW_ONE),
               flag("supernet.designs"),
-              whole("supernet.soap-size", 0, 4096)),
+              whole("supernet.soap-size", 0, 4096),
+              real("supernet.team-momentum", Range.BELOW_ONE)),
           choice("run.caller", List.of(Caller.values()), Caller::function),
           ClusterKeys.ALL,
           reader -> Optional.of(reader.texts())); // must be last: it collects the keys read above

@@ -280,6 +280,8 @@ final class SearchRules {
         keys, Keys.SUPERNET, "supernet.uniform-share", (Float one) -> one == 0, onlySupernet);
     unlessRead(keys, Keys.SUPERNET, "supernet.designs", (Boolean one) -> !one, onlySupernet);
     unlessRead(keys, Keys.SUPERNET, "supernet.soap-size", (Integer one) -> one == 0, onlySupernet);
+    unlessRead(
+        keys, Keys.SUPERNET, "supernet.team-momentum", (Float one) -> one == 0, onlySupernet);
     unlessRead(keys, Keys.SUPERNET, "supernet.warm-up", (Integer one) -> one == 0, onlySupernet);
     unlessRead(
         keys,

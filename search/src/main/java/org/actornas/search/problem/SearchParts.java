@@ -320,7 +320,8 @@ public final class SearchParts {
             problem.trainsJointly()
                 ? workers.perModel().orElse(work().finalStage().mostWorkers())
                 : 1,
-            config.weights().averagesGradients()));
+            config.weights().averagesGradients(),
+            config.weights().averagingSteps()));
   }
 
   /**
