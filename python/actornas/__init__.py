@@ -4,7 +4,7 @@ import typing as _typing
 
 from . import _aliases
 from ._choices.api import freeze, search_model
-from ._choices.results import FoundModel
+from ._choices.results import FoundModel, FoundModels
 from ._client.launcher import ConfigurationError, SearchError
 from ._client.results import Architecture, Trials, load
 from ._restore import restore
@@ -23,6 +23,7 @@ __all__ = [
     "Architecture",
     "ConfigurationError",
     "FoundModel",
+    "FoundModels",
     "LanguageModel",
     "Result",
     "SearchError",

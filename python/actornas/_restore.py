@@ -9,28 +9,32 @@ from typing import Any
 from ._choices.results import folder_of
 
 
-def restore(run: str | os.PathLike[str], model: Any, *, bound: float | None = None, device: Any = "cpu") -> Any:
+def restore(
+    run: str | os.PathLike[str], model: Any, *, bound: float | None = None, device: Any = "cpu", space: Any = None
+) -> Any:
     """Returns a model of search_model() or shrink(), as its `load()` does.
 
     If the training is unfinished, it warns, and returns the leading model with its best weights so far.
 
     Args:
         run: The run's name or folder, the folder of `nas fetch`, or the `path` of one model.
-        model: A module that is built like the one in that call. It stays unchanged. After shrink(), layers that `loss`
-            does not use need their trained weights.
-        bound: The bound of the model, if a run of shrink() has several.
+        model: The function of that call, or a module that is built like the one in it. It stays unchanged. After
+            shrink(), layers that `loss` does not use need their trained weights.
+        bound: The bound of the model, if the run has several.
         device: The device of the result.
+        space: That of the function. It is needed only if a choice is no JSON value, such as a class or a tuple.
 
     Raises:
         ConfigurationError: The run has no such model, or `model` differs from the original.
     """
     from ._choices import files
-    from ._job import unfinished
+    from ._job import front, unfinished
     from ._job.copies import unwrapped
     from ._shrink import restoring
 
     if latest := unfinished.folder_of(Path(run), bound):
         run, bound = latest, None
     if folder := folder_of(Path(run)):
-        return files.read(folder, unwrapped(model), device)
+        folder = front.within(folder, bound, Path(run))
+        return files.read(folder, files.builder(folder, unwrapped(model), space), device)
     return restoring.restore(Path(run), model, bound, device)

@@ -1,12 +1,15 @@
 """Searches the choices of a model after an interruption, in a notebook, and on a cluster."""
 
+import re
 import shutil
 import signal
+import subprocess
 import sys
 import threading
 from pathlib import Path
 
 import choices_case
+import function_case
 import nbclient
 import nbformat
 import torch
@@ -15,6 +18,30 @@ from choices_case import X, search
 from cluster_case import ClusterCase
 from search_case import SearchCase
 from torch import nn
+
+GUIDE = Path(__file__).resolve().parents[2] / "docs/pytorch.md"
+RELOAD = """
+import sys, transformers
+model = transformers.AutoModelForSequenceClassification.from_pretrained("tiny-bert")
+assert model.num_parameters() <= 30_000 and "actornas" not in sys.modules
+"""
+
+
+class GuideTest(SearchCase):
+    def run_example(self, name, check):
+        example = re.search(rf"# {name}\n(.*?)```", GUIDE.read_text("utf-8"), re.DOTALL)[1]
+        Path(name).write_text(example + check, encoding="utf-8")
+        subprocess.run([sys.executable, name], check=True)
+        return example
+
+    def test_a_bert_is_searched_in_at_most_twenty_lines_and_reloads_with_transformers_alone(self):
+        example = self.run_example("bert.py", "assert found.numbers['loss'] < 0.3")
+
+        self.assertLessEqual(len(example.splitlines()), 20)
+        subprocess.run([sys.executable, "-I", "-c", RELOAD], check=True)
+
+    def test_the_latency_in_onnx_runtime_is_bounded(self):
+        self.run_example("onnx_cost.py", "assert all(0 < one.numbers['cost'] <= one.bound for one in models)")
 
 
 class SlowSearchModelTest(SearchCase):
@@ -79,3 +106,12 @@ class ClusterSearchModelTest(ClusterCase):
 
         self.assertLess(found.numbers["loss"], found.baseline.numbers["loss"] / 3)
         self.assertEqual(found.load()(X).shape, (900, 2))
+
+    def test_a_node_builds_the_models_of_a_function_for_several_bounds(self):
+        for module in choices_case, function_case:
+            shutil.copy(module.__file__, self.folder)
+
+        models = function_case.search(parameters=[100, 700], cluster=self.cluster, settings={"evaluation.command": sys.executable})
+
+        self.assertEqual([function_case.size(one.load()) <= one.bound for one in models], [True, True])
+        self.assertGreater(models[1].numbers["parameters"], 100)

@@ -2,33 +2,51 @@
 
 from __future__ import annotations
 
+import contextlib
 import functools
-import math
-import numbers
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from datetime import timedelta
 from time import monotonic
-from typing import Any
+from typing import Any, overload
 
 from .._client import configuration
+from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError, find
 from .._client.status_line import step
 from .._job import arguments
 from .._supernet.recipe import check_schedule
-from .results import FoundModel
+from .bounds import COST, FLOPS, LATENCY, PARAMETERS, Bounds
+from .results import FoundModel, FoundModels
 
-_UNITS = {"flops": "FLOPs per row, as in 2e6", "parameters": "parameters, as in 50_000", "latency_ms": "milliseconds"}
 
-
+@overload
 def search_model(
+    model: Any,
+    *,
+    flops: float | None = None,
+    parameters: float | None = None,
+    latency_ms: float | None = None,
+    max_cost: float | None = None,
+    **others: Any,
+) -> FoundModel: ...
+
+
+@overload
+def search_model(model: Any, **others: Any) -> FoundModels: ...
+
+
+def search_model(  # type: ignore[misc]
     model: Any,
     *,
     loss: Callable[[Any, Any], Any],
     train: Any,
     valid: Any,
-    flops: float | None = None,
-    parameters: float | None = None,
-    latency_ms: float | None = None,
+    space: Mapping[str, object] | Sequence[Mapping[str, object]] | None = None,
+    flops: float | Sequence[float] | None = None,
+    parameters: float | Sequence[float] | None = None,
+    latency_ms: float | Sequence[float] | None = None,
+    cost: Callable[[Any], Any] | None = None,
+    max_cost: float | Sequence[float] | None = None,
     time: str | float | timedelta | None = None,
     evaluate: Callable[[Any, Any], Mapping[str, Any]] | None = None,
     objectives: Mapping[str, str] | None = None,
@@ -37,11 +55,11 @@ def search_model(
     collate: Callable[[list[Any]], Any] | None = None,
     latency_batch_size: int | None = None,
     learning_rate: float | None = None,
-    optimizer: Callable[[Any], Any] | None = None,
+    optimizer: Callable[..., Any] | None = None,
     schedule: Callable[[float], float] | None = None,
     max_gradient_norm: float | None = None,
     minibatches: int = 1000,
-    baseline: bool = True,
+    baseline: bool | Mapping[str, Any] = True,
     designs: Mapping[str, Mapping[str, Any]] | None = None,
     workers: int | None = None,
     strategy: str | None = None,
@@ -50,17 +68,24 @@ def search_model(
     settings: Mapping[str, object] | None = None,
     quiet: bool = False,
     cluster: str | None = None,
-) -> FoundModel:
+) -> FoundModel | FoundModels:
     """Returns the best architecture within the bounds, trained. After Ctrl-C or a crash, the same call continues.
 
+    One of the bounds may be a list. The result is then a list with a model for each.
+
     Args:
-        model: A torch.nn.Module with choices of actornas.nn. All training begins at its weights, which stay unchanged.
+        model: A function that builds a torch.nn.Module from a dict of choices. Or a module with choices of actornas.nn,
+            at whose weights all training begins. They stay unchanged.
         loss: (model, batch) -> the tensor to minimize.
         train: A DataLoader, a Dataset, a tensor, or a tuple, dict or dataclass of tensors, arrays or DataFrames.
         valid: The data that ranks architectures, and chooses the best weights of a training.
+        space: The decisions of a function, as search() takes them. `learning_rate` and `weight_decay` set the training,
+            and the function does not get them.
         flops: The most FLOPs for one row. A multiplication with its addition is two.
         parameters: The most parameters.
         latency_ms: The most milliseconds for one batch on a worker.
+        cost: (module) -> a cost of your own, such as the latency in another runtime. It gets an untrained module on the CPU.
+        max_cost: The most that `cost` may return.
         time: The time for everything, in seconds or as in `"10m"`.
         evaluate: (model, batch) -> named numbers for the table, such as accuracy or F1.
         objectives: The one number that counts, as in `{"f1": "max"}`. The default is `{"loss": "min"}`.
@@ -69,15 +94,16 @@ def search_model(
         collate: Turns a list of rows into a batch.
         latency_batch_size: The rows with which latency is measured. The default is a minibatch.
         learning_rate: The first rate of AdamW. By default, short trainings find a rate, which is warmed up.
-        optimizer: (parameters) -> a torch.optim.Optimizer that replaces AdamW.
+        optimizer: (parameters) -> a torch.optim.Optimizer that replaces AdamW. With a function, it may take the
+            choices as its second argument.
         schedule: (progress from 0 to 1) -> the factor on the learning rate of a model that trains alone. It replaces
             the warm-up and the linear fall to 0.
         max_gradient_norm: Scales larger gradients down to this norm.
         minibatches: The training of the chosen model, unless `time` is given.
-        baseline: Whether a baseline model with the first choices trains as long as the chosen model. Otherwise the
-            chosen model gets its time.
+        baseline: Whether your design trains as long as the chosen model. Otherwise the chosen model gets its time.
+            Your design has the first choices, and the middle of each range. For a function, a dict names other values.
         designs: Your further guesses by name, as in `{"deep": {"depth": 4}}`. Each enters the finals. A decision that
-            it lacks has its first option.
+            it lacks has its first option, or its middle.
         workers: How many processes work at once. The default is only this one.
         strategy: How architectures are chosen, such as `"random"`.
         seed: The seed of the search.
@@ -91,7 +117,9 @@ def search_model(
         SearchError: The search has failed.
     """
     deadline = None if time is None else monotonic() + arguments.seconds(time)
-    bounds = _bounds({"flops": flops, "parameters": parameters, "latency_ms": latency_ms})
+    bounds = Bounds.of({FLOPS: flops, PARAMETERS: parameters, LATENCY: latency_ms, COST: max_cost})
+    if (cost is None) != (max_cost is None) or not (cost is None or callable(cost)):
+        raise ConfigurationError("cost must be a function of a module, and needs its bound, as in cost=milliseconds, max_cost=2.5")
     counts = {"batch_size": batch_size, "latency_batch_size": latency_batch_size, "minibatches": minibatches}
     arguments.check(loss, evaluate, counts, learning_rate)
     if optimizer is not None and (learning_rate is not None or not callable(optimizer)):
@@ -112,32 +140,53 @@ def search_model(
     find()
     arguments.require_pytorch("search_model")
 
+    import torch
+
     from .._job import task
     from .._job.copies import own_generators, unwrapped
+    from .built_search import BuiltSearch
+    from .built_server import BuiltJob
+    from .choice_search import ChoiceSearch
+    from .factory import Factory
     from .job import Job
     from .learning_rate import USUAL
+    from .own_cost import OwnCost
     from .preparation import device_of, guarded
     from .search import ModelSearch
     from .space import ModelSpace
 
-    device = device_of(model := unwrapped(model))
-    job = Job(
-        ModelSpace(model).copy_on("cpu"),
-        task.Task(loss, evaluate, None),
-        task.Data({"train": train, "valid": valid, **({} if test is None else {"test": test})}, batch_size, collate),
-        optimizer or functools.partial(task.optimizer, rate=learning_rate or USUAL),
-        max_gradient_norm,
-        latency_batch_size,
-        rate=0 if optimizer else learning_rate or USUAL,
-        objective=objective,
-        schedule=schedule,
-    )
+    rest: dict[str, Any] = {
+        "task": task.Task(loss, evaluate, None),
+        "data": task.Data({"train": train, "valid": valid, **({} if test is None else {"test": test})}, batch_size, collate),
+        "optimizer": optimizer or functools.partial(task.optimizer, rate=learning_rate or USUAL),
+        "max_gradient_norm": max_gradient_norm,
+        "latency_rows": latency_batch_size,
+        "rate": 0 if optimizer else learning_rate or USUAL,
+        "objective": objective,
+        "schedule": schedule,
+        "bounds": bounds,
+        "cost": cost and OwnCost(cost),
+    }
+    is_local = cluster is None and "workers.devices" not in keys
+    search: ModelSearch
     with own_generators():
-        with guarded(model), step("trying the choices", quiet):
-            search = ModelSearch(job, device, bounds, cluster is None and "workers.devices" not in keys, quiet)
+        with contextlib.ExitStack() as preparing:
+            preparing.enter_context(step("trying the choices", quiet))
+            if callable(model) and not isinstance(model, torch.nn.Module):
+                search = BuiltSearch(BuiltJob(Factory(model), **rest), space, baseline, deadline, is_local, quiet)
+            else:
+                if space is not None:
+                    raise ConfigurationError("space needs a function that builds the model, as in lambda choices: Net(**choices)")
+                if isinstance(baseline, Mapping):
+                    warn("The baseline model of a module has its first choices. Pass other ones in designs.")
+                device = device_of(model := unwrapped(model))
+                job = Job(ModelSpace(model).copy_on("cpu"), **rest)
+                preparing.enter_context(guarded(model))
+                search = ChoiceSearch(job, device, is_local, quiet)
             for title, design in (designs or {}).items():
                 search.add_design(str(title), design)
-        found = search.run(keys, baseline, deadline, cluster, optimizer is None and learning_rate is None)
+        has_baseline = isinstance(baseline, Mapping) or bool(baseline)
+        found = search.run(keys, has_baseline, deadline, cluster, optimizer is None and learning_rate is None)
     if not quiet:
         print(found._text(warnings=()), flush=True)  # they have just been raised
     return found
@@ -160,12 +209,3 @@ def _objective(given: Any) -> tuple[str, str]:
         raise ConfigurationError(f'objectives is {given!r:.80}. It must give one number "min" or "max", as in {{"f1": "max"}}.')
     [(name, goal)] = given.items()
     return name, goal
-
-
-def _bounds(given: Mapping[str, Any]) -> dict[str, float]:
-    bounds = {measure: value for measure, value in given.items() if value is not None}
-    for measure, value in bounds.items():
-        least = 0 if measure == "latency_ms" else 1
-        if not (isinstance(value, numbers.Real) and least < float(value) < math.inf):
-            raise ConfigurationError(f"{measure} is {value!r:.80}. It must be one number: the most {_UNITS[measure]}.")
-    return {measure: float(value) for measure, value in bounds.items()}

@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import dataclasses
 import functools
+import itertools
 import statistics
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -14,9 +15,9 @@ import torch
 
 from .._job.timing import seconds_of, wait_for
 from .._supernet.flop_counter import counted
+from .bounds import FLOPS, LATENCY
 from .space import Architecture, Branch, Condition, ModelSpace, holds
 
-FLOPS, PARAMETERS, LATENCY = "flops", "parameters", "latency_ms"
 _LATENCY_ROUNDS = 5
 
 
@@ -104,6 +105,24 @@ class Estimate:
 
     def of(self, architecture: Architecture) -> float:
         return sum(value for when, value in self.terms if holds(when, architecture))
+
+    @staticmethod
+    def of_own_cost(space: ModelSpace, parts: Sequence[Estimate], samples: Sequence[tuple[Architecture, float]]) -> Estimate:
+        """Fits a sum of a constant, the number of modules and other estimates to measured costs. No factor is negative."""
+        modules = [(one.when, float(len(one.modules))) for one in space.branches]
+        tables: list[list[tuple[Condition, float]]] = [[({}, 1.0)], modules, *(one.terms for one in parts)]
+        rows = [[sum(value for when, value in table if holds(when, one)) for table in tables] for one, _ in samples]
+        features, costs = (torch.tensor(one, dtype=torch.float64, device="cpu") for one in (rows, [[cost] for _, cost in samples]))
+        scales = features.amax(0).clamp(min=1)
+        fits = []
+        for used in (list(one) for count in range(len(tables)) for one in itertools.combinations(range(len(tables)), count + 1)):
+            factors = torch.linalg.lstsq((features / scales)[:, used], costs).solution.clamp(min=0) / scales[used, None]
+            fits.append((float((features[:, used] @ factors - costs).norm()), used, factors.flatten().tolist()))
+        _, used, found = min(fits)
+        fitted = Estimate.__new__(Estimate)
+        fitted.terms = [(when, factor * value) for place, factor in zip(used, found) for when, value in tables[place]]
+        fitted.is_additive = True
+        return fitted
 
 
 _Samples = list[tuple[Probe, float]]

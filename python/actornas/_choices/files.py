@@ -6,6 +6,7 @@ import contextlib
 import io
 import json
 import logging
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
@@ -14,33 +15,36 @@ import torch
 from .._client.launcher import ConfigurationError
 from .._job import graph_file
 from .._job.calls import Call
-from .._job.copies import copy_of, on_cpu, working_copy
+from .._job.copies import copy_of, on_cpu, own_generators, working_copy
 from .._job.folder import CHOICES, CONSTANTS, GRAPH, INFERENCE
 from .._supernet.recipe import Choices
 from .._supernet.torch_saved import read_tensors
 from .._supernet.torch_tensors import bytes_of
 from .._supernet.weights_file import FILE, write_weights
 from . import configs
+from .factory import Factory
 from .space import ModelSpace
 
 # The arguments from which a model of transformers computes its loss.
 _TARGETS = {"labels", "start_positions", "end_positions", "next_sentence_label"}
 
 
-def write_module(folder: Path, space: ModelSpace, choices: Choices) -> Any:
+def write_module(folder: Path, space: ModelSpace, choices: Choices, facts: Mapping[str, Any]) -> Any:
     """Writes what `read` needs. Returns the module, on the CPU."""
     module = space.plain(space.architecture(choices), "cpu").eval()
     write_weights(str(folder / FILE), module.state_dict(), bytes_of)
     if constants := constants_of(module):
         write_weights(str(folder / CONSTANTS), constants, bytes_of)
-    (folder / CHOICES).write_text(json.dumps({"choices": choices}, indent=2) + "\n", encoding="utf-8")
+    (folder / CHOICES).write_text(json.dumps({"choices": choices, **facts}, indent=2) + "\n", encoding="utf-8")
     return module
 
 
-def write(folder: Path, space: ModelSpace, choices: Choices, call: Call | None, latency_rows: int, rate: float = 0) -> None:
-    """`rate` is the highest learning rate of the model's training, or 0 for the user's optimizer."""
+def write(
+    folder: Path, space: ModelSpace, choices: Choices, call: Call | None, latency_rows: int, facts: Mapping[str, Any] | None = None
+) -> None:
+    """Also writes the graph. `facts` go into choices.json."""
     architecture = space.architecture(choices)
-    module = write_module(folder, space, choices)
+    module = write_module(folder, space, choices, facts or {})
     configs.update(module)
     is_moved = not next(space.model.parameters()).is_cpu
     call = call and call.each(lambda one: one.cpu().clone())
@@ -48,7 +52,7 @@ def write(folder: Path, space: ModelSpace, choices: Choices, call: Call | None, 
         "choices": choices,
         "places": space.places(architecture),
         "latency_rows": latency_rows,
-        "learning_rate": float(f"{rate:.3g}") or None,
+        **(facts or {}),
         "reload_failure": configs.failure(module, call),
         "export_failure": _export(module, call, folder / GRAPH, is_moved) if call else "loss does not call model(...)",
     }
@@ -95,6 +99,21 @@ def choices_in(folder: Path) -> Any:
     return json.loads((folder / CHOICES).read_text(encoding="utf-8"))["choices"]
 
 
+def builder(folder: Path, model: Any, space: Any) -> Any:
+    """Returns what `read` needs, from the user's module or function."""
+    facts = json.loads((folder / CHOICES).read_text(encoding="utf-8")).get("function")
+    if facts is None:
+        return model
+    if isinstance(model, torch.nn.Module) or not callable(model):
+        raise ConfigurationError(f"A function has built the model in {folder}. Pass that function, and no {type(model).__name__}.")
+    factory = Factory(model)
+    if space:
+        factory.declare(space)
+    elif facts["needs_space"]:
+        raise ConfigurationError(f"The run has only a name for the choice of {facts['needs_space'][0]}. Also pass the space.")
+    return factory
+
+
 def read(folder: Path, model: Any, device: Any) -> Any:
     """Returns a module in evaluation mode that shares nothing with the model."""
     module = frozen(model, choices_in(folder))
@@ -111,6 +130,9 @@ def read(folder: Path, model: Any, device: Any) -> Any:
 
 
 def frozen(model: Any, choices: Choices) -> Any:
+    if isinstance(model, Factory):
+        with own_generators():
+            return model.build(choices)
     space = ModelSpace(model)
     try:
         module = space.plain(space.architecture(choices))

@@ -17,6 +17,15 @@ ONLY_GIVEN = {
     "finals.candidates": 1,
 }
 """The keys with which only the first design trains."""
+_SHORT_TRAININGS = {"search.epochs": 1, "supernet.designs": True}
+ONLY_FIRST = {
+    **_SHORT_TRAININGS,
+    "search.trial-minibatches": 1,
+    "search.controller-steps": 1,
+    "search.final-samples": 1,
+    "finals.candidates": 1,
+}
+"""The keys with which only the first design of a function trains."""
 _EPOCHS_SHARE, _SAMPLES_SHARE = 0.05, 0.03
 _TRIALS_SHARE = 0.3  # of an epoch
 # Few long epochs let all options train before the controller learns from them.
@@ -28,6 +37,11 @@ _TEAM_MOMENTUM, _SHORTEST_PERIOD = 0.6, 20
 # A model gains little after so many passes and steps. The comparisons get the spare time, between two shares.
 _ENOUGH_PASSES, _ENOUGH_STEPS = 60, 3000
 _LEAST_HALVING, _MOST_HALVING = 0.35, 0.7
+# The short trainings of a function: their share of the time, that of each one, and its limits.
+_TRAININGS_SHARE, _TRAINING_SHARE, _SHORTEST_TRAINING, _LONGEST_TRAINING = 0.14, 0.008, 15, 2000
+_VALIDATING_SHARE, _PROPOSING_SECONDS = 0.2, 0.2
+_LEAST_PROPOSALS, _USUAL_PROPOSALS, _MOST_PROPOSALS = 3, 12, 300
+_FINALISTS, _HALVING_AFTER_TRAININGS = 8, 0.25
 
 
 def within(steps: float, trial: float, validation: float, one_pass: int, models: int) -> dict[str, Any]:
@@ -60,5 +74,30 @@ def _keys(steps: float, trial: float, samples: int, halving_share: float) -> dic
         "supernet.uniform-share": 0.5,
         "supernet.designs": True,
         "finals.candidates": 16,
+        "finals.halving-share": halving_share,
+    }
+
+
+def trials_within(steps: float, workers: float, step_seconds: float, designs: int, brackets: int) -> dict[str, Any]:
+    """Returns the keys for a function, if each worker has time for so many steps."""
+    length = max(_SHORTEST_TRAINING, min(_LONGEST_TRAINING, round(_TRAINING_SHARE * steps / brackets)))
+    trials = _TRAININGS_SHARE * steps * workers / ((1 + _VALIDATING_SHARE) * length + _PROPOSING_SECONDS / step_seconds)
+    proposals = max(_LEAST_PROPOSALS, min(_MOST_PROPOSALS, round(trials) - designs))
+    return _trial_keys(length, designs, proposals, brackets, _HALVING_AFTER_TRAININGS)
+
+
+def trials_around(minibatches: int, designs: int, brackets: int) -> dict[str, Any]:
+    """Returns the keys for a function whose chosen models train for so many steps."""
+    length = max(1, min(_LONGEST_TRAINING, minibatches // 10))
+    return _trial_keys(length, designs, brackets * _USUAL_PROPOSALS, brackets, halving_share=0.6)
+
+
+def _trial_keys(length: int, designs: int, proposals: int, brackets: int, halving_share: float) -> dict[str, Any]:
+    return {
+        **_SHORT_TRAININGS,
+        "search.trial-minibatches": length,
+        "search.controller-steps": designs + proposals,
+        "search.final-samples": designs + min(proposals, brackets * _FINALISTS),
+        "finals.candidates": _FINALISTS,
         "finals.halving-share": halving_share,
     }

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -22,22 +22,24 @@ class FoundModel:
     Attributes:
         choices: the option of each active decision.
         numbers: its `loss` and the numbers of `evaluate`, also as `test_*`, and its `flops` per row, `parameters` and
-            `latency_ms`, each with its share of the baseline model's, as in `flops_share`.
+            `latency_ms`, each with its share of the baseline model's, as in `flops_share`. The result of your
+            own function is `cost`.
         minibatches: the length of its training.
         kept: the minibatch after which it had these weights, which are the best validated ones.
         learning_rate: the highest rate of its training. None with your own optimizer.
-        origin: `"your design"`, a name in `designs`, `"simple design"`, `"mixture of the leaders"` or
-            `"strategy's proposal"`. Empty if no designs have competed.
+        origin: `"your design"`, `"your design, scaled"`, a name in `designs`, `"simple design"`,
+            `"baseline model"`, `"mixture of the leaders"` or `"strategy's proposal"`. Empty if no designs have competed.
         path: the file for `torch.export.load`, or that of the weights if PyTorch cannot export the model.
         folder: the run.
-        baseline: the baseline model, which has the first choices and as much training. None if there is none.
+        baseline: the baseline model, which is your design with as much training. None if there is none.
+        bound: its own one of a list of bounds. None without such a list.
     """
 
     learning_rate: float | None = None
+    bound: float | None = None
     origin = ""
     _objective = "loss"
     _is_baseline = False
-    _is_unrivalled = False
     _warnings: Sequence[str] = ()
     _cluster: str | None = None
 
@@ -78,7 +80,6 @@ class FoundModel:
         return self._text(self._warnings)
 
     def _text(self, warnings: Sequence[str]) -> str:
-        places = [one for one in self._description["places"] if one["chosen"]]
         named = [("baseline model", self.baseline), ("baseline model" if self._is_baseline else "chosen model", self)]
         failure, rows = self._description["export_failure"], self._description["latency_rows"]
         rate = f" at the rate {self.learning_rate:g}" if self.learning_rate else ""
@@ -101,16 +102,60 @@ class FoundModel:
             f"Load the model:   {result}.load()" + f", or torch.export.load({result}.{graph})" * (not failure),
             f"See all choices:  {screen.show_command(self.folder, self._cluster)}",
         ]
-        room = screen.HEIGHT - len(lines) - len(steps)
-        warned = screen.warnings(warnings, room - _LEAST_PLACES)
-        return "\n".join([*screen.first(_rows(places), max(_LEAST_PLACES, room - len(warned)), "place"), *lines, *warned, *steps])
+        return _screen({"chosen": self}, lines, warnings, steps)
 
 
-def _rows(places: list[dict[str, str]]) -> list[str]:
-    names = [screen.cut(_place(one), _LONGEST_PLACE) for one in places]
-    rest = screen.WIDTH - 2 - max(map(len, ["place", *names]))
-    rows = ([name, screen.cut(one["chosen"], rest)] for name, one in zip(names, places))
-    return table.aligned([["place", "chosen"], *rows])
+class FoundModels(list[FoundModel]):
+    """A model for each bound, in the order of the bounds. Printing it shows their quality against their costs.
+
+    Attributes:
+        baseline: the baseline model. None if there is none.
+        folder: the run.
+    """
+
+    _notes: Sequence[str] = ()
+    _warnings: Sequence[str] = ()
+
+    def __init__(self, models: Iterable[FoundModel]) -> None:
+        super().__init__(models)
+        self.baseline = self[0].baseline
+        self.folder = self[0].folder
+
+    def __repr__(self) -> str:
+        return self._text(self._warnings)
+
+    def _text(self, warnings: Sequence[str]) -> str:
+        first, titles = self[0], {f"within {table.short(one.bound or 0)}": one for one in self}
+        named = {"baseline model": self.baseline, **titles}
+        rows = first._description["latency_rows"]
+        notes = [
+            f"Trained for {counted(first.minibatches, 'minibatch')}. FLOPs are per row. Latency is for a batch of {rows}.",
+            " ".join(f"{title.capitalize()}: {one.origin}." for title, one in titles.items() if one.origin),
+            *self._notes,
+        ]
+        lines = [
+            "",
+            *table.of_models([""], [([name], one.numbers) for name, one in named.items() if one], first._objective),
+            *(line for note in notes for line in screen.wrapped(note)),
+        ]
+        steps = ["", "Load a model:     result[0].load()", f"See all choices:  {screen.show_command(self.folder, first._cluster)}"]
+        return _screen(titles, lines, warnings, steps)
+
+
+def _screen(models: Mapping[str, FoundModel], lines: list[str], warnings: Sequence[str], steps: list[str]) -> str:
+    """Puts as many of the models' choices above the lines as there is room for."""
+    noun = "decision" if any("function" in one._description for one in models.values()) else "place"
+    room = screen.HEIGHT - len(lines) - len(steps)
+    warned = screen.warnings(warnings, room - _LEAST_PLACES)
+    return "\n".join([*screen.first(_rows(noun, models), max(_LEAST_PLACES, room - len(warned)), noun), *lines, *warned, *steps])
+
+
+def _rows(noun: str, models: Mapping[str, FoundModel]) -> list[str]:
+    columns = [{_place(one): one["chosen"] for one in model._description["places"] if one["chosen"]} for model in models.values()]
+    names = {place: screen.cut(place, _LONGEST_PLACE // min(2, len(columns))) for column in columns for place in column}
+    width = max(5, (screen.WIDTH - max(map(len, [noun, *names.values()]))) // len(columns) - 2)
+    rows = ([name, *(screen.cut(column.get(place, "-"), width) for column in columns)] for place, name in names.items())
+    return table.aligned([[noun, *models], *rows])
 
 
 def _place(one: dict[str, str]) -> str:

@@ -16,7 +16,9 @@ from .._runtime.channel import Channel
 from .._supernet.recipe import Choices
 from .._supernet.torch_tensors import worker_device
 from .._supernet.totals import Numbers
+from .bounds import COST
 from .matrix_steps import strong_decay
+from .own_cost import CostError
 from .setup import Setup
 from .supernet import Supernet
 
@@ -30,10 +32,14 @@ METRIC_BATCHES = 4
 class ChoiceServer(JobServer):
     """Adds the costs to each result. Successive trials read the same batch, so that they compare better."""
 
+    _NET: type[Supernet] = Supernet
+    _MEASURED_ONCE: tuple[str, ...] = (COST,)
+    """A finalist keeps the values of these costs, on whichever worker it trains."""
+
     def __init__(self, channel: Channel, job: Setup) -> None:
         splits = job.data.splits()
         self._job = job
-        self._net = Supernet(job, job.device or worker_device(), splits, self._progress)
+        self._net = self._NET(job, job.device or worker_device(), splits, self._progress)
         self._scorer, self._fingerprints = self._net.scorer, job.data.fingerprints
         self._impossible: dict[str, str] = {}
         self._causes: set[str] = set()
@@ -49,18 +55,21 @@ class ChoiceServer(JobServer):
         return 1 if is_trial else self._recipe.calibration_batches
 
     def _worth_of_batch(self) -> int:
-        norms = (one for one in self._job.model.modules() if hasattr(one, "running_var"))
+        norms = (one for one in self._net.space.model.modules() if hasattr(one, "running_var"))
         return _WORTH_OF_IMAGES if all(isinstance(one, (nn.BatchNorm2d, nn.BatchNorm3d)) for one in norms) else 1
 
     def _highest_rate(self) -> float:
         """Returns 0 for shared weights, and for the user's optimizer."""
-        return float(self._job.rate * self._request.get("rate", 0))
+        return float(self._net.base_rate() * self._request.get("rate", 0))
 
     def _train(self, steps: list[dict[str, Any]]) -> dict[str, Any]:
         rate, matrices = self._highest_rate(), self._net.matrix_steps
         matrices.soap_size = self._request.get("soap_size", 0)
-        matrices.decay = strong_decay(rate, self._pass) if rate and self._request.get("memorizes") else 0
+        matrices.decay = strong_decay(rate, self._pass) if rate and self._adds_decay() else 0
         return super()._train(steps)
+
+    def _adds_decay(self) -> bool:
+        return bool(self._request.get("memorizes"))
 
     def _train_step(self, choices: Choices, batch: Any, rate: float) -> float | None:
         if repr(choices) not in self._impossible:
@@ -80,12 +89,16 @@ class ChoiceServer(JobServer):
         try:
             yield
         except Exception as error:
-            if not (cause := self._net.failure(choices)):
+            if not (cause := error if isinstance(error, CostError) else self._net.failure(choices)):
                 raise RuntimeError(f"With the choices {choices}: {error!r}") from error
-            self._impossible[repr(choices)] = text = f"The model fails with the choices {choices!r:.400}: {cause!r:.300}"
-            if (kind := re.sub(r"\d+", "", repr(cause))) not in self._causes and len(self._causes) < _MOST_CAUSES:
-                self._causes.add(kind)
-                self._doubts[f"{text}. The search skips such architectures"] = None
+            self._impossible[repr(choices)] = text = failure_text(choices, cause)
+            self._doubt_once(text, cause)
+
+    def _doubt_once(self, text: str, cause: Exception) -> None:
+        kind = re.sub(r"\d+", "", repr(cause.__cause__ or cause))
+        if kind not in self._causes and len(self._causes) < _MOST_CAUSES:
+            self._causes.add(kind)
+            self._doubts[f"{text}. The search skips such architectures"] = None
 
     def _with_costs(self, choices: Choices, batch: int | None) -> dict[str, Any]:
         job, net, is_trial = self._job, self._net, batch is not None
@@ -94,8 +107,11 @@ class ChoiceServer(JobServer):
             numbers = self._measure(evaluate, "valid", batch and batch // TRIALS_PER_BATCH)
             measures = job.costs if is_trial else dict.fromkeys(job.costs)
             for measure, estimate in measures.items():
-                known = estimate and round(estimate.of(net.space.architecture(choices)))
-                numbers[measure] = known or self._cost(measure, choices)
+                if estimate:
+                    value = estimate.of(net.space.architecture(choices))
+                    numbers[measure] = value if measure == COST else round(value)
+                else:
+                    numbers[measure] = self._cost(measure, choices)
         if self._request.get("hints"):
             numbers["nas.slowness"] = net.slowness(choices) if job.usual else 1
             if job.objective == "loss":  # the loss of a row varies about as much as it is large
@@ -120,7 +136,14 @@ class ChoiceServer(JobServer):
 
     def _cost(self, measure: str, choices: Choices) -> float:
         key = repr((measure, choices))
+        if measure in self._MEASURED_ONCE and measure in (known := self._request.get("costs", {})):
+            return float(known[measure])
         if key not in self._costs:
-            branches = self._net.select(choices)
-            self._costs[key] = self._net.meter.total(measure, branches)
+            net = self._net
+            branches = net.select(choices)
+            self._costs[key] = net.own_cost(choices) if measure == COST else net.meter.total(measure, branches)
         return self._costs[key]
+
+
+def failure_text(choices: Choices, cause: Exception) -> str:
+    return str(cause) if isinstance(cause, CostError) else f"The model fails with the choices {choices!r:.400}: {cause!r:.300}"

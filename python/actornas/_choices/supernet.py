@@ -40,8 +40,8 @@ class Supernet:
         self._slowness: dict[str, float] = {}
         self.has_gradient = False
         self.rows = job.latency_rows or len(self._train.rows_of(0, 0, job.data.batch_size))
-        self.space = ModelSpace(job.model)
-        self._selected: tuple[Choices, list[Branch]] | None = None
+        self._selected: tuple[Choices, list[Branch]] | None
+        self.free()
         self.recipe = Recipe(
             model=lambda: self.build().model,
             optimizer=job.optimizer,
@@ -55,7 +55,7 @@ class Supernet:
             max_gradient_norm=job.max_gradient_norm,
             evaluate_saved=self.scorer.of_batch,
             save=self._save,
-            save_weights=lambda _, choices, folder: files.write_module(Path(folder), self.space, choices),
+            save_weights=lambda _, choices, folder: files.write_module(Path(folder), self.space, choices, self._facts(choices)),
             device=device,
             used=lambda choices: [module for branch in self.select(choices) for module in branch.modules],
             schedule=job.schedule,
@@ -70,7 +70,7 @@ class Supernet:
         self.free()
         self.space = ModelSpace(self.space.copy_on(self._device))
         self.space.select(self.space.architecture({}))
-        _start_training(self.space.model)
+        start_training(self.space.model)
         return self.space
 
     def select(self, choices: Choices) -> list[Branch]:
@@ -93,16 +93,31 @@ class Supernet:
         run = self.runner(self.space.model)
         return Meter(lambda: run(self.space.model), self.rows, self._device)
 
-    def runner(self, model: Any) -> Callable[[Any], Any]:
+    def meter_of(self, model: Any, rows: int, device: Any) -> Meter:
+        return Meter(functools.partial(self.runner(model, rows, device), model), rows, device)
+
+    def own_cost(self, choices: Choices) -> float:
+        assert self._job.cost
+        return self._job.cost.of(choices, lambda: self._plain(choices, "cpu"))
+
+    def base_rate(self) -> float:
+        """Returns the learning rate before any factor, or 0 for the user's optimizer."""
+        return self._job.rate
+
+    def _plain(self, choices: Choices, device: Any = None) -> Any:
+        self._selected = None
+        return self.space.plain(self.space.architecture(choices), device)
+
+    def runner(self, model: Any, rows: int = 0, device: Any = None) -> Callable[[Any], Any]:
         """Returns the work whose cost counts: the first call of a model in loss, or all of loss if it has none."""
-        batch, call = self._example(model, self.rows)
+        batch, call = self._example(model, rows or self.rows, device)
         return lambda one: call.repeat(one) if call else self.task.loss(one, batch)
 
-    def _example(self, model: Any, count: int) -> tuple[Any, Any]:
+    def _example(self, model: Any, count: int, device: Any = None) -> tuple[Any, Any]:
         """Returns a batch that is the same in all processes, and the call that loss makes with it."""
         numbers, order = self._train.numbers(), rows(0, 0, self._train.size, count)
         seed_all(0, 0)
-        batch = to_device(self._train.take([numbers[order[row % len(order)]] for row in range(count)]), self._device)
+        batch = to_device(self._train.take([numbers[order[row % len(order)]] for row in range(count)]), device or self._device)
         with calls_of(model) as calls, torch.no_grad():
             self.task.loss(model, batch)
         return batch, next(iter(calls), None)
@@ -118,9 +133,8 @@ class Supernet:
     def _passes(self, choices: Choices) -> Callable[[], None]:
         """Returns a forward and a backward pass through a copy of an architecture."""
         [batch] = self._train.minibatches(0, [0], self._job.data.batch_size)
-        self._selected = None
-        model = self.space.plain(self.space.architecture(choices))
-        _start_training(model)
+        model = self._plain(choices)
+        start_training(model)
 
         @torch.enable_grad()
         def run() -> None:
@@ -142,11 +156,17 @@ class Supernet:
     def _save(self, model: Any, choices: Choices, folder: str) -> Any:
         # torch.export fixes each size that is 1.
         _, call = self._example(self._with(model, choices), max(3, self.rows))
-        files.write(Path(folder), self.space, choices, call, self.rows, self.rate)
+        facts = {**self._facts(choices), "learning_rate": float(f"{self.rate:.3g}") or None}
+        files.write(Path(folder), self.space, choices, call, self.rows, facts)
         return files.read(Path(folder), self._job.model, self._device)
 
+    def _facts(self, choices: Choices) -> dict[str, Any]:
+        """Returns what `restore` needs besides the choices."""
+        bounds = self._job.bounds
+        return {"bounds": bounds.front} if bounds and bounds.front else {}
 
-def _start_training(model: Any) -> None:
+
+def start_training(model: Any) -> None:
     if not model.training:  # as from_pretrained returns it
         for module in model.train().modules():
             if hasattr(module, "running_mean") and {one.requires_grad for one in module.parameters()} == {False}:

@@ -28,7 +28,7 @@ class DeclaredChoices:
         decisions = _each(keys["search-space.decisions"], self._declare)
         encoded = {**keys, "search-space.decisions": _each(decisions, self._with_conditions)}
         if "start-with" in keys:
-            encoded["start-with"] = _each(keys["start-with"], self._forms)
+            encoded["start-with"] = _each(keys["start-with"], self.forms)
         return encoded
 
     def decode(self, choices: Mapping[str, object]) -> dict[str, Any]:
@@ -80,7 +80,7 @@ class DeclaredChoices:
             return [self._find(name, one) for one in values]
         return self._find(name, values)
 
-    def _forms(self, choices: Mapping[str, object]) -> object:
+    def forms(self, choices: Mapping[str, object]) -> dict[str, Any]:
         return {name: self._find(name, value) for name, value in choices.items()}
 
     def _find(self, name: str, value: object) -> object:

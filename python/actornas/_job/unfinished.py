@@ -8,7 +8,7 @@ from typing import Any
 
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError, call
-from .folder import LAYERS
+from .front import bounds_in
 
 _FILE = "unfinished.json"
 
@@ -27,7 +27,7 @@ def folder_of(given: Path, bound: float | None) -> Path | None:
     if not (files := [one / _FILE for one in places if (one / _FILE).exists()]):
         return None
     folder = max(files, key=lambda file: file.stat().st_mtime_ns).parent  # the newest of several downloads
-    if (folder / LAYERS).exists() and (bound is not None or folder not in (given, given.parent)):
+    if bounds_in(folder) and (bound is not None or folder not in (given, given.parent)):
         folder = _within(folder, bound, given)
     facts = _read(folder / _FILE)
     warn(f"The training is unfinished: the model in {folder} has had {facts['minibatches']:,} of {facts['total']:,} minibatches.")
@@ -35,8 +35,8 @@ def folder_of(given: Path, bound: float | None) -> Path | None:
 
 
 def _within(folder: Path, bound: float | None, given: Path) -> Path:
-    """Returns the model of shrink() for a bound, or else for the next tighter one."""
-    bounds = sorted(_read(folder / LAYERS).get("bounds", []), reverse=True)
+    """Returns the model for a bound, or else for the next tighter one."""
+    bounds = sorted(bounds_in(folder), reverse=True)
     if bound is None and len(bounds) <= 1:
         return folder
     if bound not in bounds:

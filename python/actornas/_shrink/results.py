@@ -8,8 +8,8 @@ from pathlib import Path
 from typing import Any
 
 from .._client.diagnostics import warn
-from .._client.launcher import ConfigurationError, SearchError
-from .._job import screen, table
+from .._client.launcher import ConfigurationError
+from .._job import front, screen, table
 from .._job.folder import LAYERS
 
 
@@ -98,15 +98,6 @@ class SmallerModels(list[SmallerModel]):
         return "\n".join([*lines, *screen.first(self._notes, room - len(warned), "note"), *warned, *steps])
 
 
-def winner(entrants: list[dict[str, Any]], bounds: Iterable[float], bound: float) -> dict[str, Any]:
-    """Returns the entrant of finals.json that has won a bound, or else the next tighter one."""
-    place = sorted(bounds, reverse=True).index(bound)
-    trained = [one for one in entrants if one["folder"] and one["bracket"] >= place]
-    if not trained:
-        raise SearchError(f"No model within {bound:g} was trained to its end. Try a lower learning_rate.")
-    return min(trained, key=lambda one: int(one["bracket"]))
-
-
 def folder_of(given: Path, bound: float | None) -> Path:
     """Returns the folder of a bound's model, from a run, its folder `best`, or a model's own folder or file."""
     if not given.exists() and not (given := "runs" / given).exists():
@@ -117,12 +108,4 @@ def folder_of(given: Path, bound: float | None) -> Path:
         raise ConfigurationError(
             f"{given} has no model. It must be a run of shrink() or search_model(), as in runs/NAME."
         )
-    bounds = json.loads((best / LAYERS).read_text(encoding="utf-8")).get("bounds", [])
-    if not bounds or (bound is None and (best == folder or len(bounds) == 1)):
-        return best
-    if bound is None or bound not in bounds:
-        raise ConfigurationError(f"bound is {bound}. It must be one of the bounds of {given}: {bounds}.")
-    if not (best / "finals.json").exists():
-        raise ConfigurationError(f"{given} has a single model. Leave out bound, or pass the run's folder.")
-    entrants = json.loads((best / "finals.json").read_text(encoding="utf-8"))["entrants"]
-    return best.joinpath(*Path(winner(entrants, bounds, bound)["folder"]).parts[1:])
+    return front.within(best, bound, given)

@@ -19,7 +19,7 @@ from .._client.launcher import SearchError
 from .._client.results import Trials, load
 from .._client.status_line import step
 from .._client.wording import counted
-from .._job import reloading, screen
+from .._job import front, reloading, screen
 from .._job.folder import GRAPH, LAYERS, write_latency
 from .._job.launch import Kind, Launch
 from .._job.outputs import agree, outputs
@@ -33,7 +33,6 @@ from .job import BOUND
 from .preparation import SIZES, Preparation
 from .restoring import read_module
 from .results import SmallerModel, SmallerModels
-from .results import winner as winner_of
 from .search_space import SIZE
 
 # The module is an alias, which stored searches and older nodes have too.
@@ -172,8 +171,8 @@ class Shrinking:
         best, finals = self._launch.trained(trials)
         entrants = finals["entrants"]
         read = functools.partial(export.load, output_form=program.output_form, attributes=program.attributes)
-        winners = [winner_of(entrants, self._bounds, bound) for bound in self._bounds]
-        paths = [best.joinpath(*Path(one["folder"]).parts[1:], GRAPH) for one in winners]
+        winners = [front.winner(entrants, self._bounds, bound) for bound in self._bounds]
+        paths = [front.folder(best, one["folder"]) / GRAPH for one in winners]
         graphs = [read(path, device=prepared.device) for path in paths]
         builders = [self._builder(path.parent, graph) for path, graph in zip(paths, graphs)]
         modules = [

@@ -54,7 +54,7 @@ public final class Benchmarks implements Callable<Integer> {
       description =
           "Parts to measure: step, mixture, profile, checkpoint, scaling, slow_worker, stopped, ranking, demo, writing; transfer, which needs 8 GiB of disk; one_stage, which needs 7z and zpaq;"
               + " optuna, conditions and held_out, which need Optuna; pytorch, inference, worth, supernet_overhead, supernet_memory,"
-              + " supernet_optuna, final_step, between_leases, two_nodes, choices, small_tables and shrink, which need PyTorch. Default: those that need nothing.")
+              + " supernet_optuna, final_step, between_leases, two_nodes, choices, functions, bounds, small_tables and shrink, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
       EnumSet.of(
           Part.STEP,
@@ -207,6 +207,8 @@ public final class Benchmarks implements Callable<Integer> {
       case SUPERNET_MEMORY -> SupernetMemory.measure(jobs, shown);
 
       case CHOICES -> LayerChoices.measure(jobs, shown);
+      case FUNCTIONS -> LayerChoices.measureFunctions(jobs, shown);
+      case BOUNDS -> LayerChoices.measureBounds(jobs, shown);
       case FINAL_STEP -> FinalStep.measure(jobs, shown);
       case BETWEEN_LEASES -> LongTraining.measureLeases(jobs, shown);
       case TWO_NODES -> LongTraining.measureNodes(jobs, shown);

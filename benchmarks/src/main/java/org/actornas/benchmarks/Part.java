@@ -51,6 +51,8 @@ enum Part {
   TWO_NODES,
   SHRINK,
   CHOICES,
+  FUNCTIONS,
+  BOUNDS,
   SMALL_TABLES,
   SUPERNET_OPTUNA;
 
@@ -77,6 +79,8 @@ enum Part {
           TWO_NODES,
           SHRINK,
           CHOICES,
+          FUNCTIONS,
+          BOUNDS,
           SMALL_TABLES,
           SUPERNET_OPTUNA ->
           List.of();

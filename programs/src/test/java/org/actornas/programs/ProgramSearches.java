@@ -24,7 +24,7 @@ public final class ProgramSearches {
         new SearchSettings(
             3,
             new SearchSettings.SharedPhase(
-                minibatches, 5, new SearchSettings.LearningRate(1, 1, 1), pretrained),
+                minibatches, 5, new SearchSettings.LearningRate(1, 1, 1), pretrained, 0),
             new SearchSettings.ControllerPhase(4, 1, 80, 0.95f, OptionalInt.empty(), 1),
             new Asynchrony(Schedule.ALTERNATING, 0, 0, 1),
             new MemorySchedule(1, 3, 5, 2, 2, 2),

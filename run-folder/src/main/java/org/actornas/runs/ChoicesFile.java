@@ -13,6 +13,7 @@ import org.actornas.runs.json.JsonText;
  * @param latencyRows the rows of the batch with which latency is measured
  */
 public record ChoicesFile(List<Place> places, int latencyRows) {
+  private static final String NAME = "choices.json";
 
   /**
    * A choice in the user's module.
@@ -23,11 +24,11 @@ public record ChoicesFile(List<Place> places, int latencyRows) {
   public record Place(String path, String decision, String chosen, String first) {}
 
   public static Path in(Path run) {
-    return RunFile.BEST.in(run).resolve("choices.json");
+    return RunFile.BEST.in(run).resolve(NAME);
   }
 
-  /** Reads the file of a run; empty if it has none. */
-  public static Optional<ChoicesFile> read(Path run) throws IOException {
-    return JsonText.readFile(in(run), ChoicesFile.class);
+  /** Reads the file in the folder of a model; empty if it has none. */
+  public static Optional<ChoicesFile> read(Path model) throws IOException {
+    return JsonText.readFile(model.resolve(NAME), ChoicesFile.class);
   }
 }

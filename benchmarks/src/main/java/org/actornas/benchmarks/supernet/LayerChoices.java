@@ -16,12 +16,14 @@ import org.actornas.benchmarks.harness.SupernetJobs;
 import org.actornas.runs.FinalsResult;
 
 /**
- * Compares {@code actornas.search_model} with Optuna and with four designs by hand, on six tasks.
- * Two jobs run side by side, each with all its processes on one core.
+ * Compares {@code actornas.search_model} with Optuna and with four designs by hand. Two jobs run
+ * side by side, each with all its processes on one core.
  */
 public final class LayerChoices {
   private static final List<String> TASKS =
       List.of("signals", "letters", "bounded", "table", "holes", "strips");
+  private static final List<String> FUNCTIONS = List.of("widths", "transformer");
+  private static final int BOUNDS = 3;
   private static final List<String> DESIGNS = List.of("0", "1", "2", "3");
   private static final int CORES = 2;
 
@@ -38,8 +40,49 @@ public final class LayerChoices {
 
   public static void measure(SupernetJobs jobs, Consumer<Result> results)
       throws IOException, InterruptedException {
-    List<Integer> seeds = jobs.smoke() ? List.of(7) : List.of(7, 8, 9);
-    List<String> tasks = jobs.smoke() ? TASKS.subList(0, CORES) : TASKS;
+    compare(jobs, "Choices in a model", jobs.smoke() ? TASKS.subList(0, CORES) : TASKS, results);
+  }
+
+  public static void measureFunctions(SupernetJobs jobs, Consumer<Result> results)
+      throws IOException, InterruptedException {
+    compare(jobs, "A model from a function", FUNCTIONS, results);
+  }
+
+  /** Compares one search for three bounds, which has twice the time, with a search for each. */
+  public static void measureBounds(SupernetJobs jobs, Consumer<Result> results)
+      throws IOException, InterruptedException {
+    String task = FUNCTIONS.get(0);
+    List<Job> all = new ArrayList<>();
+    seeds(jobs).forEach(seed -> all.add(new Job(task, "front", seed)));
+    for (int bound = 0; bound < BOUNDS; bound++) {
+      for (int seed : seeds(jobs)) {
+        all.add(new Job(task, "bound" + bound, seed));
+      }
+    }
+    run(jobs, all);
+    for (int bound = 0; bound < BOUNDS; bound++) {
+      double together = 0;
+      double alone = 0;
+      for (int seed : seeds(jobs)) {
+        together +=
+            read(jobs, new Job(task, "front", seed).name()).required("tests").get(bound).asDouble();
+        alone += testLoss(jobs, new Job(task, "bound" + bound, seed));
+      }
+      results.accept(
+          Result.of("Several bounds", "1/%d of the bound".formatted(1 << bound))
+              .with("test loss", together / seeds(jobs).size())
+              .with("/ a search for this bound", together / alone));
+    }
+  }
+
+  private static List<Integer> seeds(SupernetJobs jobs) {
+    return jobs.smoke() ? List.of(7) : List.of(7, 8, 9);
+  }
+
+  private static void compare(
+      SupernetJobs jobs, String title, List<String> tasks, Consumer<Result> results)
+      throws IOException, InterruptedException {
+    List<Integer> seeds = seeds(jobs);
     jobs.await(
         "corpus",
         jobs.start(
@@ -64,7 +107,7 @@ public final class LayerChoices {
       }
       double search = loss.getOrDefault("search", Double.NaN);
       results.accept(
-          Result.of("Choices in a model", task)
+          Result.of(title, task)
               .with("test loss", search)
               .with("search / best design", search / loss.getOrDefault(design, Double.NaN))
               .with("search / Optuna", search / loss.getOrDefault("optuna", Double.NaN))
@@ -110,7 +153,7 @@ public final class LayerChoices {
               job.task,
               job.method,
               job.seed,
-              jobs.smoke() ? 10 : 180,
+              (jobs.smoke() ? 10 : 180) * (job.method.equals("front") ? 2 : 1),
               jobs.folder()));
       running.put(job.name(), jobs.start(job.name(), command));
     }

@@ -602,11 +602,11 @@ public final class ControllerCore<W> {
   }
 
   private void begin(Task task) {
+    String source = task instanceof Task.Scoring ? Trial.Origin.TRIAL : Trial.Origin.GIVEN;
     schedule
         .knownOutcome(task)
         .ifPresentOrElse(
-            known -> happened(SearchEvent.ofResult(task, Trial.Origin.GIVEN, known)),
-            () -> desk.add(task));
+            known -> happened(SearchEvent.ofResult(task, source, known)), () -> desk.add(task));
   }
 
   /**

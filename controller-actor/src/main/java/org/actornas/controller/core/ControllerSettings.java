@@ -42,7 +42,7 @@ public record ControllerSettings(
   /** Creates the schedule of a new search. */
   public SearchSchedule newSchedule(ScheduleLog log) {
     return search.usesSharedWeights()
-        ? new SharedWeightsSchedule(search, usesMemory, rewardEntropyWeight, subject, log)
+        ? new SharedWeightsSchedule(search, usesMemory, rewardEntropyWeight, subject, distinct, log)
         : new TrialSchedule(search, usesMemory, rewardEntropyWeight, subject, distinct, log);
   }
 

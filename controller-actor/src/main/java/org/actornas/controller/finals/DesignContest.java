@@ -10,7 +10,7 @@ import org.actornas.controller.task.SimpleDesigns;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.protocol.work.KeptWeights;
+import org.actornas.protocol.work.Report;
 import org.actornas.runs.FinalsResult;
 
 /**
@@ -47,14 +47,18 @@ record DesignContest(
     return designs.isWholeSpace() && designs.all().size() <= candidates;
   }
 
+  private boolean mixes() {
+    return designs.hasMixtures() && !coversSpace();
+  }
+
   /** The most finalists, if so many candidates are usable. */
   int mostAmong(int usable) {
-    return usable + (coversSpace() ? 0 : usable / (PER_MIXTURE - 1));
+    return usable + (mixes() ? usable / (PER_MIXTURE - 1) : 0);
   }
 
   /** Chooses among candidates that are in the order of the shared weights. */
   List<Trial> entering(List<Trial> found, int finalists, int taken) {
-    int places = Math.max(0, finalists - taken - (coversSpace() ? 0 : finalists / PER_MIXTURE));
+    int places = Math.max(0, finalists - taken - (mixes() ? finalists / PER_MIXTURE : 0));
     Stream<Trial> samples =
         found.stream()
             .filter(one -> !isDesign(one))
@@ -82,8 +86,9 @@ record DesignContest(
           && present.stream().noneMatch(one -> one.trial().architecture().equals(mixture))) {
         Trial.Position position =
             new Trial.Position(leader.stage(), leader.epoch(), (long) candidates + count);
-        Trial trial =
-            new Trial(position, mixture, KeptWeights.removedFrom(leader.result()), leader.origin());
+        // the leader's costs are not the mixture's
+        Report guess = objectives.main().report(objectives.of(leader), leader.reward());
+        Trial trial = new Trial(position, mixture, guess, leader.origin());
         all.add(count++, Finalist.entering(trial, false, Optional.empty()));
       }
     }

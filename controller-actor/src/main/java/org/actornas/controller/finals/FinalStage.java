@@ -440,6 +440,11 @@ public final class FinalStage {
     return report.withNumbers(numbers);
   }
 
+  /** What a model's earlier results say about its further objectives and its constraints. */
+  public List<Report.NamedNumber> costsOf(Finalist model) {
+    return tradeOffs(model.trial().result()).filter(one -> Double.isFinite(one.value())).toList();
+  }
+
   /** The numbers of a report that count besides the main objective. */
   private Stream<Report.NamedNumber> tradeOffs(Report report) {
     List<String> names = objectives.names().stream().skip(1).toList();

@@ -13,6 +13,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.runs.FinalsResult;
 import org.actornas.runs.plan.FinalsPlan;
 
 /**
@@ -25,11 +26,18 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
   /** A yardstick that is slower than the leader by more than this factor may not catch up. */
   private static final int SLOW = 3;
 
-  /** The architectures of start-with enter whatever their rank is. */
+  /**
+   * The architectures of start-with enter whatever their rank is, except those called simple
+   * designs.
+   */
   @Override
   public StageRound first(FinalsPlan plan, List<Trial> scored, List<Trial> ranked) {
     Objectives objectives = subject.objectives();
-    List<Architecture> starts = subject.startWith().stream().map(StartingPoint::trained).toList();
+    List<Architecture> starts =
+        subject.startWith().stream()
+            .filter(one -> contest.isEmpty() || !one.name().equals(FinalsResult.DESIGN))
+            .map(StartingPoint::trained)
+            .toList();
     Set<Architecture> wanted = new HashSet<>(starts);
     List<Trial> given =
         objectives.rank(scored).all().stream()

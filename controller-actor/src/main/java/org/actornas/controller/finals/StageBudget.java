@@ -71,7 +71,8 @@ public final class StageBudget {
   /**
    * Notes the cost of the search so far, and the workers that are present.
    *
-   * @param sampled the number of architectures that the search has sampled
+   * @param sampled the number of architectures that the search has sampled, without those that cost
+   *     no time
    */
   public void review(Effort spent, int present, long sampled) {
     architectures = sampled;
@@ -124,10 +125,11 @@ public final class StageBudget {
    * @param cost how many minibatches of shared training take as long as that step
    */
   double guessedPace(double cost) {
+    double perTrial = STEPS_PER_TRIAL + settings.shared().trialMinibatches();
     return Math.max(
         SHORTEST_STEP,
         settings.hasFixedWeights()
-            ? workers * spent(Phase.CONTROLLER) / Math.max(1, architectures) / STEPS_PER_TRIAL
+            ? workers * spent(Phase.CONTROLLER) / Math.max(1, architectures) / perTrial
             : workers
                 * cost
                 * (spent(Phase.SHARED) + spent(Phase.OVERLAPPED))

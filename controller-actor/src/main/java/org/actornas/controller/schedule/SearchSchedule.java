@@ -64,7 +64,7 @@ public sealed interface SearchSchedule permits SharedWeightsSchedule, TrialSched
     return 0;
   }
 
-  /** Returns the outcome of a task that needs no worker, because the user has given its results. */
+  /** Returns the outcome of a task that needs no worker, because its results are known. */
   default Optional<Outcome> knownOutcome(Task task) {
     return Optional.empty();
   }

@@ -27,6 +27,7 @@ import org.actornas.protocol.status.Standing;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
+import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.Budget;
@@ -48,6 +49,9 @@ import org.actornas.runs.results.EpochSummary;
  * and CONTROLLER. After m of the epoch's S minibatches, the policy may have sampled at most {@code
  * 1 + C m / S} controller steps. The training of the next epoch is planned early, so that workers
  * do not run out of tasks.
+ *
+ * <p>An epoch has no phase SHARED if the weights are trained already, or if its trials are {@link
+ * ShortTrainings}.
  */
 public final class SharedWeightsSchedule implements SearchSchedule {
 
@@ -63,6 +67,17 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   private final Spending spending;
   private final ColdStart coldStart;
   private final FeasibleTrials feasible;
+  private final Optional<ShortTrainings> ownWeights;
+
+  /** Creates the schedule of a new search whose trials may repeat an architecture. */
+  public SharedWeightsSchedule(
+      SearchSettings settings,
+      boolean usesMemory,
+      float rewardEntropyWeight,
+      Subject subject,
+      ScheduleLog log) {
+    this(settings, usesMemory, rewardEntropyWeight, subject, Optional.empty(), log);
+  }
 
   /**
    * Creates the schedule of a new search.
@@ -75,8 +90,13 @@ public final class SharedWeightsSchedule implements SearchSchedule {
       boolean usesMemory,
       float rewardEntropyWeight,
       Subject subject,
+      Optional<Distinct> distinct,
       ScheduleLog log) {
     this.settings = settings;
+    this.ownWeights =
+        settings.trainsTrials()
+            ? Optional.of(new ShortTrainings(subject, distinct))
+            : Optional.empty();
     this.subject = subject;
     this.log = log;
     boolean drift = !subject.resultRules().hasKnownScale();
@@ -113,7 +133,10 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     }
     return switch (phase()) {
       case SHARED -> trainingIsDue() ? sampleTraining() : new Next.Wait();
-      case CONTROLLER -> nextControllerStep();
+      case CONTROLLER ->
+          ownWeights.isEmpty() || lacksTasks.getAsBoolean()
+              ? nextControllerStep()
+              : progress.dueUpdate().orElseGet(Next.Wait::new);
       case OVERLAPPED -> trainingIsDue() ? sampleTraining() : nextControllerStep();
       case MEMORY -> progress.sampleForMemory();
       case EPOCH_END -> new Next.EndEpoch(summary());
@@ -134,6 +157,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     } else if (event instanceof SearchEvent.RewardAccepted accepted) {
       Effects effects = progress.acceptReward(accepted, UnaryOperator.identity());
       feasible.add(effects.history());
+      ownWeights.ifPresent(own -> own.ended(effects.history()));
       return effects;
     } else if (event instanceof SearchEvent.PolicyUpdated updated) {
       return finishUpdate(updated);
@@ -227,6 +251,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     progress.require(
         (phase() == Phase.CONTROLLER || phase() == Phase.OVERLAPPED) && stepIsDue(), event);
     spending.started(event.architectures().size());
+    ownWeights.ifPresent(own -> own.started(event.architectures()));
     return progress.planSteps(event);
   }
 
@@ -277,6 +302,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
         phase() == Phase.OVERLAPPED ? settings.controller().steps() - policy.sampledInPhase() : 0;
     boolean isSpent =
         spending.reached().isPresent()
+            || isClosed()
             || spending.evaluationsLeft()
                 <= unsampled * settings.controller().architecturesPerStep()
             || (epoch() >= settings.epochs() && !settings.budget().replacesEpochs());
@@ -305,8 +331,12 @@ public final class SharedWeightsSchedule implements SearchSchedule {
               .limit(sample.count())
               .toList();
       // While the weights train, the order of the trials is only a hint, so several get a place.
-      int places = settings.hasFixedWeights() ? 1 : (sample.count() - given.size() + 1) / 2;
+      int free = sample.count() - given.size();
+      int places = ownWeights.isPresent() ? free : settings.hasFixedWeights() ? 1 : (free + 1) / 2;
       return new Next.Guidance(given, List.of(), Optional.empty(), feasible.best(places));
+    }
+    if (sample.purpose() == Next.Purpose.STEP && ownWeights.isPresent()) {
+      return ownWeights.get().guidance(sample.count(), progress.running());
     }
     boolean leads = sample.purpose() == Next.Purpose.STEP && settings.hasFixedWeights();
     return Next.Guidance.beginningWith(
@@ -315,6 +345,11 @@ public final class SharedWeightsSchedule implements SearchSchedule {
             .limit(leads ? sample.count() : 0)
             .map(StartingPoint::architecture)
             .toList());
+  }
+
+  @Override
+  public Optional<Outcome> knownOutcome(Task task) {
+    return ownWeights.flatMap(own -> own.knownOutcome(task));
   }
 
   private Effects advanceClosing(SearchEvent event) {
@@ -394,7 +429,10 @@ public final class SharedWeightsSchedule implements SearchSchedule {
 
   @Override
   public Optional<Budget.Part> reviewBudget(Effort spent, int workers) {
-    stageBudget.review(spent, workers, progress.nextArchitecture());
+    stageBudget.review(
+        spent,
+        workers,
+        ownWeights.map(ShortTrainings::trained).orElse(progress.nextArchitecture()));
     boolean isWarmingUp = epoch() == 1 && phase() == Phase.SHARED;
     spending.review(spent.time(), coldStart.without(spent, isWarmingUp), progress.best());
     endStepsIfDone();
@@ -403,7 +441,11 @@ public final class SharedWeightsSchedule implements SearchSchedule {
 
   /** How many of some further cells may be evaluated. */
   private int allowed(int wanted) {
-    return (int) Math.min(wanted, spending.evaluationsLeft());
+    return isClosed() ? 0 : (int) Math.min(wanted, spending.evaluationsLeft());
+  }
+
+  private boolean isClosed() {
+    return ownWeights.filter(own -> own.isClosed(spending.reached().isPresent())).isPresent();
   }
 
   private boolean isExhausted() {
@@ -445,7 +487,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     } else if (task instanceof Task.Evaluation evaluation) {
       return evaluation.work();
     } else if (task instanceof Task.ModelTraining leg) {
-      return leg.work();
+      return leg.work().knowing(finalStage.costsOf(leg.finalist()));
     }
     return new Work.Score(task.architectures());
   }
@@ -534,6 +576,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   public void restore(SearchSnapshot snapshot, List<Trial> history) {
     progress.restore(snapshot, history);
     feasible.add(history);
+    ownWeights.ifPresent(own -> own.restore(history, progress.running()));
     training.restore(snapshot.phases().training());
     spending.started(snapshot.trials(settings));
     spending.review(snapshot.effort().time(), progress.best());

@@ -1,6 +1,7 @@
 package org.actornas.controller.task;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -24,6 +25,7 @@ public final class SimpleDesigns {
   private final SearchSpace space;
   private final ToDoubleFunction<Architecture> load;
   private final List<List<Integer>> groups;
+  private final List<Double> shares;
   private final int[] base;
   private final boolean isWholeSpace;
   private final List<Architecture> designs;
@@ -31,8 +33,17 @@ public final class SimpleDesigns {
   /**
    * @param given the user's design, of which the others are variations
    * @param load the highest ratio of a known cost to its bound; 0 if there is none
+   * @param front the bounds that should each have a model. The loosest one has the load 1
    */
-  public SimpleDesigns(SearchSpace space, Architecture given, ToDoubleFunction<Architecture> load) {
+  public SimpleDesigns(
+      SearchSpace space,
+      Architecture given,
+      ToDoubleFunction<Architecture> load,
+      List<Double> front) {
+    this.shares =
+        front.isEmpty()
+            ? List.of(1.0)
+            : front.stream().map(one -> one / Collections.max(front)).toList();
     this.space = space;
     this.load = load;
     this.groups =
@@ -53,6 +64,12 @@ public final class SimpleDesigns {
         within(Stream.concat(variations(), isWholeSpace ? first.stream() : Stream.empty()));
   }
 
+  /** For a search whose strategy has compared models with their own weights. */
+  public static SimpleDesigns none(SearchSpace space) {
+    return new SimpleDesigns(
+        space, Architecture.of(new int[space.size()]), any -> Double.POSITIVE_INFINITY, List.of());
+  }
+
   /** The designs within the bounds. Any first few of them vary as many groups as they can. */
   public List<Architecture> all() {
     return designs;
@@ -62,13 +79,18 @@ public final class SimpleDesigns {
     return isWholeSpace;
   }
 
+  public boolean hasMixtures() {
+    return Double.isFinite(load.applyAsDouble(space.architecture(base)));
+  }
+
   private Stream<Architecture> variations() {
     List<int[]> plain = new ArrayList<>();
     for (int option = 0; option < space.maxChoices(); option++) {
       for (List<Integer> group : groups) {
         if (option < space.choices(group.get(0))) {
           int[] varied = with(base, group, option);
-          plain.addAll(List.of(filled(varied, group), varied));
+          shares.forEach(share -> plain.add(filled(varied, group, share)));
+          plain.add(varied);
         }
       }
     }
@@ -76,20 +98,20 @@ public final class SimpleDesigns {
   }
 
   /** Gives the other groups the options with which a design comes closest to the bounds. */
-  private int[] filled(int[] design, List<Integer> kept) {
+  private int[] filled(int[] design, List<Integer> kept, double share) {
     int[] best = design;
     for (List<Integer> group : groups) {
       for (int option = 0; !group.equals(kept) && option < space.choices(group.get(0)); option++) {
         int[] other = with(best, group, option);
-        best = fit(other) > fit(best) ? other : best;
+        best = fit(other, share) > fit(best, share) ? other : best;
       }
     }
     return best;
   }
 
-  private double fit(int[] design) {
+  private double fit(int[] design, double share) {
     double own = load.applyAsDouble(space.architecture(design));
-    return own <= 1 ? own : -own;
+    return own <= share ? own : -own;
   }
 
   /**

@@ -166,7 +166,8 @@ class DesignContestTest {
             Architecture.of(2, 0),
             Architecture.of(1, 0));
 
-    assertThat(new SimpleDesigns(space, Architecture.of(0, 0), any -> 0).mixtures(leaders))
+    assertThat(
+            new SimpleDesigns(space, Architecture.of(0, 0), any -> 0, List.of()).mixtures(leaders))
         .containsExactly(Architecture.of(1, 2));
   }
 
@@ -188,7 +189,8 @@ class DesignContestTest {
         new SimpleDesigns(
             new SearchSpace(decisions),
             Architecture.of(0, 0, 0, 0, 0),
-            one -> (one.decision(0) + 1) * (one.decision(4) + 1) / 6.0);
+            one -> (one.decision(0) + 1) * (one.decision(4) + 1) / 6.0,
+            List.of());
 
     assertThat(bounded.all())
         .map(Architecture::text)
@@ -196,7 +198,21 @@ class DesignContestTest {
         .doesNotContain("2 2 2 2 2", "3 3 3 3 1");
     assertThat(
             new SimpleDesigns(
-                    new SearchSpace(decisions.subList(0, 2)), Architecture.of(0, 0), any -> 0)
+                    new SearchSpace(decisions),
+                    Architecture.of(0, 0, 0, 0, 0),
+                    one -> (one.decision(0) + 1) * (one.decision(4) + 1) / 6.0,
+                    List.of(600.0, 400.0))
+                .all())
+        .as("a design for the tighter bound")
+        .containsAll(bounded.all())
+        .contains(Architecture.of(1, 1, 1, 1, 1));
+    assertThat(bounded.all()).doesNotContain(Architecture.of(1, 1, 1, 1, 1));
+    assertThat(
+            new SimpleDesigns(
+                    new SearchSpace(decisions.subList(0, 2)),
+                    Architecture.of(0, 0),
+                    any -> 0,
+                    List.of())
                 .all())
         .hasSize(16);
   }
@@ -226,7 +242,7 @@ class DesignContestTest {
                 Variants.NONE,
                 yardstick,
                 TaskSizes.UNKNOWN,
-                Optional.of(new SimpleDesigns(SPACE, OWN, any -> 0))));
+                Optional.of(new SimpleDesigns(SPACE, OWN, any -> 0, List.of()))));
     FinalStage finals = new FinalStage(subject, budget);
     List<Architecture> candidates = new ArrayList<>(finals.terms().required());
     IntStream.range(0, 8).forEach(i -> candidates.add(Architecture.of(0, 3, i / 4, i % 4)));

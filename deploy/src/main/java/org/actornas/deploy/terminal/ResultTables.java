@@ -12,6 +12,7 @@ import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.analysis.evidence.TradeOffs;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.programs.supernet.SupernetWords;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Ranking;
@@ -91,8 +92,7 @@ public final class ResultTables {
     if (front.isEmpty()) {
       return List.of();
     }
-    String weights =
-        run.problem().schedule().hasFixedWeights() ? " before fine-tuning" : " with shared weights";
+    String weights = " " + SupernetWords.of(run.problem().schedule().shared()).shared();
     String title =
         "Pareto front%s%s: %s"
             .formatted(

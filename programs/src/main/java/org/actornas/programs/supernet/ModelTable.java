@@ -60,12 +60,14 @@ final class ModelTable {
     if (!Double.isFinite(value)) {
       return "-";
     }
+    return "%s (%d%%)"
+        .formatted(amount(value), original == 0 ? 0 : Math.round(100 * value / original));
+  }
+
+  static String amount(double value) {
     BigDecimal rounded = new BigDecimal(value, new MathContext(3));
     int thousands = Math.max(0, Math.min(3, (rounded.precision() - rounded.scale() - 1) / 3));
-    return "%s%s (%d%%)"
-        .formatted(
-            rounded.movePointLeft(3 * thousands).stripTrailingZeros().toPlainString(),
-            List.of("", "k", "M", "G").get(thousands),
-            original == 0 ? 0 : Math.round(100 * value / original));
+    return rounded.movePointLeft(3 * thousands).stripTrailingZeros().toPlainString()
+        + List.of("", "k", "M", "G").get(thousands);
   }
 }

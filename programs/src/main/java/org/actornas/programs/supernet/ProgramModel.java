@@ -52,8 +52,11 @@ final class ProgramModel {
       boolean wantsHints,
       boolean isAveraged,
       boolean memorizes,
-      int soapSize) {
+      int soapSize,
+      List<Report.NamedNumber> costs) {
     void addTo(ObjectNode request) {
+      ObjectNode known = request.putObject("costs");
+      costs.forEach(one -> known.put(one.name(), one.value()));
       request
           .put("trained", minibatches)
           .put("rate", rate)
@@ -118,6 +121,11 @@ final class ProgramModel {
   private @Nullable ModelDescription description;
   private Optional<ModelDescription> expected = Optional.empty();
 
+  /** The choices of the separate model that the next requests are about; empty for the supernet. */
+  private Optional<String> chosen = Optional.empty();
+
+  private boolean isOtherModel;
+
   ProgramModel(SupernetChannel program, long seed) {
     this.program = program;
     this.seed = seed;
@@ -143,23 +151,71 @@ final class ProgramModel {
    * @throws UnfitEngineException if the program has another model than the search
    */
   void hold(Map<BlockName, float[]> blocks) {
-    if (program.start() || keepsChanges || !blocks.keySet().containsAll(held.keySet())) {
-      held.clear();
-      keepsChanges = false;
-      JsonNode answer = ask(SupernetChannel.message("reset").put("seed", seed));
-      description = valid(() -> ModelDescription.of(answer));
-      validations =
-          new ValidationSteps(
-              answer.path("validation_cost").asDouble(UNKNOWN_DATA.cost()),
-              answer.path("pass").asDouble(UNKNOWN_DATA.pass()));
+    if (program.start()
+        || isOtherModel
+        || keepsChanges
+        || !blocks.keySet().containsAll(held.keySet())) {
+      describe(reset(false));
     }
-    Optional<String> difference = expected.flatMap(description()::differenceFrom);
+    requireExpected();
+    replace(blocks);
+  }
+
+  /** Makes the next requests concern a model of its own for these choices. */
+  void choose(String choices) {
+    isOtherModel |= !chosen.equals(Optional.of(choices));
+    chosen = Optional.of(choices);
+  }
+
+  /**
+   * Lets the program build an untrained model for a trial. Returns the report if it rejects the
+   * choices.
+   */
+  Optional<Report> beginTrial(String choices) {
+    choose(choices);
+    program.start();
+    JsonNode answer = reset(true);
+    if (answer.hasNonNull("impossible")) {
+      return Optional.of(impossible(answer));
+    }
+    describe(answer);
+    requireExpected();
+    return Optional.empty();
+  }
+
+  private JsonNode reset(boolean isTrial) {
+    held.clear();
+    keepsChanges = false;
+    isOtherModel = true;
+    ObjectNode request = SupernetChannel.message("reset").put("seed", seed);
+    chosen.ifPresent(choices -> with(request, choices).put("trial", isTrial));
+    return ask(request);
+  }
+
+  private void describe(JsonNode answer) {
+    description = valid(() -> ModelDescription.of(answer));
+    isOtherModel = false;
+    validations =
+        new ValidationSteps(
+            answer.path("validation_cost").asDouble(UNKNOWN_DATA.cost()),
+            answer.path("pass").asDouble(UNKNOWN_DATA.pass()));
+  }
+
+  /** Separate models have only their facts in common. */
+  private void requireExpected() {
+    Optional<String> difference =
+        expected
+            .map(
+                one ->
+                    chosen.isEmpty()
+                        ? one
+                        : new ModelDescription(description().weights(), one.facts()))
+            .flatMap(description()::differenceFrom);
     if (difference.isPresent()) {
       throw new UnfitEngineException(
           "the program differs from the one that began the search: %s. Use the same code and data, or start a new search"
               .formatted(difference.get()));
     }
-    replace(blocks);
   }
 
   /** Replaces some blocks of a training that is under way. */
@@ -276,8 +332,15 @@ final class ProgramModel {
     folder.ifPresent(one -> request.put("folder", one.toString()));
     JsonNode done = ask(request);
     return done.hasNonNull("impossible")
-        ? Report.failed(printable(done.get("impossible"))).asInvalid()
+        ? impossible(done)
         : report.apply(numbers(done, "numbers"));
+  }
+
+  /** Its costs, if it has any, teach the strategy where the bounds are. */
+  private Report impossible(JsonNode done) {
+    return Report.failed(printable(done.get("impossible")))
+        .withNumbers(Report.NamedNumber.all(numbers(done, "numbers")))
+        .asInvalid();
   }
 
   private static String printable(JsonNode text) {

@@ -30,7 +30,7 @@ record SearchWorth(RunSnapshot run, FinalsResult finals) {
     if (finals.entrants().stream().anyMatch(one -> FOUND.contains(one.name()))) {
       first(one -> one.folder().equals(RunFile.BEST.toString()))
           .ifPresent(chosen -> notes.add(Diagnostic.note(RunDiagnostics.WORTH, text(chosen))));
-      if (ranksByChance()) {
+      if (!run.problem().schedule().trainsTrials() && ranksByChance()) {
         notes.add(
             Diagnostic.warning(
                 "shared-weights-misleading",

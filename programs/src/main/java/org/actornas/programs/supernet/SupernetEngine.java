@@ -91,11 +91,15 @@ public final class SupernetEngine implements Engine {
   @Override
   public List<BlockValue> initialValues() {
     model.hold(Map.of());
-    Map<BlockName, float[]> blocks = model.dump();
+    Map<BlockName, float[]> blocks = hasSeparateModels() ? new TreeMap<>() : model.dump();
     blocks.put(OpenSupernet.DESCRIPTION, model.description().toBlock());
     return blocks.entrySet().stream()
         .map(block -> new BlockValue(block.getKey(), 0, block.getValue()))
         .toList();
+  }
+
+  private boolean hasSeparateModels() {
+    return settings.training().trialMinibatches() > 0;
   }
 
   @Override
@@ -188,27 +192,32 @@ public final class SupernetEngine implements Engine {
   }
 
   private Outcome.Evaluated measure(Work work, Optional<Long> batch, long weightsVersion) {
-    model.hold(optimizer.among(shared));
+    if (hasSeparateModels()) {
+      program.sendOutput();
+    } else {
+      model.hold(optimizer.among(shared));
+    }
     Map<Architecture, Report> known = new HashMap<>();
     List<Report> reports = new ArrayList<>();
     for (Architecture architecture : work.architectures()) {
       reports.add(
-          known.computeIfAbsent(
-              architecture,
-              one ->
-                  model.evaluate(
-                      settings.json().apply(one),
-                      batch,
-                      Optional.empty(),
-                      Optional.empty(),
-                      settings::report)));
+          known.computeIfAbsent(architecture, one -> report(settings.json().apply(one), batch)));
     }
     return new Outcome.Evaluated(reports.stream().map(model::signed).toList(), 0, weightsVersion);
+  }
+
+  private Report report(String choices, Optional<Long> batch) {
+    return hasSeparateModels()
+        ? ShortTraining.run(model, choices, settings)
+        : model.evaluate(choices, batch, Optional.empty(), Optional.empty(), settings::report);
   }
 
   @Override
   public Outcome.Evaluated trainModel(Work.TrainModel work, Listener listener) {
     program.sendOutput();
+    if (hasSeparateModels()) {
+      model.choose(settings.json().apply(work.architectures().get(0)));
+    }
     Optional<TrainableSubnet.Kept> own = kept.filter(one -> one.suits(work));
     kept = Optional.empty();
     if (own.isEmpty()) {

@@ -136,7 +136,10 @@ public final class SupernetModels {
               RunFile.YARDSTICK.toString()));
     }
     return run.candidates()
-        .filter(any -> run.problem().schedule().hasFixedWeights())
+        .filter(
+            any ->
+                run.problem().schedule().hasFixedWeights()
+                    && !run.problem().schedule().trainsTrials())
         .filter(trial -> wishes.yardstick().equals(Optional.of(trial.architecture())))
         .filter(run.objectives()::succeeded)
         .findFirst()

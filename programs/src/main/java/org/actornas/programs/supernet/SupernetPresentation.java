@@ -65,7 +65,7 @@ public final class SupernetPresentation implements Presentation {
   public List<ResultTable> leadingTables(Path run) throws IOException {
     return switch (caller) {
       case SHRINK -> ShrinkTables.read(run);
-      case SEARCH_MODEL -> ChoiceTables.read(run);
+      case SEARCH_MODEL -> ChoiceTables.read(run, wishes.bounds());
       case NONE -> List.of();
     };
   }
@@ -104,8 +104,8 @@ public final class SupernetPresentation implements Presentation {
   }
 
   private String data(Phase stage) {
-    return (stage == Phase.CONTROLLER ? "one validation minibatch, " : "the validation data, ")
-        + weights(stage);
+    String trial = stage == Phase.CONTROLLER ? words.sample() : words.candidates();
+    return (stage.hasOwnWeights() ? "the validation data" : trial) + ", " + weights(stage);
   }
 
   private String weights(Phase stage) {
@@ -138,7 +138,22 @@ public final class SupernetPresentation implements Presentation {
                     .formatted(one.text(), words.shared(), words.training())));
       }
     }
-    long failed = sum(run, Metric.FAILED_EVALUATIONS);
+    long rejected =
+        run.history().stream()
+            .filter(
+                one ->
+                    run.problem().schedule().trainsTrials()
+                        && one.stage() == Phase.CONTROLLER
+                        && one.result().isInvalid())
+            .count();
+    if (rejected > 0) {
+      notes.add(
+          Diagnostic.note(
+              "trials-rejected",
+              "%d of %d proposals were beyond a bound or could not run, and so did not train."
+                  .formatted(rejected, sum(run, Metric.EVALUATIONS))));
+    }
+    long failed = sum(run, Metric.FAILED_EVALUATIONS) - rejected;
     if (failed > 0) {
       notes.add(
           RunDiagnostics.warning(
@@ -198,7 +213,7 @@ public final class SupernetPresentation implements Presentation {
                 rows.add(
                     best.stage() == Phase.CONTROLLER
                         ? new ValueTable.Row(
-                            "best", summary.bestValue(), words.shared() + ", on one minibatch")
+                            "best", summary.bestValue(), words.shared() + ", on " + words.sample())
                         : new ValueTable.Row(
                             RunSnapshot.isInterim(best) ? "model so far" : "chosen model",
                             summary.bestValue(),
@@ -288,7 +303,7 @@ public final class SupernetPresentation implements Presentation {
     }
     page.put("reward_note", ""); // the controller learns from ranks, so the page shows no reward
     if (caller == Caller.SEARCH_MODEL) {
-      page.put("baseline_note", "The baseline model has the first choices.");
+      page.put("baseline_note", "The baseline model is your design.");
     }
     page.put("curves_title", "Trials " + words.shared());
     page.put(
@@ -297,8 +312,8 @@ public final class SupernetPresentation implements Presentation {
             .formatted(words.shared(), words.trained()));
     page.put(
         "order_note",
-        "The search (one minibatch) and the final candidates (all validation data) use the shared weights. Later stages are %s."
-                .formatted(words.training())
+        "The search (%s) and the final candidates (%s) are measured %s. Later stages are %s."
+                .formatted(words.sample(), words.candidates(), words.shared(), words.training())
             + " Values are comparable only within a stage and an epoch, so later stages and epochs rank first.");
     return page;
   }

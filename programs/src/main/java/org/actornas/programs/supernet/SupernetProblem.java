@@ -53,11 +53,13 @@ public record SupernetProblem(
    * How the program trains, and for whom.
    *
    * @param retrainMinibatches the length of a training from scratch in a study
+   * @param trialMinibatches the length of a trial's own training; 0 with shared weights
    * @param ownOptimizers whether each lease of a round has an optimizer's state of its own
    */
   public record Training(
       long seed,
       int retrainMinibatches,
+      int trialMinibatches,
       boolean ownOptimizers,
       TrainingRules rules,
       Caller caller) {}
@@ -86,7 +88,7 @@ public record SupernetProblem(
 
   @Override
   public SearchSettings schedule() {
-    return search.schedule().withoutRaces();
+    return search.schedule().bySupernet();
   }
 
   @Override
@@ -155,7 +157,8 @@ public record SupernetProblem(
 
   @Override
   public TaskSizes sizes() {
-    return new TaskSizes(1, EVALUATION, VALIDATION, training.retrainMinibatches(), 1);
+    return new TaskSizes(
+        1, EVALUATION + training.trialMinibatches(), VALIDATION, training.retrainMinibatches(), 1);
   }
 
   @Override
@@ -167,17 +170,19 @@ public record SupernetProblem(
             limits,
             trains ? (double) schedule.epochs() * schedule.shared().minibatches() : UNIT_OF_BUDGET)
         // without shared training, the yardstick is the trained model as it is
-        .map(plan -> plan.withYardstick(trains && yardstick.isPresent()))
+        .map(
+            plan ->
+                plan.withYardstick((trains || schedule.trainsTrials()) && yardstick.isPresent()))
         .map(plan -> plan.withBrackets(Collections.nCopies(models, Integer.MAX_VALUE)));
   }
 
   @Override
   public Presentation presentation() {
-    SearchSettings.SharedPhase shared = search.schedule().shared();
+
     return new SupernetPresentation(
         training.caller(),
         command,
-        SupernetWords.of(shared.pretrained(), shared.minibatches() > 0),
+        SupernetWords.of(search.schedule().shared()),
         new SupernetModels.Wishes(yardstick.map(Supplier::get), limits.front().bounds(), steering));
   }
 

@@ -241,7 +241,8 @@ final class TrainableSubnet implements Trainable {
         // at the end, the rate has fallen and the weights are as steady as their average
         averages() && minibatches < work.total(),
         rules.designs() && best.map(BestWeights::memorizes).orElse(teamMemorizes),
-        rules.soapSize());
+        rules.soapSize(),
+        work.costs());
   }
 
   private boolean averages() {

@@ -32,7 +32,7 @@ class ChoiceTablesTest {
           {"path": "body.0", "decision": "kernel", "chosen": "5x5", "first": ""}]}
         """);
     List<String> lines = new ArrayList<>();
-    for (ResultTable table : ChoiceTables.read(run)) {
+    for (ResultTable table : ChoiceTables.read(run, List.of())) {
       lines.add(String.join(" | ", table.head()));
       table.rows().forEach(row -> lines.add(String.join(" | ", row)));
       lines.add(table.caption());
@@ -60,7 +60,7 @@ class ChoiceTablesTest {
 
   @Test
   void a_running_search_has_no_tables() throws IOException {
-    assertThat(ChoiceTables.read(run)).isEmpty();
+    assertThat(ChoiceTables.read(run, List.of())).isEmpty();
   }
 
   @Test

@@ -67,13 +67,19 @@ final class CountingProgram {
       case "block" ->
           blocks.put(request.path("name").asText(), in.readNBytes(request.path("bytes").asInt()));
       case "reset" -> {
+        if (request.path("trial").asBoolean() && request.at("/choices/use").asText().equals("b")) {
+          say("{'type':'done','impossible':'too large','numbers':{'size':9}}");
+          return;
+        }
         blocks.clear();
         blocks.put("a", new byte[24]);
         blocks.put("b", new byte[4_000_000]);
         say(
             "{'type':'done','validation_cost':1,'pass':10,'weights':{'a':%s,'b':[1000000]},'facts':{'data':'%s'}}"
                 .formatted(
-                    has("transposed") ? "[3,2]" : has("negative") ? "[-1]" : "[2,3]",
+                    has("transposed") || request.has("choices")
+                        ? "[3,2]"
+                        : has("negative") ? "[-1]" : "[2,3]",
                     has("data") ? "new" : "old"));
       }
       case "dump" -> {

@@ -47,6 +47,7 @@ class SupernetEngineTest {
 
   @TempDir private Path folder;
   private TrainingRules rules = new TrainingRules(false, 1, 0, 0, false, 0, 0);
+  private int trialMinibatches;
   private Duration timeout = Duration.ofMinutes(1);
 
   @Test
@@ -67,6 +68,33 @@ class SupernetEngineTest {
     }
     assertThat(Files.readAllLines(folder.resolve("program-1/stdout.txt")))
         .containsExactly("reset", "dump", "train", "evaluate", "block a", "evaluate");
+  }
+
+  @Test
+  void a_trial_with_its_own_model_trains_from_scratch_unless_the_program_rejects_it()
+      throws IOException {
+    trialMinibatches = 5;
+    try (Engine engine = engine("")) {
+      List<BlockValue> base = engine.initialValues();
+      engine.install(base);
+      Report first = evaluate(engine);
+      Report rejected =
+          engine
+              .evaluate(new Work.Evaluate(List.of(Architecture.of(1)), 1), 0, () -> {})
+              .reports()
+              .get(0);
+
+      assertThat(base).map(BlockValue::name).containsExactly(OpenSupernet.DESCRIPTION);
+      assertThat(first.numbersByName())
+          .isEqualTo(Map.of("accuracy", 5.0, "steps", 5.0, "batch", 0.0));
+      assertThat(rejected.isInvalid()).isTrue();
+      assertThat(rejected.numbersByName()).isEqualTo(Map.of("size", 9.0));
+      assertThat(folder.resolve("program-1/stdout.txt"))
+          .hasContent("reset\nreset\ntrain\nevaluate\nreset");
+      assertThat(evaluate(engine).numbers()).isEqualTo(first.numbers());
+      set("data");
+      assertThatThrownBy(() -> evaluate(engine)).isInstanceOf(UnfitEngineException.class);
+    }
   }
 
   @Test
@@ -443,7 +471,7 @@ class SupernetEngineTest {
                 program, Map.of("CLASSPATH", System.getProperty("java.class.path")), () -> {}),
             folder),
         new SupernetEngine.Settings(
-            new SupernetProblem.Training(1, 4, true, rules, Caller.NONE),
+            new SupernetProblem.Training(1, 4, trialMinibatches, true, rules, Caller.NONE),
             new Objectives(
                 new Objective("accuracy", Objective.Goal.MAX, -1), Objectives.Span.STAGE),
             SPACE::json,

@@ -54,6 +54,9 @@ public record Trial(Position position, Architecture architecture, Report result,
     /** Stands for the worker of a result that the user has given. */
     public static final String GIVEN = "start-with";
 
+    /** Stands for the worker of a final candidate that has the result of its trial. */
+    public static final String TRIAL = "its-trial";
+
     @JsonCreator
     public Origin(
         @JsonProperty("entropy") double entropy,

@@ -165,6 +165,7 @@ public sealed interface Work {
    * @param team this worker's place, if several train the model together
    * @param continues whether the model that this worker had after its latest lease of the training
    *     is the one that counts, so that it need not load it
+   * @param costs the model's further objectives and constrained numbers, as they were last measured
    */
   record TrainModel(
       List<Architecture> architectures,
@@ -176,7 +177,8 @@ public sealed interface Work {
       long total,
       List<Report.NamedNumber> settings,
       Optional<DataParallel> team,
-      boolean continues)
+      boolean continues,
+      List<Report.NamedNumber> costs)
       implements Work {
     /** A training that diverges more often gives up. */
     public static final int MAX_RESTARTS = 3;
@@ -187,6 +189,7 @@ public sealed interface Work {
     public TrainModel {
       architectures = List.copyOf(architectures);
       settings = List.copyOf(settings);
+      costs = List.copyOf(costs);
     }
 
     /** The work of one worker. */
@@ -209,7 +212,8 @@ public sealed interface Work {
           total,
           settings,
           Optional.empty(),
-          false);
+          false,
+          List.of());
     }
 
     /** Returns the work of one of several workers. */
@@ -224,13 +228,40 @@ public sealed interface Work {
           total,
           settings,
           Optional.of(place),
-          continues);
+          continues,
+          costs);
     }
 
     /** Returns the work of a worker that {@link #continues}. */
     public TrainModel continuing() {
       return new TrainModel(
-          architectures, name, yardstick, restarts, from, until, total, settings, team, true);
+          architectures,
+          name,
+          yardstick,
+          restarts,
+          from,
+          until,
+          total,
+          settings,
+          team,
+          true,
+          costs);
+    }
+
+    /** Returns this work with some {@link #costs}. */
+    public TrainModel knowing(List<Report.NamedNumber> known) {
+      return new TrainModel(
+          architectures,
+          name,
+          yardstick,
+          restarts,
+          from,
+          until,
+          total,
+          settings,
+          team,
+          continues,
+          known);
     }
 
     /** Whether this worker only trains, and another one measures and saves the model. */
@@ -284,7 +315,8 @@ public sealed interface Work {
           Math.round(factor * total),
           settings,
           team,
-          continues);
+          continues,
+          costs);
     }
 
     /** The factor by which the restarts have lowered the learning rate. */

@@ -76,12 +76,17 @@ public record SearchSettings(
    *     elastic team may get longer leases
    * @param learningRate the learning rate of the shared weights
    * @param pretrained whether the shared weights begin trained
+   * @param trialMinibatches the training of a trial with weights of its own; 0 if it has none
    */
   public record SharedPhase(
-      int minibatches, int minibatchesPerLease, LearningRate learningRate, boolean pretrained) {
+      int minibatches,
+      int minibatchesPerLease,
+      LearningRate learningRate,
+      boolean pretrained,
+      int trialMinibatches) {
     /** A phase whose weights begin untrained. */
     public SharedPhase(int minibatches, int minibatchesPerLease, LearningRate learningRate) {
-      this(minibatches, minibatchesPerLease, learningRate, false);
+      this(minibatches, minibatchesPerLease, learningRate, false, 0);
     }
   }
 
@@ -125,21 +130,25 @@ public record SearchSettings(
         epochs,
         new SharedPhase(0, shared.minibatchesPerLease(), shared.learningRate()),
         controller,
-        new Asynchrony(
-            Schedule.OVERLAPPED,
-            Integer.MAX_VALUE,
-            Integer.MAX_VALUE,
-            asynchrony.maxImportanceWeight()),
+        onArrival(),
         memory,
         new Candidates(0, 1, 0),
         budget);
+  }
+
+  private Asynchrony onArrival() {
+    return new Asynchrony(
+        Schedule.OVERLAPPED,
+        Integer.MAX_VALUE,
+        Integer.MAX_VALUE,
+        asynchrony.maxImportanceWeight());
   }
 
   /** Returns the settings for a run whose only candidate is a trained model. One step scores it. */
   public SearchSettings ofOneModel() {
     return new SearchSettings(
         1,
-        new SharedPhase(0, 1, shared.learningRate(), true),
+        new SharedPhase(0, 1, shared.learningRate(), true, 0),
         new ControllerPhase(1, 1, controller.rewardScale(), 0, OptionalInt.of(1), 1),
         new Asynchrony(Schedule.ALTERNATING, 0, 0, asynchrony.maxImportanceWeight()),
         memory,
@@ -147,22 +156,38 @@ public record SearchSettings(
         budget);
   }
 
-  /** Returns the settings for an engine that scores each candidate on all validation data. */
-  public SearchSettings withoutRaces() {
+  /**
+   * Returns the settings for a user's supernet, which scores each candidate alone. Trials that
+   * train are scheduled as those of a program are.
+   */
+  public SearchSettings bySupernet() {
     Candidates single =
         new Candidates(candidates.count(), 1, candidates.retrained(), candidates.selection());
-    return new SearchSettings(epochs, shared, controller, asynchrony, memory, single, budget);
+    return new SearchSettings(
+        epochs,
+        shared,
+        controller,
+        trainsTrials() ? onArrival() : asynchrony,
+        memory,
+        single,
+        budget);
   }
 
   /**
-   * Whether all trials use the same trained weights, so that their results never become outdated.
+   * Whether no shared weights change between trials, so that their results never become outdated.
    */
   public boolean hasFixedWeights() {
-    return shared.pretrained() && shared.minibatches() == 0;
+    return usesSharedWeights() && shared.minibatches() == 0;
   }
 
+  /** Whether each trial of a supernet is a short training of a model of its own. */
+  public boolean trainsTrials() {
+    return shared.trialMinibatches() > 0;
+  }
+
+  /** Whether the search has the paper's phases, and final candidates. */
   public boolean usesSharedWeights() {
-    return shared.minibatches() > 0 || shared.pretrained();
+    return shared.minibatches() > 0 || shared.pretrained() || trainsTrials();
   }
 
   /** Where a strategy with a population takes its candidates from. */

@@ -56,7 +56,8 @@ record ProgramDefaults(Config commandLine, Config files, Config stored, boolean 
         ConfigFactory.parseResources(
                 ProgramDefaults.class.getClassLoader(), "supernet-defaults.conf")
             .withFallback(Reference.VALUES);
-    if (SearchKeys.PRETRAINED.read(reader).orElse(false)) {
+    if (SearchKeys.PRETRAINED.read(reader).orElse(false)
+        || SearchKeys.TRIAL_MINIBATCHES.read(reader).orElse(0) > 0) {
       return with(
           with(supernet, "nas.search.shared-minibatches", 0),
           STRATEGY,

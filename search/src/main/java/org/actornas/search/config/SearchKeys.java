@@ -197,6 +197,7 @@ final class SearchKeys {
           whole("memory-buffer.reconstruct-samples", 1));
 
   static final Key<Boolean> PRETRAINED = flag("search.pretrained");
+  static final Key<Integer> TRIAL_MINIBATCHES = whole("search.trial-minibatches", 0, 100_000);
 
   private static final Key<List<Double>> BOUNDS =
       new Key<>(
@@ -219,7 +220,8 @@ final class SearchKeys {
                   real("search.learning-rate.initial", Range.POSITIVE),
                   real("search.learning-rate.decay", Range.UP_TO_ONE),
                   whole("search.learning-rate.decay-after-epoch", 0)),
-              PRETRAINED),
+              PRETRAINED,
+              TRIAL_MINIBATCHES),
           record(
               SearchSettings.ControllerPhase.class,
               whole("search.controller-steps", 1),

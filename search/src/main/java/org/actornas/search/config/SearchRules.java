@@ -295,11 +295,20 @@ final class SearchRules {
         (List<Double> bounds, List<Goals.Entry<Objective>> all) ->
             bounds.isEmpty() || all.size() > 1,
         "needs a second objective, whose values it bounds. With one objective, use nas.constraints");
+    String trials = SearchKeys.TRIAL_MINIBATCHES.path();
+    unlessRead(keys, Keys.SUPERNET, trials, (Integer one) -> one == 0, onlySupernet);
     keys.compare(
         "search.shared-minibatches",
-        "search.pretrained",
-        (Integer minibatches, Boolean pretrained) -> minibatches > 0 || pretrained,
-        "expected at least 1, unless a supernet begins with trained weights and nas.search.pretrained is true");
+        trials,
+        (Integer shared, Integer own) -> shared == 0 || own == 0,
+        "expected 0 with nas.search.trial-minibatches = %s, because such trials share no weights");
+    if (keys.has(trials, 0)) {
+      keys.compare(
+          "search.shared-minibatches",
+          "search.pretrained",
+          (Integer minibatches, Boolean pretrained) -> minibatches > 0 || pretrained,
+          "expected at least 1, unless a supernet begins with trained weights and nas.search.pretrained is true");
+    }
     ifRead(
         keys,
         Keys.CORPUS,

@@ -177,6 +177,7 @@ public final class ProblemKinds {
           new SupernetProblem.Training(
               config.run().seed(),
               config.study().retrainMinibatches(),
+              config.search().shared().trialMinibatches(),
               config.weights().ownOptimizers(),
               config.supernet(),
               config.caller() == Caller.NONE ? Caller.implied(config.command()) : config.caller()),

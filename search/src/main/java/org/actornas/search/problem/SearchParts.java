@@ -266,7 +266,7 @@ public final class SearchParts {
             config.workers().recovery().maxAttempts(),
             config.workers().recovery().stallTimeouts()),
         config.checkpoints(),
-        runsTrials() && config.evaluation().repeats() > 0
+        (runsTrials() || problem.schedule().trainsTrials()) && config.evaluation().repeats() > 0
             ? Optional.of(
                 new Distinct(
                     problem.space(),
@@ -282,6 +282,9 @@ public final class SearchParts {
       return Optional.empty();
     }
     SearchSpace space = problem.space();
+    if (problem.schedule().trainsTrials()) {
+      return Optional.of(SimpleDesigns.none(space));
+    }
     List<SteeringBound> bounds = config.goals().steering(space);
     return Optional.of(
         new SimpleDesigns(
@@ -291,7 +294,8 @@ public final class SearchParts {
                 .or(() -> config.startingPoints().stream().findFirst())
                 .map(StartingPoint::architecture)
                 .orElse(Architecture.of(new int[space.size()])),
-            one -> bounds.stream().mapToDouble(bound -> bound.load(one)).max().orElse(0)));
+            one -> bounds.stream().mapToDouble(bound -> bound.load(one)).max().orElse(0),
+            config.finals().front().bounds()));
   }
 
   private WorkPlan work() {

@@ -1,0 +1,110 @@
+"""Runs the models that a function builds, one at a time."""
+
+from __future__ import annotations
+
+import dataclasses
+import inspect
+from collections.abc import Callable, Mapping
+from typing import Any
+
+import torch
+
+from .._client.configuration import as_json
+from .._job import task
+from .._supernet.recipe import Choices
+from .._supernet.split import Split
+from .._supernet.torch_optimizer import Parameters
+from .factory import DECAY, RATE, Factory, architecture_in
+from .setup import Setup
+from .space import Architecture, ModelSpace
+from .supernet import Supernet, start_training
+
+
+class BuiltSpace(ModelSpace):
+    """One model, whose choices its constructor has made."""
+
+    def __init__(self, model: Any, own: Choices, first: Choices) -> None:
+        super().__init__(model)
+        self._own, self._first = own, first
+
+    def architecture(self, choices: Mapping[str, Any]) -> Architecture:
+        return {}
+
+    def places(self, architecture: Architecture) -> list[dict[str, str]]:
+        return [
+            {"path": name, "decision": name, "chosen": _text(self._own, name), "first": _text(self._first, name)}
+            for name in {**self._own, **self._first}
+        ]
+
+
+def _text(choices: Choices, name: str) -> str:
+    value = choices.get(name, "")
+    return value if isinstance(value, str) else f"{value:.4g}" if isinstance(value, float) else as_json(value)
+
+
+def reads_choices(optimizer: Any) -> bool:
+    """Whether the user's function needs a second argument."""
+    try:
+        inspect.signature(optimizer).bind("parameters")
+    except TypeError:
+        return True
+    except ValueError:  # a compiled function may have no signature
+        pass
+    return False
+
+
+class BuiltNet(Supernet):
+    """Stands in for a supernet.
+
+    Attributes:
+        choices: those of the model that `build` returns.
+    """
+
+    def __init__(self, job: Setup, device: Any, splits: Mapping[str, Split], progress: Callable[[], Any] = lambda: None) -> None:
+        self.choices = job.first or {}
+        self._factory: Factory = job.model
+        super().__init__(job, device, splits, progress)
+        self.recipe = dataclasses.replace(self.recipe, optimizer=lambda parameters: self._optimizer(parameters, self.choices))
+
+    def free(self) -> None:
+        self.space, self._selected = BuiltSpace(torch.nn.Module(), {}, {}), None
+        vars(self).pop("meter", None)  # the arguments of a model may depend on its sizes
+
+    def build(self) -> ModelSpace:
+        self.free()
+        self.space = BuiltSpace(self._factory.build(self.choices, self._device), self.choices, self._job.first or {})
+        start_training(self.space.model)
+        return self.space
+
+    def base_rate(self) -> float:
+        return float(self._job.rate and self.choices.get(RATE, self._job.rate))
+
+    def _optimizer(self, parameters: Any, choices: Choices) -> Any:
+        if not self._job.rate:
+            own: Any = self._job.optimizer
+            return own(parameters, self._factory.declared.decode(choices)) if reads_choices(own) else own(parameters)
+        made = task.optimizer(parameters, choices.get(RATE, self._job.rate))
+        if DECAY in choices:
+            made.defaults[DECAY] = made.param_groups[0][DECAY] = choices[DECAY]
+        return made
+
+    def _plain(self, choices: Choices, device: Any = None) -> Any:
+        return self._factory.build(choices, device or self._device)
+
+    def own_cost(self, choices: Choices) -> float:
+        return super().own_cost(architecture_in(choices))
+
+    def failure(self, choices: Choices) -> Exception | None:
+        """A lack of memory counts too, unless the baseline model fails as well."""
+        try:
+            self._passes(choices)()
+            self._optimizer(Parameters(self._plain(choices)), choices)
+        except Exception as error:  # noqa: BLE001 - a wrong size may raise anything in the user's code
+            first = self._job.first
+            return error if first in (None, choices) or not self.failure(first or {}) else None
+        return None
+
+    def _facts(self, choices: Choices) -> dict[str, Any]:
+        decoded = self._factory.declared.decode(choices)
+        objects = [name for name in architecture_in(choices) if repr(decoded[name]) != repr(choices[name])]
+        return {**super()._facts(choices), "function": {"needs_space": objects}}

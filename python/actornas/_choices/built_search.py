@@ -1,0 +1,148 @@
+"""The search of search_model() for a function."""
+
+from __future__ import annotations
+
+import dataclasses
+import math
+from collections.abc import Mapping
+from time import monotonic
+from typing import Any
+
+from .._client.diagnostics import warn
+from .._client.fingerprint import fingerprint
+from .._client.launcher import ConfigurationError
+from .._supernet.recipe import Choices
+from . import plan
+from .bounds import COST, FLOPS, LATENCY, PARAMETERS, Bounds
+from .built import reads_choices
+from .built_preparation import BuiltPreparation
+from .decisions import Decisions, is_number
+from .factory import DECAY, RATE, Factory
+from .learning_rate import USUAL
+from .outcome import SCALED
+from .search import ModelSearch
+from .setup import Setup
+
+_PREPARING_SHARE = 0.1
+_STEERING_TRIALS = 8
+_WORKERS_OF_CLUSTER = 4
+_MISNAMED = {"lr": RATE, "rate": RATE, "wd": DECAY}
+
+
+class BuiltSearch(ModelSearch):
+    """A strategy proposes from short trainings, which begin with the user's designs."""
+
+    _prepared: BuiltPreparation
+    _ONLY_OWN = "only your design trains"
+
+    def __init__(self, job: Setup, space: Any, baseline: Any, deadline: float | None, is_local: bool, quiet: bool) -> None:
+        self._factory: Factory = job.model
+        if not space:
+            raise ConfigurationError('model is a function, so it needs a space, as in space={"width": [16, 32, 64]}.')
+        self._decisions = Decisions(self._factory.declare(space))
+        _check_settings(self._decisions, job)
+        given = self._design("baseline", baseline) if isinstance(baseline, Mapping) else None
+        end = monotonic() + _PREPARING_SHARE * (deadline - monotonic()) if deadline else math.inf
+        job.screened = {}
+        prepared = BuiltPreparation(job, self._decisions, given, end)
+        bounds = job.bounds or Bounds()
+        job = dataclasses.replace(job, first=prepared.baseline, costs=dict.fromkeys([FLOPS, PARAMETERS, *bounds.loosest]))
+        if LATENCY in bounds.loosest and not is_local:
+            job.screened = {}
+        super().__init__(job, prepared, is_local, quiet)
+        self._rate: Choices = {}
+
+    def _design(self, name: str, choices: Mapping[str, Any]) -> Choices:
+        try:
+            return self._decisions.design(self._factory.declared.forms(choices))
+        except ConfigurationError as error:
+            raise ConfigurationError(f"The design {name!r} is wrong. {error}") from None
+
+    def add_design(self, name: str, choices: Mapping[str, Any]) -> None:
+        if fault := self._prepared.fault_of(design := self._design(name, choices)):
+            raise ConfigurationError(f"The design {name!r} {fault}.")
+        self._designs.append({**design, "nas": {"name": name}})
+
+    def _keys(self, baseline: bool) -> dict[str, Any]:
+        return {"evaluation.kind": "supernet", "search-space.decisions": self._decisions.entries, "search.minibatches-per-lease": 100}
+
+    def _identity(self) -> tuple[Any, ...]:
+        design = self._prepared.design
+        return fingerprint(self._factory.function), (design, self._prepared.shapes(design), self._designs, self._has_baseline)
+
+    def _constraint(self, measure: str) -> dict[str, Any]:
+        return {"name": measure, "max": self._bounds.loosest[measure], "steer": True}
+
+    def _usual(self) -> Choices:
+        return self._prepared.usual
+
+    def _rate_factor(self, rate: float) -> float:
+        """If the rate is a decision, the scaled designs get the found one."""
+        if RATE not in self._decisions.usual():
+            return super()._rate_factor(rate)
+        self._rate = {RATE: rate}
+        return 1.0
+
+    def _starts(self) -> list[dict[str, Any]]:
+        prepared = self._prepared
+        named = [
+            *[(prepared.design, "your design")] * (prepared.baseline is prepared.design),
+            *((self._decisions.nearest(one | self._rate), SCALED) for one in prepared.scaled),
+            *[(prepared.baseline, "baseline model")] * self._has_baseline,
+            *((self._decisions.nearest(one | self._rate), "simple design") for one in prepared.variants),
+        ]
+        first: dict[str, dict[str, Any]] = {}
+        for choices, name in named:
+            first.setdefault(repr(choices), {**choices, "nas": {"name": name}})
+        return [*first.values(), *self._designs]
+
+    def _only_own(self) -> dict[str, Any]:
+        own = self._prepared.baseline if self._has_baseline else self._prepared.scaled[0]
+        name = "your design" if own == self._prepared.design else SCALED
+        return {**plan.ONLY_FIRST, "start-with": [{**own, "nas": {"name": name}}], **self._yardstick()}
+
+    def _yardstick(self) -> dict[str, Any]:
+        return {"yardstick": self._prepared.baseline} if self._has_baseline else {}
+
+    def _plan(self, keys: Mapping[str, Any], seconds: float | None) -> dict[str, Any]:
+        starts, brackets = self._starts(), len(self._bounds.each())
+        if seconds is None:
+            planned = plan.trials_around(keys["finals.minibatches"], len(starts), brackets)
+        else:
+            steps = self._steps_in({}, seconds)
+            workers = self._steps_in(keys, seconds) / steps if self._is_local else _WORKERS_OF_CLUSTER
+            planned = plan.trials_within(steps, workers, self._prepared.step_seconds, len(starts), brackets)
+        # A rejected proposal takes hardly any time.
+        proposals = (planned["search.controller-steps"] - len(starts)) / self._prepared.accepted_share()
+        planned["search.controller-steps"] = len(starts) + round(proposals) + _STEERING_TRIALS * bool(self._bounds.loosest)
+        return {**planned, "start-with": starts, **self._yardstick()}
+
+    def _decision_count(self) -> int:
+        return len(self._decisions.usual())
+
+    def _baseline_note(self) -> str:
+        is_own = self._prepared.baseline is self._prepared.design
+        shown = ", ".join(f"{name}={value}" for name, value in self._prepared.baseline.items())
+        return f"The baseline model is your design{'' if is_own else ', scaled down to the bounds'}: {shown}."
+
+
+def _check_settings(decisions: Decisions, job: Setup) -> None:
+    names = decisions.usual()
+    for entry in (one for one in decisions.entries if one["name"] in (RATE, DECAY)):
+        name = entry["name"]
+        if not (job.rate or reads_choices(job.optimizer)):
+            raise ConfigurationError(
+                f"space has {name}, which your optimizer must read, as in "
+                "optimizer=lambda parameters, choices: torch.optim.SGD(parameters, choices['learning_rate'])"
+            )
+        if name == RATE and job.rate not in (0, USUAL):
+            raise ConfigurationError("learning_rate is both an argument and a decision of space. Leave out one of them.")
+        for value in entry.get("choices", [entry.get("min")]) if job.rate else ():
+            if not is_number(value) or value < 0 or (value == 0 and name == RATE):
+                raise ConfigurationError(f"The decision {name} has {value!r}. It must be {'above' if name == RATE else 'at least'} 0.")
+    for name in names.keys() & _MISNAMED.keys() if job.rate else ():
+        warn(f"Only your function gets the decision {name}. To let it set the training, name it {_MISNAMED[name]}.")
+    if "batch_size" in names:
+        warn("Only your function gets the decision batch_size. All models train with the argument batch_size.")
+    if COST in names and job.cost:
+        raise ConfigurationError("space has a decision cost, but that names the result of your function cost. Use another name.")

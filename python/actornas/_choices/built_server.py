@@ -1,0 +1,83 @@
+"""Answers a worker's requests about the models that a function builds."""
+
+from __future__ import annotations
+
+import functools
+import math
+from collections.abc import Callable
+from typing import Any
+
+from .._runtime.channel import Channel
+from .._supernet.recipe import Choices
+from .._supernet.server import Server
+from .._supernet.totals import Numbers
+from .bounds import COST, LATENCY, MEMORY, listed
+from .built import BuiltNet
+from .factory import DECAY
+from .screening import Screen
+from .server import ChoiceServer, failure_text
+from .setup import Setup
+
+# With a budget of time, a trial takes at most so many times as long as the usual architecture's.
+_SLOWEST = 2
+_STEPS_PER_VALIDATED_BATCH, _LEAST_BATCHES = 6, 4
+
+
+class BuiltJob(Setup):
+    def server(self, channel: Channel) -> Server:
+        return BuiltServer(channel, self)
+
+
+class BuiltServer(ChoiceServer):
+    """Builds another model at each `reset`. A trial's model must first prove that it meets the bounds, and runs."""
+
+    _net: BuiltNet
+    _NET, _MEASURED_ONCE = BuiltNet, (COST, LATENCY)
+    _is_trial = False
+
+    @functools.cached_property
+    def _screen(self) -> Screen:
+        return Screen(self._job, self._net, self._net.recipe.device)
+
+    def _reset(self, seed: int) -> dict[str, Any]:
+        self._is_trial = bool(self._request.get("trial"))
+        if self._is_trial and (refusal := self._refusal(self.choices or {})):
+            return refusal
+        self._net.choices = self.choices or self._job.first or {}
+        return {**super()._reset(seed), "facts": self._facts}
+
+    def _refusal(self, choices: Choices) -> dict[str, Any] | None:
+        try:
+            costs = self._screen.costs(choices)
+        except Exception as error:  # noqa: BLE001 - a constructor may reject its arguments with any exception
+            return {"impossible": self._skipped(choices, error)}
+        numbers = {name: value for name, value in costs.items() if name != MEMORY and value < math.inf}
+        if beyond := [name for name, bound in self._screen.bounds.items() if costs.get(name, 0) > bound]:
+            return {"impossible": f"The model is beyond the bound of {listed(self._screen.bounds, beyond)}", "numbers": numbers}
+        if cause := self._net.failure(choices):
+            return {"impossible": self._skipped(choices, cause)}
+        self._costs |= {repr((name, choices)): value for name, value in numbers.items()}
+        return None
+
+    def _skipped(self, choices: Choices, cause: Exception) -> str:
+        self._doubt_once(text := failure_text(choices, cause), cause)
+        return text
+
+    def _train(self, steps: list[dict[str, Any]]) -> dict[str, Any]:
+        if self._is_trial and self._job.usual:
+            steps = steps[: math.ceil(len(steps) * _SLOWEST / self._net.slowness(self._net.choices))]
+        return super()._train(steps)
+
+    def _adds_decay(self) -> bool:
+        return super()._adds_decay() and DECAY not in self._net.choices
+
+    def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
+        return self._recipe.calibration_batches
+
+    def _measure(self, evaluate: Callable[[Any], Any], data: str, batch: int | None) -> Numbers:
+        """All trials read the same batches, which take a small part of their time."""
+        split, size = self._splits[data], self._recipe.eval_batch_size
+        count = max(_LEAST_BATCHES, self._request.get("trained", 0) // _STEPS_PER_VALIDATED_BATCH)
+        if not self._is_trial or count >= split.batches_per_pass(size):
+            return super()._measure(evaluate, data, None if self._is_trial else batch)
+        return self._scorer.sample(evaluate, split, split.jobs(self._seed, size, range(count)), size, self._job.objective)

@@ -1,0 +1,130 @@
+"""Turns a finished search of search_model() into its result."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+from .._client.diagnostics import warn
+from .._client.launcher import ConfigurationError
+from .._client.results import Trials
+from .._client.wording import counted
+from .._job import front
+from .._job.folder import GRAPH, write_latency
+from .._job.table import short, with_shares
+from .._supernet.weights_file import FILE
+from .bounds import COST, LATENCY, Bounds, load
+from .factory import Factory
+from .prepared import Prepared
+from .results import FoundModel, FoundModels
+from .setup import Setup
+
+SCALED = "your design, scaled"
+_BASELINE = "best/yardstick"
+_HARDLY_TRAINED = 200
+_OVERFITTED = 5
+
+
+class Outcome:
+    """Reads the folder `best`. A model is named by its folder in the run."""
+
+    def __init__(self, job: Setup, trials: Trials, best: Path, finals: dict[str, Any], maximizes: bool) -> None:
+        self._job, self._trials, self._best, self._finals = job, trials, best, finals
+        self._bounds, self._sign = job.bounds or Bounds(), -1 if maximizes else 1
+        several = self._bounds.front
+        self._winners = [front.winner(finals["entrants"], several, one) for one in several] or [
+            one for one in finals["entrants"] if one["folder"] == "best"
+        ]
+        self._numbers = {one["folder"]: dict(one["numbers"]) for one in self._winners}
+        if job.objective not in self._winners[0]["numbers"]:
+            raise ConfigurationError(f"The run {trials.folder.name} has another objective. Give this call another name.")
+        if finals["yardstick"]:
+            self._numbers[_BASELINE] = dict(finals["yardstick"])
+
+    def measure(self, prepared: Prepared) -> None:
+        """Adds the latencies, unless the workers have measured them."""
+        if LATENCY not in self._bounds.loosest:
+            times = prepared.milliseconds([front.folder(self._best, one) for one in self._numbers])
+            for numbers, time in zip(self._numbers.values(), times):
+                numbers[LATENCY] = time
+
+    def result(self, baseline_note: str, has_time: bool) -> FoundModel | FoundModels:
+        baseline = self._model(_BASELINE) if _BASELINE in self._numbers else None
+        models = [self._model(one["folder"]) for one in self._winners]
+        for found, entrant in zip(models, self._winners):
+            found.baseline, found.origin = baseline, entrant.get("name", "")
+            if LATENCY not in self._bounds.loosest:
+                rows = found._description["latency_rows"]
+                write_latency(found.path.parent, rows, (baseline or found).numbers[LATENCY], found.numbers[LATENCY])
+        notes, warnings = self._of_front(models) if self._bounds.front else self._of_one(models[0], has_time)
+        if has_time and (steps := models[0].minibatches) < _HARDLY_TRAINED:
+            warnings.append(f"The time has allowed only {counted(steps, 'minibatch')}. Give the call more time.")
+        if baseline and not self._is_unrivalled(models[0]):
+            self._compare(models, baseline, baseline_note, notes, warnings)
+        if change := next(filter(None, (one._description.get("reload_failure") for one in models)), None):
+            warnings.append(f"After save_pretrained and from_pretrained, the model {change}. Use actornas.restore or torch.save.")
+        for text in warnings:
+            warn(text)
+        result = FoundModels(models) if self._bounds.front else models[0]
+        result._notes, result._warnings = notes, [*warnings, *self._trials.doubts]
+        return result
+
+    def _model(self, name: str) -> FoundModel:
+        folder, numbers = front.folder(self._best, name), self._numbers[name]
+        if self._job.cost:  # the table leaves out the last numbers
+            numbers = {one: numbers[one] for one in (self._job.objective, COST)} | numbers
+        path = folder / (GRAPH if (folder / GRAPH).exists() else FILE)
+        shares = with_shares(numbers, self._numbers.get(_BASELINE, numbers))
+        found = FoundModel(self._trials.folder, path, shares, self._finals["minibatches"], self._job.model)
+        found._cluster, found._is_baseline, found._objective = self._trials._cluster, name == _BASELINE, self._job.objective
+        found.kept = self._finals.get("kept", {}).get(name, found.minibatches)
+        if isinstance(self._job.model, Factory):
+            found.choices = self._job.model.declared.decode(found.choices)
+        return found
+
+    def _is_unrivalled(self, found: FoundModel) -> bool:
+        return not self._bounds.front and self._finals["finalists"] == 1 and found.origin in ("your design", SCALED)
+
+    def _of_one(self, found: FoundModel, has_time: bool) -> tuple[list[str], list[str]]:
+        # A long note would be cut off.
+        notes = [*filter(None, re.split(r"(?<=\.) (?=After )", self._trials._shown.get("worth") or ""))]
+        if has_time and found.minibatches >= max(_HARDLY_TRAINED, _OVERFITTED * found.kept):
+            notes.append("Longer training has not helped. Try more data or more regularization.")
+        if self._is_unrivalled(found):
+            notes.append("No other architecture has competed. A search needs more time, and a new name if the run has one.")
+        return notes, []
+
+    def _of_front(self, models: list[FoundModel]) -> tuple[list[str], list[str]]:
+        notes = []
+        for found, bound in zip(models, self._bounds.front):
+            found.bound = bound
+        for found, bound in zip(models, self._bounds.front):
+            smaller = [one for one, own in zip(models, self._bounds.front) if own < bound and self._beats(one, found)]
+            if smaller:
+                notes.append(f"The model within {short(smaller[0].bound or 0)} is better than that within {short(bound)}.")
+        return notes, []
+
+    def _beats(self, one: FoundModel, other: FoundModel) -> bool:
+        return self._sign * one.numbers[self._job.objective] < self._sign * other.numbers[self._job.objective]
+
+    def _compare(self, models: list[FoundModel], baseline: FoundModel, note: str, notes: list[str], warnings: list[str]) -> None:
+        """Compares the baseline model with the chosen models whose bounds it meets."""
+        rivals = [one for one in models if load(baseline.numbers, self._bounds_of(one)) <= 1]
+        if all(one._description["choices"] == baseline._description["choices"] for one in models):
+            note += " The search has found nothing better."
+        elif not rivals:
+            note += " It is beyond the bounds."
+        elif beaten := [one for one in rivals if self._beats(baseline, one) and one._description["choices"] != baseline._description["choices"]]:
+            name = self._job.objective
+            model = f"model within {short(beaten[0].bound)}" if beaten[0].bound else "chosen model"
+            warnings.append(
+                f"The baseline model has a {'higher' if self._sign < 0 else 'lower'} {name} than the {model}: "
+                f"{baseline.numbers[name]:#.4g} against {beaten[0].numbers[name]:#.4g}. "
+                "Use the result's baseline.load(), or search for longer."
+            )
+        notes.append(note)
+
+    def _bounds_of(self, found: FoundModel) -> Mapping[str, float]:
+        return {**self._bounds.loosest, **({self._bounds.measure: found.bound} if found.bound else {})}
