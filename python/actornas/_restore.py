@@ -32,6 +32,7 @@ def restore(
     from ._job.copies import unwrapped
     from ._shrink import restoring
 
+    run = unfinished.newest_copy(Path(run))
     if latest := unfinished.folder_of(Path(run), bound):
         run, bound = latest, None
     if folder := folder_of(Path(run)):

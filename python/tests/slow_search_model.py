@@ -8,11 +8,13 @@ import sys
 import threading
 from pathlib import Path
 
+import actornas
 import choices_case
 import function_case
 import nbclient
 import nbformat
 import torch
+from actornas._client.launcher import call
 from actornas.nn import LayerChoice
 from choices_case import X, search
 from cluster_case import ClusterCase
@@ -105,7 +107,9 @@ class ClusterSearchModelTest(ClusterCase):
         found = search(cluster=self.cluster, settings={"evaluation.command": sys.executable})
 
         self.assertLess(found.numbers["loss"], found.baseline.numbers["loss"] / 3)
-        self.assertEqual(found.load()(X).shape, (900, 2))
+        self.assertTrue(torch.equal(actornas.restore(found.folder.name, choices_case.Net())(X), found.load()(X)))
+        fetched = call("fetch", found.folder.name, f"--core={self.cluster}").stdout
+        self.assertEqual(("actornas.restore" in fetched, "--as-run" in fetched), (True, False))
 
     def test_a_node_builds_the_models_of_a_function_for_several_bounds(self):
         for module in choices_case, function_case:

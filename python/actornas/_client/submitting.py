@@ -28,6 +28,10 @@ _FAILED, _MISSING, _REJECTED, _STOPPED = 5, 7, 11, 12
 _OPEN = ("queued", "running", "paused")
 
 
+class StoppedError(SearchError):
+    """The search has ended by nas stop."""
+
+
 def search(
     cluster: str,
     keys: Mapping[str, object],
@@ -106,7 +110,7 @@ def _wait(
                 if reason.read_text(encoding="utf-8").strip() == "complete":
                     return False
                 if nas.exit_code() == _STOPPED:
-                    raise SearchError(f"A user has stopped the search {name}. Repeat the call to continue.") from None
+                    raise StoppedError(f"A user has stopped the search {name}. Repeat the call to continue.") from None
                 if nas.exit_code() == _FAILED:
                     status = json.loads(checked(call("status", "--json", f"--core={cluster}", name)).stdout)
                     raise SearchError(with_last_failure(status["message"], name, cluster)) from None

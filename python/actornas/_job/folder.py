@@ -8,6 +8,8 @@ from pathlib import Path
 
 GRAPH, CONSTANTS, CHOICES, LAYERS = "model.pt2", "constants.safetensors", "choices.json", "layers.json"
 DATA, INFERENCE = "data.json", "inference.pt2"
+FETCHED = "actornas-fetched"
+"""Has the results of clusters. A folder in runs/ would hide the cluster's run from the commands of nas."""
 
 
 def write_latency(folder: Path, rows: int, original_ms: float, ms: float) -> None:

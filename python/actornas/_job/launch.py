@@ -23,11 +23,8 @@ from .._client.wording import relative
 from .._function import pickling
 from .._function.server import COMMAND
 from .._runtime import torch_settings
-from .folder import DATA
+from .folder import DATA, FETCHED
 from .worker import Job, JobCalls
-
-# A folder in runs/ would hide the cluster's run from the commands of nas.
-_FETCHED = "actornas-fetched"
 
 
 class Kind(NamedTuple):
@@ -65,7 +62,8 @@ class Launch:
             else:
                 trials = self._search_on(cluster, keys, stem, recipe)
         except SearchError as error:  # the messages are worded for search()
-            error.args = (re.sub(r"\bsearch\(", f"{self._kind.function}(", str(error)),)
+            hint = " After nas fetch, actornas.restore loads any model so far." * isinstance(error, submitting.StoppedError)
+            error.args = (re.sub(r"\bsearch\(", f"{self._kind.function}(", str(error)) + hint,)
             raise
         self._raised.raise_doubts(trials.doubts)
         return trials
@@ -91,7 +89,7 @@ class Launch:
             apart = _search.further_gpu(keys) is not None
             self._raised = _search.run(calls, keys, runs, folder, quiet=True, shows_status=not self._quiet, apart=apart)
         except KeyboardInterrupt:
-            self.say(f"To continue, repeat the call of {self._kind.function}().")
+            self.say(f"To continue, repeat the call of {self._kind.function}(). actornas.restore loads any model so far.")
             raise
         return load(folder)
 
@@ -155,7 +153,7 @@ class Launch:
 
 def _fetch(trials: Trials) -> Path:
     """Downloads `best` for good. Its parent becomes the folder of the trials, unless this machine sees the run's own."""
-    run = Path(_FETCHED, trials.folder.name).absolute()
+    run = Path(FETCHED, trials.folder.name).absolute()
     run.mkdir(parents=True, exist_ok=True)
     run.with_name(".gitignore").write_text("*\n", encoding="utf-8")  # this also keeps it out of snapshots
     best = run / "best"

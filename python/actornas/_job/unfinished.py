@@ -8,9 +8,19 @@ from typing import Any
 
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError, call
+from .folder import FETCHED
 from .front import bounds_in
 
 _FILE = "unfinished.json"
+
+
+def newest_copy(given: Path) -> Path:
+    """Prefers what a call has downloaded at the end of a cluster's run to an earlier download of that name."""
+    result = Path(FETCHED, given, "best/result.json")
+    if len(given.parts) != 1 or not result.exists() or (not given.exists() and ("runs" / given).exists()):
+        return given
+    is_newest = all(one.stat().st_mtime_ns <= result.stat().st_mtime_ns for one in given.glob("*/*.json"))
+    return Path(FETCHED, given) if is_newest and not (given / "config.conf").exists() else given
 
 
 def folder_of(given: Path, bound: float | None) -> Path | None:

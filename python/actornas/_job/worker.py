@@ -80,7 +80,8 @@ def serve_file(file: str, function: str) -> None:
     if not Path(file).exists():
         sys.exit(
             f"This node lacks {file}, which was not sent with the search. "
-            f"Upgrade actornas, or call {function}() in a folder that the nodes share."
+            f"Upgrade actornas, or call {function}() in a folder that the nodes share. "
+            f"A downloaded run cannot train: only the call of {function}() continues it, on its cluster."
         )
     with open(file, "rb") as content:
         job = pickle.load(content)

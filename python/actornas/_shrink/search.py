@@ -119,6 +119,7 @@ class Shrinking:
         if deadline is not None:
             keys["budget.time"] = timedelta(seconds=max(1, round(deadline - monotonic() - closing)))
         recipe = f"with distill={self._job.task.distill!r} and learning_rate={self._job.learning_rate:g}"
+        recipe += ". The training loss includes that of the distillation" * bool(self._job.task.distill)
         self._prepared.free()
         trials = self._launch.search(keys, stem, cluster, recipe)
         with step("measuring the chosen models", self._quiet):

@@ -88,7 +88,7 @@ record DataUpload(ClusterClient client, Consumer<String> lines) {
         snapshot.isEmpty()
             ? Diagnostic.warning(
                     "data-not-sent",
-                    "%sthe node cannot take its %d MiB. Each worker node needs %s in %s"
+                    "%sits %d MiB exceed the limit or the free disk of the core node. Each worker node needs %s in %s"
                         .formatted(NOT_SENT, archive.bytes() >> 20, data.names(), data.project()))
                 .line()
             : ProjectUpload.summary(SnapshotKind.DATA, snapshot, archive, data.project()));

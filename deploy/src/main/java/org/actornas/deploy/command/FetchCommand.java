@@ -34,6 +34,8 @@ import picocli.CommandLine.Spec;
     description =
         "Download the result of a search from a cluster: its folder best/, and the files that the best trial wrote.")
 final class FetchCommand implements Callable<Integer> {
+  private static final String RESTORE = "In Python, actornas.restore loads it as your module.";
+
   private static final int MOST_LEFT_LINES = 10;
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -99,7 +101,9 @@ final class FetchCommand implements Callable<Integer> {
       if (Files.exists(RunFile.TRAINING_RESULT.in(target))) {
         nameContents(RunFile.BEST.in(target), printed);
         printed.println(
-            "To train its model further: " + SuggestedCommand.of("train", target.toString()));
+            isOfPythonCall(RunFile.BEST.in(target))
+                ? RESTORE
+                : "To train its model further: " + SuggestedCommand.of("train", target.toString()));
       }
     } else if (trial != null) {
       target =
@@ -114,7 +118,10 @@ final class FetchCommand implements Callable<Integer> {
       describeBest(run, target, printed);
       if (Files.exists(target.resolve(RunFile.TRAINING_RESULT.fileName()))) {
         printed.println(
-            "To train it further, download the run: " + cluster.suggest("fetch", run, "--as-run"));
+            isOfPythonCall(target)
+                ? RESTORE
+                : "To train it further, download the run: "
+                    + cluster.suggest("fetch", run, "--as-run"));
       } else {
         describeUntrained(run, target, printed);
       }
@@ -125,6 +132,11 @@ final class FetchCommand implements Callable<Integer> {
           "the download is incomplete, because the core node lacks files of a trial. Copy them from the node that is named above");
     }
     return ExitCode.OK;
+  }
+
+  /** Only search_model or shrink has the data and the loss of such a model. */
+  private static boolean isOfPythonCall(Path best) {
+    return Stream.of("choices.json", "layers.json").map(best::resolve).anyMatch(Files::exists);
   }
 
   private Path download(String path, List<Map.Entry<String, String>> query, String top)
