@@ -28,7 +28,7 @@ def prepared(function, space, rows=(X, Y), loss=loss, own=None, **bounds):
     data = Data({"train": rows, "valid": rows}, 8, None)
     job = BuiltJob(factory, Task(loss, None, None), data, torch.optim.Adam, None, None, bounds=Bounds.of(bounds), screened={})
     job.cost = own and OwnCost(own)
-    return BuiltPreparation(job, decisions, None, math.inf)
+    return BuiltPreparation(job, decisions, None, job.bounds.each(), math.inf)
 
 
 class DecisionsTest(unittest.TestCase):
@@ -92,6 +92,41 @@ class ScalingTest(unittest.TestCase):
     def test_a_design_that_the_constructor_rejects_gives_way_to_a_similar_one(self):
         self.assertEqual(prepared(build, {"width": [6, 8], "depth": [2, 1, 3]}).design, {"width": 8, "depth": 2})
 
+    def test_a_large_design_that_names_its_device_is_scaled_too(self):
+        ready = prepared(lambda own: build(own).to("cpu"), {"width": range(8, 8193, 8)}, parameters=20_000)
+
+        self.assertEqual(ready.scaled, [{"width": 128}])
+
+    def test_copies_of_a_layer_count_as_allocated(self):
+        factory = Factory(lambda own: nn.TransformerEncoder(nn.TransformerEncoderLayer(512, 4, batch_first=True), 16))
+
+        self.assertTrue(next(factory.sketch({}).parameters()).is_meta)
+
+    def test_a_model_keeps_its_lambdas_unless_it_shares_layers(self):
+        def with_lambda(own):
+            model = Mlp(8)
+            model.first = lambda: model[0]
+            return model
+
+        model, backbone = Factory(with_lambda).build({}), nn.Linear(4, 4)
+        copied = Factory(lambda own: nn.Sequential(backbone, Mlp(8))).build({})
+
+        self.assertIs(model.first(), model[0])
+        self.assertTrue(torch.equal(copied[0].weight, backbone.weight))
+        self.assertNotEqual(copied[0].weight.data_ptr(), backbone.weight.data_ptr())
+
+    def test_a_cost_is_called_once_whatever_the_training_is_and_may_fail_for_others(self):
+        seen = []
+
+        def cost(model):
+            seen.append(model.width)
+            return 1 / (model.width < 32)
+
+        ready = prepared(lambda own: Mlp(own["width"]), {"width": [8, 16, 32], "momentum": [0, 0.9]}, own=cost, cost=2)
+
+        self.assertEqual((ready.scaled[0]["width"], ready.fault_of({"width": 8, "momentum": 0.9})), (16, ""))
+        self.assertEqual(sorted(seen), [8, 16, 32])
+
     def test_a_cost_does_not_see_a_model_far_larger_than_one_that_was_too_expensive(self):
         seen = []
         ready = prepared(build, {"width": [8, 16, 32, 2048]}, own=lambda model: seen.append(model.width) or model.width, cost=9)
@@ -110,10 +145,11 @@ class MistakesTest(SearchCase):
             "space needs a function": {"function": Net()},
             "returns None .* return statement": {"function": lambda choices: None},
             "returns a model with choices": {"function": lambda choices: Net()},
-            "fails with .* all others .*'widht'": {"space": {"widht": [8, 16]}},
+            "function fails with .*'widht'": {"space": {"widht": [8, 16]}},
             "cost fails .*ZeroDivisionError": {"cost": lambda model: 1 / 0, "max_cost": 1},
             "cost fails .* must be a number": {"cost": lambda model: None, "max_cost": 1},
             "cost fails .* finite": {"cost": lambda model: math.nan, "max_cost": 1},
+            "loss fails with .*indices": {"space": {"width": [32, 8]}, "parameters": 700, "loss": lambda model, batch: batch["x"]},
             "needs its bound": {"cost": size},
             "smallest one has 30 parameters": {"parameters": 20},
             "Only one bound": {"parameters": [100, 200], "flops": [100, 200]},
@@ -121,7 +157,7 @@ class MistakesTest(SearchCase):
             "'big' has 1.28k parameters": {"parameters": 700, "designs": {"big": {"width": 32}}},
             "'baseline' is wrong": {"baseline": {"width": 5}},
             "optimizer must read": {"space": SPACE | {"learning_rate": [0.1]}, "optimizer": torch.optim.Adam},
-            "both an argument": {"space": SPACE | {"learning_rate": [0.1]}, "learning_rate": 0.2},
+            "both an argument": {"space": SPACE | {"learning_rate": [0.1]}, "learning_rate": 0.003},
             "must be above 0": {"space": SPACE | {"learning_rate": [0.1, 0]}},
         }
         for message, arguments in cases.items():

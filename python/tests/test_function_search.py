@@ -3,6 +3,7 @@
 import collections
 import functools
 import pickle
+import random
 import warnings
 
 import actornas
@@ -58,18 +59,30 @@ class FunctionSearchTest(SearchCase):
         self.assertRegex(repr(pickle.loads(pickle.dumps(found))), r"decision +chosen\n(?s:.*)activation +ReLU\n")
         shown = call("show", str(found.folder)).stdout
         self.assertRegex(shown, r"activation +activation +ReLU +Identity")
-        self.assertNotRegex(shown, "shared weights|trials failed")
+        self.assertNotRegex(shown, "shared weights|trials failed|candidates failed")
 
     def test_the_users_optimizer_reads_decisions_and_a_small_space_is_tried_once(self):
         def optimizer(parameters, choices):
             return torch.optim.SGD(parameters, choices["learning_rate"], choices["momentum"])
 
-        space = {"learning_rate": [1e-5, 0.2], "momentum": [0.0, 0.9]}
-        found = search(lambda choices: Mlp(16), space=space, optimizer=optimizer, baseline=False)
+        def shuffling(choices):
+            model, order = Mlp(16), random.sample(range(4), 4)
+            model.register_forward_pre_hook(lambda _, inputs: inputs[0][:, order])
+            return model
+
+        def strict(model, batch):
+            if not (value := loss(model, batch)) < 100:
+                raise ValueError("diverged")
+            return value
+
+        space = {"learning_rate": [1e-5, 0.2, 1e4], "momentum": [0.0, 0.9]}
+        found = search(shuffling, space=space, loss=strict, optimizer=optimizer, baseline=False, strategy="random")
 
         self.assertEqual(found.choices, {"learning_rate": 0.2, "momentum": 0.9})
+        for _ in range(3):
+            self.assertAlmostEqual(loss(found.load(), (X[800:], Y[800:])).item(), found.numbers["test_loss"], places=5)
         history = (found.folder / "history.jsonl").read_text(encoding="utf-8")
-        self.assertEqual(history.count('"stage":"controller"'), 4)
+        self.assertEqual(history.count('"stage":"controller"'), 6)
 
     def test_a_weight_decay_that_is_chosen_reaches_the_weights(self):
         found = search(space={"width": [16], "weight_decay": [200, 0]})

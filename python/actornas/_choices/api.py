@@ -84,7 +84,7 @@ def search_model(  # type: ignore[misc]
         flops: The most FLOPs for one row. A multiplication with its addition is two.
         parameters: The most parameters.
         latency_ms: The most milliseconds for one batch on a worker.
-        cost: (module) -> a cost of your own, such as the latency in another runtime. It gets an untrained module on the CPU.
+        cost: (module) -> a cost of your own, such as the latency in another runtime. It gets a plain module on the CPU.
         max_cost: The most that `cost` may return.
         time: The time for everything, in seconds or as in `"10m"`.
         evaluate: (model, batch) -> named numbers for the table, such as accuracy or F1.
@@ -147,7 +147,7 @@ def search_model(  # type: ignore[misc]
     from .built_search import BuiltSearch
     from .built_server import BuiltJob
     from .choice_search import ChoiceSearch
-    from .factory import Factory
+    from .factory import RATE, Factory
     from .job import Job
     from .learning_rate import USUAL
     from .own_cost import OwnCost
@@ -173,6 +173,8 @@ def search_model(  # type: ignore[misc]
         with contextlib.ExitStack() as preparing:
             preparing.enter_context(step("trying the choices", quiet))
             if callable(model) and not isinstance(model, torch.nn.Module):
+                if learning_rate and RATE in _names(space):
+                    raise ConfigurationError("learning_rate is both an argument and a decision of space. Leave out one of them.")
                 search = BuiltSearch(BuiltJob(Factory(model), **rest), space, baseline, deadline, is_local, quiet)
             else:
                 if space is not None:
@@ -209,3 +211,7 @@ def _objective(given: Any) -> tuple[str, str]:
         raise ConfigurationError(f'objectives is {given!r:.80}. It must give one number "min" or "max", as in {{"f1": "max"}}.')
     [(name, goal)] = given.items()
     return name, goal
+
+
+def _names(space: Any) -> list[Any]:
+    return [one.get("name") if isinstance(one, Mapping) else one for one in space] if isinstance(space, (Mapping, list, tuple)) else []

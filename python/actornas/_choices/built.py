@@ -58,10 +58,11 @@ class BuiltNet(Supernet):
 
     Attributes:
         choices: those of the model that `build` returns.
+        seed: the one with which the server builds it.
     """
 
     def __init__(self, job: Setup, device: Any, splits: Mapping[str, Split], progress: Callable[[], Any] = lambda: None) -> None:
-        self.choices = job.first or {}
+        self.choices, self.seed = job.first or {}, 0
         self._factory: Factory = job.model
         super().__init__(job, device, splits, progress)
         self.recipe = dataclasses.replace(self.recipe, optimizer=lambda parameters: self._optimizer(parameters, self.choices))
@@ -92,7 +93,8 @@ class BuiltNet(Supernet):
         return self._factory.build(choices, device or self._device)
 
     def own_cost(self, choices: Choices) -> float:
-        return super().own_cost(architecture_in(choices))
+        assert self._job.cost
+        return self._job.cost.of(self._factory.read(choices), lambda: self._plain(choices, "cpu"))
 
     def failure(self, choices: Choices) -> Exception | None:
         """A lack of memory counts too, unless the baseline model fails as well."""
@@ -107,4 +109,4 @@ class BuiltNet(Supernet):
     def _facts(self, choices: Choices) -> dict[str, Any]:
         decoded = self._factory.declared.decode(choices)
         objects = [name for name in architecture_in(choices) if repr(decoded[name]) != repr(choices[name])]
-        return {**super()._facts(choices), "function": {"needs_space": objects}}
+        return {**super()._facts(choices), "function": {"seed": self.seed, "needs_space": objects}}

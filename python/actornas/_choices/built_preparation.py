@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import contextlib
 import functools
+import math
 import random
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from time import monotonic
 from typing import Any
 
@@ -14,24 +15,27 @@ import torch
 from .._client.launcher import ConfigurationError
 from .._job import checks
 from .._supernet.recipe import Choices
-from .bounds import MEMORY, Bounds, listed, load, unmet
+from .bounds import MEMORY, listed, load, unmet
 from .built import BuiltNet
 from .decisions import Decisions, is_number
 from .factory import RATE, Factory
 from .own_cost import CostError
 from .prepared import Prepared
-from .scaling import Scaling, Shapes
+from .scaling import Load, Scaling, Shapes
 from .screening import Screen
 from .setup import Setup
 
-_DRAWS_FOR_DESIGN, _DRAWS_FOR_BOUND, _DRAWS_FOR_SHARE = 200, 30, 12
+Bound = Mapping[str, float]
+Fault = Callable[[Choices, Exception], ConfigurationError]
+_SIMILAR_DESIGNS, _DRAWS_FOR_BOUND, _DRAWS_FOR_SHARE = 100, 30, 12
+_LEAST_WIDTH, _HALVINGS = 16, 12
 
 
 class BuiltPreparation(Prepared):
     """Trains nothing that is beyond the bounds.
 
     Attributes:
-        design: the user's design. If the constructor rejects it, it is the most similar one that was found.
+        design: the user's design. If that cannot be built or run, it is the most similar one that was found.
         scaled: for each bound that can be met, the loosest first, the design that fills it.
         variants: further designs that fill a bound.
         baseline: the design, or its scaled version if it is beyond the bounds.
@@ -39,89 +43,87 @@ class BuiltPreparation(Prepared):
 
     _net: BuiltNet
 
-    def __init__(self, job: Setup, decisions: Decisions, given: Mapping[str, Any] | None, end: float) -> None:
-        """After the time `end`, it looks only for the designs that the search needs."""
+    def __init__(self, job: Setup, decisions: Decisions, given: Mapping[str, Any] | None, bounds: list[Bound], end: float) -> None:
+        """`bounds` has those of each model, the loosest first. After the time `end`, it looks only for what the search needs."""
         self._factory: Factory = job.model
         self._decisions, self._source, self._end = decisions, random.Random(0), end
+        self._tries = 0 if given is not None else _SIMILAR_DESIGNS
         self._measured: list[Mapping[str, float]] = []
-        self.design = self._buildable(decisions.design(given or {}), is_given=given is not None)
-        device, splits = self._device_of(self.design), job.data.splits()
+        self._failure: ConfigurationError | None = None
+        self.design = self._working(decisions.design(given or {}), self._factory.sketch, _constructor_fails)
+        sample = self._sample()
+        device, splits = self._device_of(sample), job.data.splits()
         super().__init__(job, device, splits, BuiltNet(job, device, splits))
-        self._screen = Screen(job, self._net, device)
-        self._require_costs(self.design)
+        self._screen = Screen(job, self._net, device, bounds[0])
+        self.design = self._working(self.design, self._screen.costs, _model_fails)
         self.scaled: list[Choices] = []
         self.variants: list[Choices] = []
-        self._scale(job.bounds or Bounds())
-        self.baseline = self.design if load(self._screen.costs(self.design), self._screen.bounds) <= 1 else self.scaled[0]
+        self._scale(bounds, sample)
+        self.baseline = self.design if self._fits({}, self.design) else self.scaled[0]
         self.usual = self._net.choices = self.scaled[len(self.scaled) // 2]
         self._usual_costs = self._screen.costs(self.usual)
         self._net.build()
         self._check_functions(f"the choices {self.usual}")
         self._time(self.usual, self.usual)
 
-    def _buildable(self, design: Choices, is_given: bool) -> Choices:
+    def _working(self, design: Choices, attempt: Callable[[Choices], Any], fault: Fault) -> Choices:
+        """Returns the design, or else a similar one with which the attempt raises nothing."""
         try:
-            self._factory.sketch(design)
+            attempt(design)
         except ConfigurationError:
             raise
         except Exception as error:
-            draws = [] if is_given else [self._decisions.draw(self._source) for _ in range(_DRAWS_FOR_DESIGN)]
+            draws = [self._decisions.draw(self._source) for _ in range(self._tries)]
             near = [self._decisions.nearest(design | {name: one[name]}) for one in draws for name in one]
-            different = {repr(one): one for one in [*near[:_DRAWS_FOR_DESIGN], *draws]}
-            if other := next(filter(self.shapes, different.values()), None):
-                return other
-            raise ConfigurationError(
-                f"The function fails with the choices {design}{', and with all others that were tried' * bool(draws)}: "
-                f"{error!r:.300}. It receives one dict, as in lambda choices: Net(**choices)."
-            ) from error
+            for other in {repr(one): one for one in [*near[: self._tries], *draws]}.values():
+                with contextlib.suppress(Exception):
+                    attempt(other)
+                    return other
+            raise fault(design, error) from error
         return design
 
     def shapes(self, choices: Choices) -> Shapes | None:
-        with contextlib.suppress(Exception):  # the constructor rejects these choices
+        with contextlib.suppress(Exception):  # the constructor rejects these choices, or the device meta
             return [tuple(one.shape) for one in self._factory.sketch(choices).parameters()]
         return None
 
-    def _device_of(self, design: Choices) -> Any:
-        """A large design that cannot be built on meta may name a device, which the smallest one then shows."""
-        model = self._factory.sketch(design)
-        if model is None:
-            least = {name: 0 for name, value in design.items() if is_number(value)}
-            with contextlib.suppress(Exception):
-                model = self._factory.sketch(self._decisions.nearest(design | least))
+    def _sample(self) -> Choices:
+        """Returns the design, or a narrower one if it is large and cannot be built on the device meta."""
+        sizes = {name: value for name, value in self.design.items() if is_number(value) and value >= _LEAST_WIDTH}
+        halved = ({name: value / 2**times for name, value in sizes.items()} for times in range(_HALVINGS))
+        return next(filter(self.shapes, (self._decisions.nearest(self.design | one) for one in halved)), self.design)
+
+    def _device_of(self, sample: Choices) -> Any:
+        model = self._factory.sketch(sample)
         device = torch.device("meta") if model is None else checks.only_device(model)
         return torch.get_default_device() if device.type == "meta" else device
 
-    def _require_costs(self, design: Choices) -> None:
-        try:
-            self._screen.costs(design)
-        except ConfigurationError:
-            raise
-        except Exception as error:
-            hint = checks.hint_on_types(error) or "It receives the model and one batch, as in loss(model, batch)."
-            raise ConfigurationError(f"The model or loss fails with the choices {design}: {error!r:.300}. {hint}") from error
-
-    def _load(self, bounds: Mapping[str, float], choices: Choices) -> float | None:
+    def _load(self, bounds: Bound, choices: Choices) -> float | None:
         try:
             self._measured.append(self._screen.costs(choices))
-        except Exception as error:  # a constructor may reject its arguments with any exception
-            if isinstance(error, CostError) and not self.scaled:
-                raise
+        except CostError:
+            if self._job.cost and self._job.cost.has_worked():
+                return None
+            raise
+        except Exception as error:  # noqa: BLE001 - a constructor may reject its arguments with any exception
+            if not self._failure and self.shapes(choices):
+                self._failure = _model_fails(choices, error)
             return None
-        return load(self._measured[-1], self._screen.bounds | dict(bounds))
+        return load(self._measured[-1], {**self._screen.bounds, **bounds})
 
-    def _scale(self, bounds: Bounds) -> None:
-        if not bounds.loosest and self._fits({}, self.design):
+    def _scale(self, bounds: list[Bound], sample: Choices) -> None:
+        if not bounds[0] and self._fits({}, self.design):
             self.scaled = [self.design]
             return
-        scaling = Scaling(self._decisions, self.design, self.shapes)
-        loads = [functools.partial(self._load, one) for one in bounds.each()]
-        for own, load_of in zip(bounds.each(), loads):
+        scaling = Scaling(self._decisions, self.design, sample, self.shapes)
+        loads = [functools.partial(self._load, one) for one in bounds]
+        for own, load_of in zip(bounds, loads):
             if not (found := scaling.scaled(load_of) or next(self._others_within(own, scaling), None)):
-                raise unmet(own or {MEMORY: self._screen.bounds[MEMORY]}, self._measured)
+                raise (not self.scaled and self._failure) or unmet(own or {MEMORY: self._screen.bounds[MEMORY]}, self._measured)
             self.scaled.append(found)
 
-        def in_time(load_of: Any) -> Any:
-            return lambda choices: load_of(choices) if monotonic() < self._end else 2
+        def in_time(load_of: Load) -> Load:
+            return lambda choices: load_of(choices) if monotonic() < self._end else math.inf
 
         self.scaled = [scaling.filled(one, in_time(load_of)) for one, load_of in zip(self.scaled, loads)]
         self.variants = [scaling.filled(one, own) for own in map(in_time, loads) for one in scaling.with_other_depths(own)]
@@ -148,9 +150,25 @@ class BuiltPreparation(Prepared):
     def accepted_share(self) -> float:
         """Estimates the share of the space that the constructor accepts."""
         draws = (self._decisions.draw(self._source) for _ in range(_DRAWS_FOR_SHARE) if monotonic() < self._end)
-        accepted = [True, *(self.shapes(one) is not None for one in draws)]
+        accepted = [True]
+        for one in draws:
+            accepted.append(False)
+            with contextlib.suppress(Exception):
+                self._factory.sketch(one)
+                accepted[-1] = True
         return sum(accepted) / len(accepted)
 
     def _large(self) -> Choices:
         self._net.choices = {name: value for name, value in self.scaled[0].items() if name != RATE}
         return self._net.choices
+
+
+def _constructor_fails(choices: Choices, error: Exception) -> ConfigurationError:
+    return ConfigurationError(
+        f"The function fails with the choices {choices}: {error!r:.300}. It receives one dict, as in lambda choices: Net(**choices)."
+    )
+
+
+def _model_fails(choices: Choices, error: Exception) -> ConfigurationError:
+    hint = checks.hint_on_types(error) or "loss receives the model and one batch, as in loss(model, batch)."
+    return ConfigurationError(f"The model or loss fails with the choices {choices}: {error!r:.300}. {hint}")

@@ -18,7 +18,6 @@ from .built import reads_choices
 from .built_preparation import BuiltPreparation
 from .decisions import Decisions, is_number
 from .factory import DECAY, RATE, Factory
-from .learning_rate import USUAL
 from .outcome import SCALED
 from .search import ModelSearch
 from .setup import Setup
@@ -38,14 +37,19 @@ class BuiltSearch(ModelSearch):
     def __init__(self, job: Setup, space: Any, baseline: Any, deadline: float | None, is_local: bool, quiet: bool) -> None:
         self._factory: Factory = job.model
         if not space:
-            raise ConfigurationError('model is a function, so it needs a space, as in space={"width": [16, 32, 64]}.')
+            raise ConfigurationError(
+                'A function or a class needs a space, as in space={"width": [16, 32, 64]}. '
+                "Without one, model must be an instance of torch.nn.Module."
+            )
         self._decisions = Decisions(self._factory.declare(space))
         _check_settings(self._decisions, job)
         given = self._design("baseline", baseline) if isinstance(baseline, Mapping) else None
         end = monotonic() + _PREPARING_SHARE * (deadline - monotonic()) if deadline else math.inf
         job.screened = {}
-        prepared = BuiltPreparation(job, self._decisions, given, end)
         bounds = job.bounds or Bounds()
+        # Workers on other devices may meet a latency that this one misses.
+        here = [{name: bound for name, bound in one.items() if is_local or name != LATENCY} for one in bounds.each()]
+        prepared = BuiltPreparation(job, self._decisions, given, here, end)
         job = dataclasses.replace(job, first=prepared.baseline, costs=dict.fromkeys([FLOPS, PARAMETERS, *bounds.loosest]))
         if LATENCY in bounds.loosest and not is_local:
             job.screened = {}
@@ -120,9 +124,9 @@ class BuiltSearch(ModelSearch):
     def _decision_count(self) -> int:
         return len(self._decisions.usual())
 
-    def _baseline_note(self) -> str:
-        is_own = self._prepared.baseline is self._prepared.design
-        shown = ", ".join(f"{name}={value}" for name, value in self._prepared.baseline.items())
+    def _baseline_note(self, choices: Choices) -> str:
+        is_own = choices == self._prepared.design
+        shown = ", ".join(f"{name}={value}" for name, value in choices.items())
         return f"The baseline model is your design{'' if is_own else ', scaled down to the bounds'}: {shown}."
 
 
@@ -135,8 +139,6 @@ def _check_settings(decisions: Decisions, job: Setup) -> None:
                 f"space has {name}, which your optimizer must read, as in "
                 "optimizer=lambda parameters, choices: torch.optim.SGD(parameters, choices['learning_rate'])"
             )
-        if name == RATE and job.rate not in (0, USUAL):
-            raise ConfigurationError("learning_rate is both an argument and a decision of space. Leave out one of them.")
         for value in entry.get("choices", [entry.get("min")]) if job.rate else ():
             if not is_number(value) or value < 0 or (value == 0 and name == RATE):
                 raise ConfigurationError(f"The decision {name} has {value!r}. It must be {'above' if name == RATE else 'at least'} 0.")

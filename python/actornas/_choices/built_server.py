@@ -11,7 +11,7 @@ from .._runtime.channel import Channel
 from .._supernet.recipe import Choices
 from .._supernet.server import Server
 from .._supernet.totals import Numbers
-from .bounds import COST, LATENCY, MEMORY, listed
+from .bounds import COST, LATENCY, MEMORY, Bounds, listed
 from .built import BuiltNet
 from .factory import DECAY
 from .screening import Screen
@@ -37,13 +37,13 @@ class BuiltServer(ChoiceServer):
 
     @functools.cached_property
     def _screen(self) -> Screen:
-        return Screen(self._job, self._net, self._net.recipe.device)
+        return Screen(self._job, self._net, self._net.recipe.device, (self._job.bounds or Bounds()).loosest)
 
     def _reset(self, seed: int) -> dict[str, Any]:
         self._is_trial = bool(self._request.get("trial"))
         if self._is_trial and (refusal := self._refusal(self.choices or {})):
             return refusal
-        self._net.choices = self.choices or self._job.first or {}
+        self._net.choices, self._net.seed = self.choices or self._job.first or {}, seed
         return {**super()._reset(seed), "facts": self._facts}
 
     def _refusal(self, choices: Choices) -> dict[str, Any] | None:
@@ -67,6 +67,10 @@ class BuiltServer(ChoiceServer):
         if self._is_trial and self._job.usual:
             steps = steps[: math.ceil(len(steps) * _SLOWEST / self._net.slowness(self._net.choices))]
         return super()._train(steps)
+
+    def _cause_of(self, error: Exception, choices: Choices) -> Exception | None:
+        """A trial that diverges may raise anything in the user's loss."""
+        return error if self._is_trial else super()._cause_of(error, choices)
 
     def _adds_decay(self) -> bool:
         return super()._adds_decay() and DECAY not in self._net.choices

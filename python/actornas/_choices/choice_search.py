@@ -101,5 +101,5 @@ class ChoiceSearch(ModelSearch):
     def _decision_count(self) -> int:
         return len(self._space.options)
 
-    def _baseline_note(self) -> str:
+    def _baseline_note(self, choices: Choices) -> str:
         return "The baseline model has the first option of each choice."

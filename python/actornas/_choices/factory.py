@@ -6,7 +6,7 @@ import contextlib
 import dataclasses
 import math
 import warnings
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
 import torch
@@ -15,7 +15,7 @@ from torch.utils._python_dispatch import TorchDispatchMode
 from .._client import configuration
 from .._client.choice_encoding import DeclaredChoices
 from .._client.launcher import ConfigurationError
-from .._job.copies import unwrapped
+from .._job.copies import identity_of, tensors_in, unwrapped
 from .._supernet.recipe import Choices
 from .space import ModelSpace
 
@@ -32,7 +32,7 @@ class TooLargeError(BaseException):
 class Factory:
     """All its methods take the JSON forms of the choices."""
 
-    function: Callable[[Choices], Any]
+    function: Callable[[Any], Any]
     declared: DeclaredChoices = dataclasses.field(default_factory=DeclaredChoices)
 
     def declare(self, space: Any) -> Any:
@@ -41,21 +41,29 @@ class Factory:
         return self.declared.encode({key: configuration.decisions(space)})[key]
 
     def build(self, choices: Mapping[str, Any], device: Any = None, most: float = math.inf) -> Any:
-        """Returns a module that shares nothing with any other one.
+        """Returns a module that shares no tensor with any other one.
 
         Raises:
             TooLargeError: The function was about to allocate more numbers than `most`.
         """
+        model = self._called(choices, most)
+        # In a copy, a lambda of the model would still call the original's layers.
+        own = {identity_of(one) for one in tensors_in(model) if not one.is_meta and one.numel()}
+        if own and not own.isdisjoint(map(identity_of, tensors_in(self._called(choices, most)))):
+            return ModelSpace(model).copy_on(device)
+        return model if device is None else model.to(device)
+
+    def _called(self, choices: Mapping[str, Any], most: float) -> Any:
         with _Limit(most) if most < math.inf else contextlib.nullcontext():
             model = unwrapped(self.function(self.declared.decode(architecture_in(choices))))
         if not isinstance(model, torch.nn.Module):
             hint = " Is a return statement missing?" * (model is None)
             raise ConfigurationError(f"The function returns {model!r:.80} for {dict(choices)}. It must return a torch.nn.Module.{hint}")
-        if (space := ModelSpace(model)).options:
+        if ModelSpace(model).options:
             raise ConfigurationError("The function returns a model with choices of actornas.nn. Put them into space, or pass that model.")
         if any(map(torch.nn.parameter.is_lazy, model.parameters())):
             raise ConfigurationError("The function returns a model with lazy layers, whose costs are unknown. Give their sizes.")
-        return space.copy_on(device)
+        return model
 
     def sketch(self, choices: Mapping[str, Any]) -> Any:
         """Returns a small model as it is, and a large one on the device meta. None if that cannot be built there."""
@@ -66,6 +74,30 @@ class Factory:
                 warnings.simplefilter("ignore")
                 return self.build(choices, "meta", SMALL)
         return None
+
+    def read(self, choices: Mapping[str, Any]) -> Choices:
+        """Returns the choices that the function reads. Those of an optimizer change no cost."""
+        given = _Noting(self.declared.decode(architecture_in(choices)))
+        with contextlib.suppress(Exception):  # it needs a real dict
+            self.function(given)
+            return {name: choices[name] for name in given.read}
+        return architecture_in(choices)
+
+
+class _Noting(Mapping[str, Any]):
+    def __init__(self, values: Choices) -> None:
+        self._values, self.read = values, set[str]()
+
+    def __getitem__(self, name: str) -> Any:
+        self.read |= {name} & self._values.keys()
+        return self._values[name]
+
+    def __iter__(self) -> Iterator[str]:
+        self.read.update(self._values)
+        return iter(self._values)
+
+    def __len__(self) -> int:
+        return len([*self.__iter__()])
 
 
 def architecture_in(choices: Mapping[str, Any]) -> Choices:
@@ -82,6 +114,8 @@ class _Limit(TorchDispatchMode):
         options = kwargs or {}
         if "device" in options and str(options["device"]) != "meta":  # it creates a tensor
             self._left -= sum(math.prod(one) for own, one in zip(func._schema.arguments, args) if own.name == "size")
-            if self._left < 0:
-                raise TooLargeError
+        elif func is torch.ops.aten.clone.default and not args[0].is_meta:  # as copy.deepcopy does
+            self._left -= args[0].numel()
+        if self._left < 0:
+            raise TooLargeError
         return func(*args, **options)

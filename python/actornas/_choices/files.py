@@ -17,6 +17,7 @@ from .._job import graph_file
 from .._job.calls import Call
 from .._job.copies import copy_of, on_cpu, own_generators, working_copy
 from .._job.folder import CHOICES, CONSTANTS, GRAPH, INFERENCE
+from .._runtime.randomness import seed_all
 from .._supernet.recipe import Choices
 from .._supernet.torch_saved import read_tensors
 from .._supernet.torch_tensors import bytes_of
@@ -116,7 +117,8 @@ def builder(folder: Path, model: Any, space: Any) -> Any:
 
 def read(folder: Path, model: Any, device: Any) -> Any:
     """Returns a module in evaluation mode that shares nothing with the model."""
-    module = frozen(model, choices_in(folder))
+    is_built = isinstance(model, Factory)
+    module = _built(folder, model) if is_built else frozen(model, choices_in(folder))
     try:
         module.load_state_dict(read_tensors(folder / FILE))
         for name, tensor in read_tensors(folder / CONSTANTS).items() if (folder / CONSTANTS).exists() else ():
@@ -126,13 +128,18 @@ def read(folder: Path, model: Any, device: Any) -> Any:
         raise ConfigurationError(
             f"model differs from the one in {folder}. Build it as you did for search_model(). {error!s:.400}"
         ) from None
-    return copy_of(module, lambda tensor: tensor.to(device))
+    return module.to(device).eval() if is_built else copy_of(module, lambda tensor: tensor.to(device))
+
+
+def _built(folder: Path, factory: Factory) -> Any:
+    """A constructor may draw random numbers that no tensor keeps."""
+    description = json.loads((folder / CHOICES).read_text(encoding="utf-8"))
+    with own_generators():
+        seed_all(description["function"]["seed"])
+        return factory.build(description["choices"])
 
 
 def frozen(model: Any, choices: Choices) -> Any:
-    if isinstance(model, Factory):
-        with own_generators():
-            return model.build(choices)
     space = ModelSpace(model)
     try:
         module = space.plain(space.architecture(choices))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -14,6 +14,7 @@ from .._client.wording import counted
 from .._job import front
 from .._job.folder import GRAPH, write_latency
 from .._job.table import short, with_shares
+from .._supernet.recipe import Choices
 from .._supernet.weights_file import FILE
 from .bounds import COST, LATENCY, Bounds, load
 from .factory import Factory
@@ -50,7 +51,7 @@ class Outcome:
             for numbers, time in zip(self._numbers.values(), times):
                 numbers[LATENCY] = time
 
-    def result(self, baseline_note: str, has_time: bool) -> FoundModel | FoundModels:
+    def result(self, baseline_note: Callable[[Choices], str], has_time: bool) -> FoundModel | FoundModels:
         baseline = self._model(_BASELINE) if _BASELINE in self._numbers else None
         models = [self._model(one["folder"]) for one in self._winners]
         for found, entrant in zip(models, self._winners):
@@ -62,7 +63,7 @@ class Outcome:
         if has_time and (steps := models[0].minibatches) < _HARDLY_TRAINED:
             warnings.append(f"The time has allowed only {counted(steps, 'minibatch')}. Give the call more time.")
         if baseline and not self._is_unrivalled(models[0]):
-            self._compare(models, baseline, baseline_note, notes, warnings)
+            self._compare(models, baseline, baseline_note(baseline._description["choices"]), notes, warnings)
         if change := next(filter(None, (one._description.get("reload_failure") for one in models)), None):
             warnings.append(f"After save_pretrained and from_pretrained, the model {change}. Use actornas.restore or torch.save.")
         for text in warnings:

@@ -24,6 +24,9 @@ class OwnCost:
     function: Callable[[Any], Any]
     _results: dict[str, float | str] = dataclasses.field(default_factory=dict)
 
+    def has_worked(self) -> bool:
+        return any(isinstance(one, float) for one in self._results.values())
+
     def of(self, choices: Mapping[str, Any], plain: Callable[[], Any]) -> float:
         """`plain` returns a new module, which the function may change."""
         if (key := json.dumps(choices, sort_keys=True)) not in self._results:

@@ -126,6 +126,8 @@ class FoundModels(list[FoundModel]):
 
     def _text(self, warnings: Sequence[str]) -> str:
         first, titles = self[0], {f"within {table.short(one.bound or 0)}": one for one in self}
+        if len(titles) < len(self):
+            titles = {f"within {one.bound:.12g}": one for one in self}
         named = {"baseline model": self.baseline, **titles}
         rows = first._description["latency_rows"]
         notes = [

@@ -20,13 +20,14 @@ _OTHER_DEPTHS = 1.5, 1 / 1.5
 class Scaling:
     """A larger value of a depth adds tensors. One of a width adds channels to them, which a kernel's size does not."""
 
-    def __init__(self, decisions: Decisions, design: Choices, shapes: Callable[[Choices], Shapes | None]) -> None:
+    def __init__(self, decisions: Decisions, design: Choices, sample: Choices, shapes: Callable[[Choices], Shapes | None]) -> None:
+        """`sample` is a version of the design whose shapes are known."""
         self._decisions, self._design = decisions, design
         self._widths: list[str] = []
         self._depths: list[str] = []
-        own = shapes(design)
-        for name in (name for name, value in architecture_in(design).items() if is_number(value) and own):
-            ladder, place = self._ladder(design, [name])
+        own = shapes(sample)
+        for name in (name for name, value in architecture_in(sample).items() if is_number(value) and own):
+            ladder, place = self._ladder(sample, [name])
             others = sorted(set(range(len(ladder))) - {place}, key=lambda one: abs(one - place))[:_NEIGHBOURS]
             if found := next(((one, sizes) for one in others if (sizes := shapes(ladder[one]))), None):
                 less, more = (own or [], found[1]) if found[0] > place else (found[1], own or [])
@@ -35,7 +36,7 @@ class Scaling:
                 elif _channels(less) < _channels(more):
                     self._widths.append(name)
         # A deeper model may have further widths.
-        inactive = (name for name in decisions.usual() if name not in design)
+        inactive = (name for name in decisions.usual() if name not in sample)
         self._widths += [name for name in inactive if any(decisions.are_alike(name, one) for one in self._widths)]
 
     def scaled(self, load: Load, design: Choices | None = None) -> Choices | None:

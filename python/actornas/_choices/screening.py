@@ -30,11 +30,11 @@ _MATRICES = nn.Linear, nn.modules.conv._ConvNd, nn.RNNBase, nn.MultiheadAttentio
 class Screen:
     """Measures the cheapest costs first, and stops at one that is beyond its loosest bound."""
 
-    def __init__(self, job: Setup, net: BuiltNet, device: Any) -> None:
+    def __init__(self, job: Setup, net: BuiltNet, device: Any, bounds: Mapping[str, float]) -> None:
         self._factory: Factory = job.model
         self._net, self._device = net, device
         self._known = job.screened if job.screened is not None else {}
-        self.bounds = {**job.bounds.loosest, MEMORY: _memory_of(device)} if job.bounds else {}
+        self.bounds = {**bounds, MEMORY: _memory_of(device)}
 
     def costs(self, choices: Choices) -> dict[str, float]:
         """Raises whatever the user's code raises for these choices."""

@@ -82,7 +82,7 @@ class ModelSearch(abc.ABC):
         outcome = Outcome(self._job, trials, *self._launch.trained(trials), keys["objectives"][0]["goal"] == "max")
         with step("measuring the chosen model", self._quiet):
             outcome.measure(self._prepared)
-        return outcome.result(self._baseline_note(), has_time=bool(seconds))
+        return outcome.result(self._baseline_note, has_time=bool(seconds))
 
     def _warn_of_slow_baseline(self) -> None:
         ratio = self._prepared.baseline_seconds / self._prepared.step_seconds
@@ -160,4 +160,4 @@ class ModelSearch(abc.ABC):
     def _decision_count(self) -> int: ...
 
     @abc.abstractmethod
-    def _baseline_note(self) -> str: ...
+    def _baseline_note(self, choices: Choices) -> str: ...

@@ -89,10 +89,14 @@ class ChoiceServer(JobServer):
         try:
             yield
         except Exception as error:
-            if not (cause := error if isinstance(error, CostError) else self._net.failure(choices)):
+            if not (cause := self._cause_of(error, choices)):
                 raise RuntimeError(f"With the choices {choices}: {error!r}") from error
             self._impossible[repr(choices)] = text = failure_text(choices, cause)
             self._doubt_once(text, cause)
+
+    def _cause_of(self, error: Exception, choices: Choices) -> Exception | None:
+        """Returns None unless the architecture is to blame."""
+        return error if isinstance(error, CostError) else self._net.failure(choices)
 
     def _doubt_once(self, text: str, cause: Exception) -> None:
         kind = re.sub(r"\d+", "", repr(cause.__cause__ or cause))

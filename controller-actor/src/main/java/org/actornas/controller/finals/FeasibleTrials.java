@@ -22,14 +22,20 @@ public final class FeasibleTrials {
 
   private final List<Trial> trials = new ArrayList<>();
 
-  public FeasibleTrials(Objectives objectives, List<Double> bounds) {
+  private final boolean keepsAll;
+
+  /**
+   * @param keepsAll whether the trials of a search without bounds count too
+   */
+  public FeasibleTrials(Objectives objectives, List<Double> bounds, boolean keepsAll) {
+    this.keepsAll = keepsAll;
     this.objectives = objectives;
     this.bounds = objectives.others().isEmpty() ? List.of() : bounds;
   }
 
-  /** Takes lines of the history, in any order. A search without bounds keeps none. */
+  /** Takes lines of the history, in any order. */
   public void add(List<Trial> lines) {
-    if (!objectives.constraints().isEmpty() || !bounds.isEmpty()) {
+    if (keepsAll || !objectives.constraints().isEmpty() || !bounds.isEmpty()) {
       lines.stream()
           .filter(
               one ->

@@ -54,8 +54,9 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
     Optional<Trial> own =
         scored.stream()
             .filter(trial -> yardstick.equals(Optional.of(trial.architecture())))
+            .filter(trial -> !trial.result().isInvalid())
             .findFirst();
-    // a resume may name a yardstick after the candidates were sampled
+    // a resume may name a yardstick after the candidates were sampled, and a program may reject it
     FinalsPlan usual = yardstick.isPresent() && own.isEmpty() ? plan.withYardstick(false) : plan;
     Brackets brackets = Brackets.of(pace.limits().front(), ranked, objectives);
     return FinalsField.of(given, found, own, brackets, usual, pace, contest);

@@ -110,7 +110,10 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     this.policy = progress.policy();
     this.training = new SharedTraining(settings, new CursorPool(subject.starts()));
     this.feasible =
-        new FeasibleTrials(subject.objectives(), subject.finalsRules().limits().front().bounds());
+        new FeasibleTrials(
+            subject.objectives(),
+            subject.finalsRules().limits().front().bounds(),
+            settings.trainsTrials());
     this.stageBudget = new StageBudget(settings);
     this.finalStage = new FinalStage(subject, stageBudget);
     this.closing = new ClosingPhases(settings, subject, finalStage);
@@ -313,7 +316,19 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   // trains the result.
 
   private Next sampleCandidates() {
-    return progress.sample(Next.Purpose.CANDIDATES, settings.candidates().count());
+    int count = ownWeights.isPresent() ? bestTrained().size() : 0;
+    return progress.sample(
+        Next.Purpose.CANDIDATES, count > 0 ? count : settings.candidates().count());
+  }
+
+  /** A further proposal would need a training, and a rejected one cannot compete. */
+  private List<Architecture> bestTrained() {
+    int most = settings.candidates().count();
+    List<Architecture> named = StartingPoint.architecturesOf(subject.named(), most);
+    return Stream.concat(named.stream(), feasible.best(Math.max(1, most - named.size())).stream())
+        .distinct()
+        .limit(most)
+        .toList();
   }
 
   /**
@@ -322,6 +337,9 @@ public final class SharedWeightsSchedule implements SearchSchedule {
    */
   @Override
   public Next.Guidance guidance(Next.Sample sample) {
+    if (sample.purpose() == Next.Purpose.CANDIDATES && ownWeights.isPresent()) {
+      return Next.Guidance.beginningWith(bestTrained());
+    }
     if (sample.purpose() == Next.Purpose.CANDIDATES) {
       List<Architecture> given =
           Stream.concat(
@@ -331,8 +349,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
               .limit(sample.count())
               .toList();
       // While the weights train, the order of the trials is only a hint, so several get a place.
-      int free = sample.count() - given.size();
-      int places = ownWeights.isPresent() ? free : settings.hasFixedWeights() ? 1 : (free + 1) / 2;
+      int places = settings.hasFixedWeights() ? 1 : (sample.count() - given.size() + 1) / 2;
       return new Next.Guidance(given, List.of(), Optional.empty(), feasible.best(places));
     }
     if (sample.purpose() == Next.Purpose.STEP && ownWeights.isPresent()) {

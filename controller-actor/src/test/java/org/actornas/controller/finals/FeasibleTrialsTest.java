@@ -22,7 +22,9 @@ class FeasibleTrialsTest {
       List<Objective> others, List<Constraint> constraints, List<Double> bounds, int count) {
     FeasibleTrials trials =
         new FeasibleTrials(
-            new Objectives(Objective.REWARD, Objectives.Span.STAGE, others, constraints), bounds);
+            new Objectives(Objective.REWARD, Objectives.Span.STAGE, others, constraints),
+            bounds,
+            false);
     trials.add(
         IntStream.range(0, 20)
             .mapToObj(
