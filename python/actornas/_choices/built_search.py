@@ -89,8 +89,10 @@ class BuiltSearch(ModelSearch):
 
     def _starts(self) -> list[dict[str, Any]]:
         prepared = self._prepared
+        # Each of these designs takes a place in the finals.
+        is_wanted = self._has_baseline or any(self._decisions.nearest(one | self._rate) == prepared.design for one in prepared.scaled)
         named = [
-            *[(prepared.design, "your design")] * (prepared.baseline is prepared.design),
+            *[(prepared.design, "your design")] * (prepared.baseline is prepared.design and is_wanted),
             *((self._decisions.nearest(one | self._rate), SCALED) for one in prepared.scaled),
             *[(prepared.baseline, "baseline model")] * self._has_baseline,
             *((self._decisions.nearest(one | self._rate), "simple design") for one in prepared.variants),
@@ -115,10 +117,13 @@ class BuiltSearch(ModelSearch):
         else:
             steps = self._steps_in({}, seconds)
             workers = self._steps_in(keys, seconds) / steps if self._is_local else _WORKERS_OF_CLUSTER
+            self._job.slowest = plan.affordable_slowness(steps * workers / (brackets + self._has_baseline))
             planned = plan.trials_within(steps, workers, self._prepared.step_seconds, len(starts), brackets)
         # A rejected proposal takes hardly any time.
         proposals = (planned["search.controller-steps"] - len(starts)) / self._prepared.accepted_share()
         planned["search.controller-steps"] = len(starts) + round(proposals) + _STEERING_TRIALS * bool(self._bounds.loosest)
+        # A trial that mostly warms up would favour high rates.
+        planned["supernet.warm-up"] = min(self._launch.fitted.get("supernet.warm-up", 0), planned["search.trial-minibatches"] // 3)
         return {**planned, "start-with": starts, **self._yardstick()}
 
     def _decision_count(self) -> int:

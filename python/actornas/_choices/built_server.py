@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import functools
 import math
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import Any
 
 from .._runtime.channel import Channel
@@ -13,13 +13,13 @@ from .._supernet.server import Server
 from .._supernet.totals import Numbers
 from .bounds import COST, LATENCY, MEMORY, Bounds, listed
 from .built import BuiltNet
-from .factory import DECAY
+from .factory import DECAY, RATE
 from .screening import Screen
 from .server import ChoiceServer, failure_text
 from .setup import Setup
 
-# With a budget of time, a trial takes at most so many times as long as the usual architecture's.
-_SLOWEST = 2
+# A short training does best at a higher rate than a long one.
+_RATE_IN_TRIALS = 2
 _STEPS_PER_VALIDATED_BATCH, _LEAST_BATCHES = 6, 4
 
 
@@ -65,8 +65,12 @@ class BuiltServer(ChoiceServer):
 
     def _train(self, steps: list[dict[str, Any]]) -> dict[str, Any]:
         if self._is_trial and self._job.usual:
-            steps = steps[: math.ceil(len(steps) * _SLOWEST / self._net.slowness(self._net.choices))]
+            steps = steps[: math.ceil(len(steps) * self._job.slowest / self._net.slowness(self._net.choices))]
         return super()._train(steps)
+
+    def _rate(self, step: Mapping[str, Any]) -> float:
+        is_compared = self._is_trial and self._job.rate and RATE in self._net.choices
+        return super()._rate(step) * (_RATE_IN_TRIALS if is_compared else 1)
 
     def _cause_of(self, error: Exception, choices: Choices) -> Exception | None:
         """A trial that diverges may raise anything in the user's loss."""

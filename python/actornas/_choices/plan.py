@@ -41,6 +41,7 @@ _LEAST_HALVING, _MOST_HALVING = 0.35, 0.7
 _TRAININGS_SHARE, _TRAINING_SHARE, _SHORTEST_TRAINING, _LONGEST_TRAINING = 0.14, 0.008, 15, 2000
 _VALIDATING_SHARE, _PROPOSING_SECONDS = 0.2, 0.2
 _LEAST_PROPOSALS, _USUAL_PROPOSALS, _MOST_PROPOSALS = 3, 12, 300
+_MANY_STEPS, _MOST_SLOWNESS = 8000, 4
 _FINALISTS, _HALVING_AFTER_TRAININGS = 8, 0.25
 
 
@@ -84,6 +85,11 @@ def trials_within(steps: float, workers: float, step_seconds: float, designs: in
     trials = _TRAININGS_SHARE * steps * workers / ((1 + _VALIDATING_SHARE) * length + _PROPOSING_SECONDS / step_seconds)
     proposals = max(_LEAST_PROPOSALS, min(_MOST_PROPOSALS, round(trials) - designs))
     return _trial_keys(length, designs, proposals, brackets, _HALVING_AFTER_TRAININGS)
+
+
+def affordable_slowness(steps: float) -> float:
+    """A larger model leads after equally few steps, but ends better only if the time still allows it many."""
+    return max(1, min(_MOST_SLOWNESS, steps / _MANY_STEPS))
 
 
 def trials_around(minibatches: int, designs: int, brackets: int) -> dict[str, Any]:
