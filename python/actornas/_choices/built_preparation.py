@@ -6,7 +6,7 @@ import contextlib
 import functools
 import math
 import random
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from time import monotonic
 from typing import Any
 
@@ -43,7 +43,7 @@ class BuiltPreparation(Prepared):
 
     _net: BuiltNet
 
-    def __init__(self, job: Setup, decisions: Decisions, given: Mapping[str, Any] | None, bounds: list[Bound], end: float) -> None:
+    def __init__(self, job: Setup, decisions: Decisions, given: Mapping[str, Any] | None, bounds: Sequence[Bound], end: float) -> None:
         """`bounds` has those of each model, the loosest first. After the time `end`, it looks only for what the search needs."""
         self._factory: Factory = job.model
         self._decisions, self._source, self._end = decisions, random.Random(0), end
@@ -111,7 +111,7 @@ class BuiltPreparation(Prepared):
             return None
         return load(self._measured[-1], {**self._screen.bounds, **bounds})
 
-    def _scale(self, bounds: list[Bound], sample: Choices) -> None:
+    def _scale(self, bounds: Sequence[Bound], sample: Choices) -> None:
         if not bounds[0] and self._fits({}, self.design):
             self.scaled = [self.design]
             return
