@@ -8,7 +8,8 @@ import { linear, valueScale } from './scales.js';
 export function Models({ run: { finals, comparison }, tables }) {
   const known = comparison.some(one => one.baseline !== null) ? 2 : 1;
   return tables.length > 0
-    ? tables.map((table, i) => html`<${ModelTable} key=${table.name} ...${table} known=${i === 0 ? known : 0} numbers=${table.head.slice(1)} />`)
+    ? tables.map((table, i) => html`<${ModelTable} key=${table.name} ...${table} known=${i === 0 ? known : 0} numbers=${table.head.slice(1)}
+      charts=${table.name === 'found-model' ? finals?.charts : undefined} />`)
     : finals && html`<${ModelTable} title="Trained models" ...${finals} known=${known} numbers=${finals.head.slice(1, -1)} />`;
 }
 

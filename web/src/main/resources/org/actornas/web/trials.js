@@ -4,7 +4,7 @@ import { url, useAnswer } from './server.js';
 import { address, changed } from './route.js';
 import { count, counted } from './format.js';
 import { PANEL_HEIGHT } from './chart.js';
-import { better } from './objective.js';
+import { better, words } from './objective.js';
 import { linear, valueScale } from './scales.js';
 import { byState, Plot, STATES } from './plot.js';
 import { Choice, Empty, Waiting } from './parts.js';
@@ -62,7 +62,7 @@ export function plotKey(detail, query) {
 /* Says which trials the answer of api/trials has, unless that is obvious. */
 export function subject(detail, answer) {
   if (detail.objective.span === 'search') return detail.has_repeats ? 'Repeats are shown at their mean.' : '';
-  return answer.candidates ? 'The final candidates, with shared weights.' : 'The trials of the latest epoch.';
+  return answer.candidates ? words(detail).candidates_note ?? 'The final candidates, with shared weights.' : 'The trials of the latest epoch.';
 }
 
 /* The points of the best value so far, up to the last trial. */

@@ -41,9 +41,11 @@ record SearchWorth(RunSnapshot run, FinalsResult finals) {
   }
 
   private String text(FinalsResult.Entrant chosen) {
-    Stream<FinalsResult.Entrant> own =
-        finals.entrants().stream().filter(one -> !FOUND.contains(one.name()));
-    return Stream.concat(own, first(one -> one.name().equals(FinalsResult.DESIGN)).stream())
+    List<FinalsResult.Entrant> rivals =
+        finals.entrants().stream().filter(one -> one.bracket() == chosen.bracket()).toList();
+    return Stream.concat(
+            rivals.stream().filter(one -> !FOUND.contains(one.name())),
+            rivals.stream().filter(one -> one.name().equals(FinalsResult.DESIGN)).limit(1))
         .filter(rival -> !rival.equals(chosen) && rival.minibatches() > 0)
         .flatMap(rival -> lead(chosen, rival).stream())
         .collect(

@@ -305,6 +305,7 @@ public final class SupernetPresentation implements Presentation {
     if (caller == Caller.SEARCH_MODEL) {
       page.put("baseline_note", "The baseline model is your design.");
     }
+    page.put("candidates_note", "The final candidates, %s.".formatted(words.shared()));
     page.put("curves_title", "Trials " + words.shared());
     page.put(
         "list_note",
