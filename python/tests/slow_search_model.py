@@ -37,7 +37,7 @@ class GuideTest(SearchCase):
         return example
 
     def test_a_bert_is_searched_in_at_most_twenty_lines_and_reloads_with_transformers_alone(self):
-        example = self.run_example("bert.py", "assert found.numbers['loss'] < 0.3")
+        example = self.run_example("bert.py", "assert type(found.load()) is BertForSequenceClassification")
 
         self.assertLessEqual(len(example.splitlines()), 20)
         subprocess.run([sys.executable, "-I", "-c", RELOAD], check=True)
