@@ -144,7 +144,7 @@ class BuiltPreparation(Prepared):
             costs = self._screen.costs(choices)
         except Exception as error:  # noqa: BLE001 - a constructor may reject its arguments with any exception
             return f"fails with {error!r:.300}"
-        beyond = [name for name, bound in self._screen.bounds.items() if costs.get(name, 0) > bound]
+        beyond = self._screen.missed(costs)
         return f"has {listed(costs, beyond)}, which is beyond the bounds" if beyond else ""
 
     def accepted_share(self) -> float:

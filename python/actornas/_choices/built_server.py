@@ -52,7 +52,7 @@ class BuiltServer(ChoiceServer):
         except Exception as error:  # noqa: BLE001 - a constructor may reject its arguments with any exception
             return {"impossible": self._skipped(choices, error)}
         numbers = {name: value for name, value in costs.items() if name != MEMORY and value < math.inf}
-        if beyond := [name for name, bound in self._screen.bounds.items() if costs.get(name, 0) > bound]:
+        if beyond := self._screen.missed(costs):
             return {"impossible": f"The model is beyond the bound of {listed(self._screen.bounds, beyond)}", "numbers": numbers}
         if cause := self._net.failure(choices):
             return {"impossible": self._skipped(choices, cause)}

@@ -59,7 +59,10 @@ class Outcome:
             if LATENCY not in self._bounds.loosest:
                 rows = found._description["latency_rows"]
                 write_latency(found.path.parent, rows, (baseline or found).numbers[LATENCY], found.numbers[LATENCY])
-        notes, warnings = self._of_front(models) if self._bounds.front else self._of_one(models[0], has_time)
+        for found, bound in zip(models, self._bounds.front):
+            found.bound = bound
+        notes = self._notes_on_front(models) if self._bounds.front else self._notes_on_one(models[0], has_time)
+        warnings: list[str] = []
         if has_time and (steps := models[0].minibatches) < _HARDLY_TRAINED:
             warnings.append(f"The time has allowed only {counted(steps, 'minibatch')}. Give the call more time.")
         if baseline and not self._is_unrivalled(models[0]):
@@ -88,24 +91,22 @@ class Outcome:
     def _is_unrivalled(self, found: FoundModel) -> bool:
         return not self._bounds.front and self._finals["finalists"] == 1 and found.origin in ("your design", SCALED)
 
-    def _of_one(self, found: FoundModel, has_time: bool) -> tuple[list[str], list[str]]:
+    def _notes_on_one(self, found: FoundModel, has_time: bool) -> list[str]:
         # A long note would be cut off.
         notes = [*filter(None, re.split(r"(?<=\.) (?=After )", self._trials._shown.get("worth") or ""))]
         if has_time and found.minibatches >= max(_HARDLY_TRAINED, _OVERFITTED * found.kept):
             notes.append("Longer training has not helped. Try more data or more regularization.")
         if self._is_unrivalled(found):
             notes.append("No other architecture has competed. A search needs more time, and a new name if the run has one.")
-        return notes, []
+        return notes
 
-    def _of_front(self, models: list[FoundModel]) -> tuple[list[str], list[str]]:
+    def _notes_on_front(self, models: list[FoundModel]) -> list[str]:
         notes = []
-        for found, bound in zip(models, self._bounds.front):
-            found.bound = bound
         for found, bound in zip(models, self._bounds.front):
             smaller = [one for one, own in zip(models, self._bounds.front) if own < bound and self._beats(one, found)]
             if smaller:
                 notes.append(f"The model within {short(smaller[0].bound or 0)} is better than that within {short(bound)}.")
-        return notes, []
+        return notes
 
     def _beats(self, one: FoundModel, other: FoundModel) -> bool:
         return self._sign * one.numbers[self._job.objective] < self._sign * other.numbers[self._job.objective]

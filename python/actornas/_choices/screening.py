@@ -63,6 +63,10 @@ class Screen:
                 costs[measure] = self._net.own_cost(choices) if measure == COST else meter.total(LATENCY, branches)
         return costs
 
+    def missed(self, costs: Mapping[str, float]) -> list[str]:
+        """Returns the measures whose bounds some costs exceed."""
+        return [name for name, bound in self.bounds.items() if costs.get(name, 0) > bound]
+
     def _is_beyond(self, costs: Mapping[str, float]) -> bool:
         return load(costs, self.bounds) > 1
 
@@ -79,8 +83,7 @@ class Screen:
             one for one in self._known.values()
             if _CLEARLY * one.get(FLOPS, math.inf) < flops and _CLEARLY * one[PARAMETERS] < parameters
         ]
-        missed = (name for name, bound in self.bounds.items() if any(one.get(name, 0) > bound for one in smaller))
-        return costs | dict.fromkeys(missed, math.inf)
+        return costs | {name: math.inf for one in smaller for name in self.missed(one)}
 
     def _few_flops(self, model: Any) -> float:
         device = torch.device("meta") if _is_meta(model) else self._device
