@@ -95,11 +95,12 @@ class BuiltSearch(ModelSearch):
             *[(prepared.design, "your design")] * (prepared.baseline is prepared.design and is_wanted),
             *((self._decisions.nearest(one | self._rate), SCALED) for one in prepared.scaled),
             *[(prepared.baseline, "baseline model")] * self._has_baseline,
-            *((self._decisions.nearest(one | self._rate), "simple design") for one in prepared.variants),
         ]
         first: dict[str, dict[str, Any]] = {}
         for choices, name in named:
             first.setdefault(repr(choices), {**choices, "nas": {"name": name}})
+        for choices in (self._decisions.nearest(one | self._rate) for one in prepared.variants):
+            first.setdefault(repr(choices), {**choices, "nas": {"name": "simple design", "optional": True}})
         return [*first.values(), *self._designs]
 
     def _only_own(self) -> dict[str, Any]:

@@ -13,7 +13,7 @@ import org.actornas.runs.json.JsonText;
  * @param latencyRows the rows of the batch with which latency is measured
  */
 public record ChoicesFile(List<Place> places, int latencyRows) {
-  private static final String NAME = "choices.json";
+  public static final String NAME = "choices.json";
 
   /**
    * A choice in the user's module.

@@ -13,7 +13,7 @@ import org.actornas.runs.json.JsonText;
 
 /** The files that {@code actornas.shrink} writes beside each of its models. */
 public final class SmallerModelFiles {
-  private static final String LAYERS = "layers.json";
+  public static final String LAYERS = "layers.json";
   private static final String LATENCY = "latency.json";
 
   private SmallerModelFiles() {}

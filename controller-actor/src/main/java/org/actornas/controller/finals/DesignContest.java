@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.actornas.controller.task.Finalist;
 import org.actornas.controller.task.SimpleDesigns;
@@ -48,7 +49,7 @@ record DesignContest(
   }
 
   private boolean mixes() {
-    return designs.hasMixtures() && !coversSpace();
+    return designs.isOn() && !coversSpace();
   }
 
   /** The most finalists, if so many candidates are usable. */
@@ -122,11 +123,27 @@ record DesignContest(
    * faster than the leader gets the second place.
    */
   StageRound withFasterSecond(StageRound round) {
+    double leader = round.all().get(0).hints().slowness();
+    return withSecond(round, one -> FASTER * one.hints().slowness() < leader);
+  }
+
+  /**
+   * Short trainings propose shallow models, which lead early and end worse. So the best of the
+   * given designs stays until the last comparison.
+   */
+  StageRound withGivenSecond(StageRound round) {
+    return designs.isOn()
+        ? round
+        : withSecond(round, one -> given.contains(one.trial().architecture()));
+  }
+
+  /** Moves the best wanted model up to the second place. */
+  private StageRound withSecond(StageRound round, Predicate<Finalist> isWanted) {
     List<Finalist> ranked = new ArrayList<>(round.all());
-    Finalist leader = ranked.get(0);
     usable(round)
-        .filter(one -> FASTER * one.hints().slowness() < leader.hints().slowness())
+        .filter(isWanted)
         .findFirst()
+        .filter(one -> ranked.indexOf(one) > 1)
         .ifPresent(one -> ranked.add(1, ranked.remove(ranked.indexOf(one))));
     return round.with(ranked);
   }

@@ -13,7 +13,6 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.runs.FinalsResult;
 import org.actornas.runs.plan.FinalsPlan;
 
 /**
@@ -26,16 +25,13 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
   /** A yardstick that is slower than the leader by more than this factor may not catch up. */
   private static final int SLOW = 3;
 
-  /**
-   * The architectures of start-with enter whatever their rank is, except those called simple
-   * designs.
-   */
+  /** The architectures of start-with enter whatever their rank is, unless they are optional. */
   @Override
   public StageRound first(FinalsPlan plan, List<Trial> scored, List<Trial> ranked) {
     Objectives objectives = subject.objectives();
     List<Architecture> starts =
         subject.startWith().stream()
-            .filter(one -> contest.isEmpty() || !one.name().equals(FinalsResult.DESIGN))
+            .filter(one -> !one.isOptional())
             .map(StartingPoint::trained)
             .toList();
     Set<Architecture> wanted = new HashSet<>(starts);
@@ -71,6 +67,9 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
         return joined;
       }
       ranked = pace.budget().hasTime() ? contest.get().withFasterSecond(joined) : joined;
+    }
+    if (contest.isPresent() && ended.index() >= 0 && pace.hasOneWinner(ended.plan())) {
+      ranked = contest.get().withGivenSecond(ranked);
     }
     if (ended.index() + 1 == ended.plan().halvings()
         && ranked.contenders().limit(1).anyMatch(this::standsForYardstick)) {

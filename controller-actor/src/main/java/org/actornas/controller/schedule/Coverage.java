@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.actornas.controller.strategy.UntriedProposals;
+import org.actornas.controller.task.Next;
 import org.actornas.controller.task.StartingPoint;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.Untried;
@@ -87,8 +89,18 @@ final class Coverage {
     return untried.map(Untried::tried).orElse(0);
   }
 
+  /** Begins a step with the untried starting points. */
+  Next.Guidance guidance(int count, List<Architecture> running) {
+    List<Architecture> given = startingPoints(count);
+    return new Next.Guidance(
+        given,
+        running,
+        proposals(Stream.concat(running.stream(), given.stream()).toList()),
+        List.of());
+  }
+
   /** The source of the next step's architectures; empty if the strategy may repeat itself. */
-  Optional<UntriedProposals> proposals(List<Architecture> running) {
+  private Optional<UntriedProposals> proposals(List<Architecture> running) {
     return untried.map(
         left ->
             new UntriedProposals(

@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.actornas.controller.task.Next;
 import org.actornas.controller.task.Subject;
 import org.actornas.controller.task.Task;
@@ -31,12 +30,7 @@ final class ShortTrainings {
 
   /** Begins with the user's architectures. */
   Next.Guidance guidance(int count, List<Architecture> running) {
-    List<Architecture> given = coverage.startingPoints(count);
-    return new Next.Guidance(
-        given,
-        running,
-        coverage.proposals(Stream.concat(running.stream(), given.stream()).toList()),
-        List.of());
+    return coverage.guidance(count, running);
   }
 
   void started(List<Architecture> architectures) {

@@ -3,7 +3,6 @@ package org.actornas.controller.schedule;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.actornas.controller.finals.ClosingPhases;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.Next;
@@ -143,12 +142,7 @@ public final class TrialSchedule implements SearchSchedule {
       return new Next.Guidance(
           sample.confirmed().stream().toList(), running, Optional.empty(), List.of());
     }
-    List<Architecture> given = coverage.startingPoints(sample.count());
-    return new Next.Guidance(
-        given,
-        running,
-        coverage.proposals(Stream.concat(running.stream(), given.stream()).toList()),
-        List.of());
+    return coverage.guidance(sample.count(), running);
   }
 
   @Override

@@ -28,6 +28,7 @@ public final class SimpleDesigns {
   private final List<Double> shares;
   private final int[] base;
   private final boolean isWholeSpace;
+  private final boolean isOn;
   private final List<Architecture> designs;
 
   /**
@@ -40,6 +41,16 @@ public final class SimpleDesigns {
       Architecture given,
       ToDoubleFunction<Architecture> load,
       List<Double> front) {
+    this(space, given, load, front, true);
+  }
+
+  private SimpleDesigns(
+      SearchSpace space,
+      Architecture given,
+      ToDoubleFunction<Architecture> load,
+      List<Double> front,
+      boolean isOn) {
+    this.isOn = isOn;
     this.shares =
         front.isEmpty()
             ? List.of(1.0)
@@ -67,7 +78,7 @@ public final class SimpleDesigns {
   /** For a search whose strategy has compared models with their own weights. */
   public static SimpleDesigns none(SearchSpace space) {
     return new SimpleDesigns(
-        space, Architecture.of(new int[space.size()]), any -> Double.POSITIVE_INFINITY, List.of());
+        space, Architecture.of(new int[space.size()]), any -> 0, List.of(), false);
   }
 
   /** The designs within the bounds. Any first few of them vary as many groups as they can. */
@@ -79,8 +90,9 @@ public final class SimpleDesigns {
     return isWholeSpace;
   }
 
-  public boolean hasMixtures() {
-    return Double.isFinite(load.applyAsDouble(space.architecture(base)));
+  /** False for {@link #none}. */
+  public boolean isOn() {
+    return isOn;
   }
 
   private Stream<Architecture> variations() {
@@ -176,6 +188,6 @@ public final class SimpleDesigns {
   }
 
   private List<Architecture> within(Stream<Architecture> all) {
-    return all.distinct().filter(one -> load.applyAsDouble(one) <= 1).toList();
+    return isOn ? all.distinct().filter(one -> load.applyAsDouble(one) <= 1).toList() : List.of();
   }
 }

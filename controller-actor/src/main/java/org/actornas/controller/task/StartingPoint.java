@@ -15,6 +15,7 @@ import org.actornas.protocol.work.Report;
  * @param decisions how many of its first decisions the finals train
  * @param result what the user has measured before, so that no trial need run
  * @param name what the user calls it; may be empty
+ * @param isOptional whether it enters the finals only by its rank
  */
 public record StartingPoint(
     SearchSpace space,
@@ -22,7 +23,8 @@ public record StartingPoint(
     Architecture architecture,
     int decisions,
     Optional<Report> result,
-    String name) {
+    String name,
+    boolean isOptional) {
 
   /** The first few different architectures of some starting points. */
   public static List<Architecture> architecturesOf(List<StartingPoint> points, int most) {

@@ -217,7 +217,13 @@ class DistinctSearchTest {
   private static StartingPoint point(int... levels) {
     Architecture architecture = Architecture.of(levels);
     return new StartingPoint(
-        SPACE, SPACE.choicesOf(architecture), architecture, SPACE.size(), Optional.empty(), "");
+        SPACE,
+        SPACE.choicesOf(architecture),
+        architecture,
+        SPACE.size(),
+        Optional.empty(),
+        "",
+        false);
   }
 
   @ParameterizedTest

@@ -54,6 +54,9 @@ class DesignContestTest {
   private double ownSlowness = 1;
   private boolean overfits;
   private Optional<StartingPoint> yardstick = Optional.empty();
+  private StartingPoint start =
+      new StartingPoint(SPACE, Map.of(), OWN, 4, Optional.empty(), "", false);
+  private SimpleDesigns designs = new SimpleDesigns(SPACE, OWN, any -> 0, List.of());
   private double firstDelay;
   private float halvingShare = 0.4f;
   private int finalists = 8;
@@ -97,13 +100,38 @@ class DesignContestTest {
   @ParameterizedTest
   @CsvSource({"0 0 0 0, 35000, 50000", "1 1 1 1, 17000, 25000"})
   void a_winner_that_is_the_yardstick_gets_its_time(String best, long least, long most) {
-    yardstick = Optional.of(new StartingPoint(SPACE, Map.of(), OWN, 4, Optional.empty(), ""));
+    yardstick = Optional.of(start);
 
     TrainedModels end = play(Map.of(best, 0.1));
 
     Finalist baseline = end.yardstick().orElseThrow();
     assertThat(baseline.trial().architecture()).isEqualTo(OWN);
     assertThat(end.winner().done()).isEqualTo(baseline.done()).isBetween(least, most);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void only_an_optional_entry_must_earn_its_place_whatever_its_name_is(boolean isOptional) {
+    finalists = 2;
+    start =
+        new StartingPoint(
+            SPACE, Map.of(), OWN, 4, Optional.empty(), FinalsResult.DESIGN, isOptional);
+
+    assertThat(play(Map.of()).all())
+        .filteredOn(one -> one.trial().architecture().equals(OWN))
+        .hasSize(isOptional ? 0 : 1);
+  }
+
+  @Test
+  void after_short_trainings_the_users_design_stays_until_the_last_comparison() {
+    designs = SimpleDesigns.none(SPACE);
+
+    TrainedModels end = play(Map.of("0 0 0 0", -1.0));
+
+    assertThat(end.all())
+        .filteredOn(one -> one.done() >= end.plan().goal(end.plan().halvings() - 1))
+        .map(one -> one.trial().architecture().equals(OWN))
+        .containsExactly(false, true);
   }
 
   @Test
@@ -129,7 +157,7 @@ class DesignContestTest {
   @ParameterizedTest
   @CsvSource({"2, 1", "4, 3", "8, 3", "8, 4"})
   void the_yardstick_catches_up_with_long_comparisons_in_time(int count, double slowness) {
-    yardstick = Optional.of(new StartingPoint(SPACE, Map.of(), OWN, 4, Optional.empty(), ""));
+    yardstick = Optional.of(start);
     halvingShare = 0.7f;
     finalists = count;
     ownSlowness = slowness;
@@ -173,7 +201,7 @@ class DesignContestTest {
 
   @Test
   void a_slow_start_of_the_yardstick_does_not_shorten_the_first_round() {
-    yardstick = Optional.of(new StartingPoint(SPACE, Map.of(), OWN, 4, Optional.empty(), ""));
+    yardstick = Optional.of(start);
     long usual = play(Map.of("0 0 0 0", 0.1)).plan().goal(0);
     now = 0;
     firstDelay = 20;
@@ -235,17 +263,17 @@ class DesignContestTest {
             id -> new StreamCursor(id, 0, new float[0]),
             OptionalDouble.empty(),
             Optional.of(new FinalsPlan(1, 50, 9000, 1000).withYardstick(yardstick.isPresent())),
-            List.of(new StartingPoint(SPACE, Map.of(), OWN, 4, Optional.empty(), "")),
+            List.of(start),
             SmallFinals.OF_PROGRAM,
             new FinalsRules(
                 new FinalsPlan.Limits(1, halvingShare, finalists, 1000),
                 Variants.NONE,
                 yardstick,
                 TaskSizes.UNKNOWN,
-                Optional.of(new SimpleDesigns(SPACE, OWN, any -> 0, List.of()))));
+                Optional.of(designs)));
     FinalStage finals = new FinalStage(subject, budget);
     List<Architecture> candidates = new ArrayList<>(finals.terms().required());
-    IntStream.range(0, 8).forEach(i -> candidates.add(Architecture.of(0, 3, i / 4, i % 4)));
+    IntStream.range(0, 12).forEach(i -> candidates.add(Architecture.of(0, 3, i / 4, i % 4)));
     spend(budget, 1);
     // the shared weights prefer the strategy's proposals
     finals.begin(

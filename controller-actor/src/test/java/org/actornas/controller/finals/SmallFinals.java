@@ -89,6 +89,6 @@ record SmallFinals(FinalsPlan.Limits limits, Variants variants, ResultRules rule
 
   private static StartingPoint named(Architecture architecture) {
     return new StartingPoint(
-        SPACE, Map.of(), architecture, architecture.size(), Optional.empty(), "");
+        SPACE, Map.of(), architecture, architecture.size(), Optional.empty(), "", false);
   }
 }

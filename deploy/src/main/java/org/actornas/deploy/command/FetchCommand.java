@@ -17,7 +17,9 @@ import org.actornas.cluster.client.ClusterException;
 import org.actornas.deploy.terminal.SuggestedCommand;
 import org.actornas.programs.files.TrialFiles;
 import org.actornas.protocol.log.Diagnostic;
+import org.actornas.runs.ChoicesFile;
 import org.actornas.runs.LeftFiles;
+import org.actornas.runs.SmallerModelFiles;
 import org.actornas.runs.UnfinishedModel;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Printable;
@@ -136,7 +138,9 @@ final class FetchCommand implements Callable<Integer> {
 
   /** Only search_model or shrink has the data and the loss of such a model. */
   private static boolean isOfPythonCall(Path best) {
-    return Stream.of("choices.json", "layers.json").map(best::resolve).anyMatch(Files::exists);
+    return Stream.of(ChoicesFile.NAME, SmallerModelFiles.LAYERS)
+        .map(best::resolve)
+        .anyMatch(Files::exists);
   }
 
   private Path download(String path, List<Map.Entry<String, String>> query, String top)

@@ -58,6 +58,7 @@ final class StartWith {
   private static final String OWN = "nas";
 
   private static final String RESULT = "result";
+  private static final String OPTIONAL = "optional";
 
   /** Limits the search among decisions that share their names. */
   private static final int MOST_ATTEMPTS = 100_000;
@@ -70,6 +71,7 @@ final class StartWith {
 
   private String label = "";
   private Optional<Report> result = Optional.empty();
+  private boolean isOptional;
   private int attempts;
   private int decisions = Integer.MAX_VALUE;
 
@@ -141,10 +143,11 @@ final class StartWith {
               } else if (name.equals(OWN)
                   && value instanceof ConfigObject own
                   && !own.isEmpty()
-                  && Set.of("name", RESULT).containsAll(own.keySet())
+                  && Set.of("name", RESULT, OPTIONAL).containsAll(own.keySet())
                   && own.keySet().stream()
                       .noneMatch(key -> space.names().contains(OWN + "." + key))) {
                 start.label = own.containsKey("name") ? own.toConfig().getString("name") : "";
+                start.isOptional = own.containsKey(OPTIONAL) && own.toConfig().getBoolean(OPTIONAL);
                 if (own.containsKey(RESULT)) {
                   start.result = Optional.of(result(own.toConfig().getObject(RESULT), config));
                 }
@@ -317,7 +320,8 @@ final class StartWith {
       levels[place.step] = place.level;
       given.put(space.name(place.step), space.decisions().get(place.step).value(place.level));
     }
-    return new StartingPoint(space, given, space.architecture(levels), decisions, result, label);
+    return new StartingPoint(
+        space, given, space.architecture(levels), decisions, result, label, isOptional);
   }
 
   /** Adds a place for each further value, so that all can be active at once. */
