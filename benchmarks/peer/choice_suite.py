@@ -95,7 +95,10 @@ class Contest:
         return self._trained(self._task.designs[number], rate, self._seconds)[1], "by hand"
 
     def alone(self, number: int) -> tuple[Any, str]:
-        design, self._space = self._model(self._task.designs[number]), None
+        if self._space:
+            self._space = {name: [value] for name, value in self._task.designs[number].items()}
+            return self.search({})
+        design = self._model(self._task.designs[number])
         self._network = torch.nn.Sequential(design, LayerChoice([torch.nn.Identity(), torch.nn.Identity()]))
         return self.search(ONLY_GIVEN)
 

@@ -105,8 +105,9 @@ class FunctionSearchTest(SearchCase):
         self.assertRegex(call("show", str(models.folder)).stdout, r"within 0.8 .*\n *within 0.1 ")
 
     def test_a_model_with_choices_has_a_cost_and_several_bounds_too(self):
-        models = choices_case.search(parameters=None, cost=self.cost, max_cost=[2.5, 0.4], minibatches=150)
+        models = choices_case.search(parameters=None, cost=self.cost, max_cost=[2.5, 0.4], minibatches=150, baseline=False)
 
+        self.assertAlmostEqual(models[1].numbers["parameters_share"], size(models[1].load()) / size(models[0].load()))
         self.assertLess(self.calls_of_cost().total(), 80)
         for one in models:
             self.assertLessEqual(one.numbers["cost"], one.bound)

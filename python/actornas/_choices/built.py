@@ -59,10 +59,11 @@ class BuiltNet(Supernet):
     Attributes:
         choices: those of the model that `build` returns.
         seed: the one with which the server builds it.
+        has_new_norms: whether it has batch normalization, and none that is pretrained.
     """
 
     def __init__(self, job: Setup, device: Any, splits: Mapping[str, Split], progress: Callable[[], Any] = lambda: None) -> None:
-        self.choices, self.seed = job.first or {}, 0
+        self.choices, self.seed, self.has_new_norms = job.first or {}, 0, False
         self._factory: Factory = job.model
         super().__init__(job, device, splits, progress)
         self.recipe = dataclasses.replace(self.recipe, optimizer=lambda parameters: self._optimizer(parameters, self.choices))
@@ -74,6 +75,8 @@ class BuiltNet(Supernet):
     def build(self) -> ModelSpace:
         self.free()
         self.space = BuiltSpace(self._factory.build(self.choices, self._device), self.choices, self._job.first or {})
+        means = [one for name, one in self.space.model.named_buffers() if name.endswith("running_mean")]
+        self.has_new_norms = bool(means) and not any(one.any() for one in means)
         start_training(self.space.model)
         return self.space
 

@@ -14,6 +14,7 @@ from .._supernet.totals import Numbers
 from .bounds import COST, LATENCY, MEMORY, Bounds, listed
 from .built import BuiltNet
 from .factory import DECAY, RATE
+from .matrix_steps import strong_decay
 from .screening import Screen
 from .server import ChoiceServer, failure_text
 from .setup import Setup
@@ -21,6 +22,7 @@ from .setup import Setup
 # A short training does best at a higher rate than a long one.
 _RATE_IN_TRIALS = 2
 _STEPS_PER_VALIDATED_BATCH, _LEAST_BATCHES = 6, 4
+_PASSES_WITH_NORMS = 0.5
 
 
 class BuiltJob(Setup):
@@ -76,8 +78,11 @@ class BuiltServer(ChoiceServer):
         """A trial that diverges may raise anything in the user's loss."""
         return error if self._is_trial else super()._cause_of(error, choices)
 
-    def _adds_decay(self) -> bool:
-        return super()._adds_decay() and DECAY not in self._net.choices
+    def _decay(self, rate: float) -> float:
+        """Batch normalization undoes the scale of the weights, so such a model can have a strong decay before it overfits."""
+        if DECAY in self._net.choices:
+            return 0
+        return strong_decay(rate, self._pass, _PASSES_WITH_NORMS) if self._net.has_new_norms else super()._decay(rate)
 
     def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
         return self._recipe.calibration_batches

@@ -80,7 +80,7 @@ class Outcome:
         if self._job.cost:  # the table leaves out the last numbers
             numbers = {one: numbers[one] for one in (self._job.objective, COST)} | numbers
         path = folder / (GRAPH if (folder / GRAPH).exists() else FILE)
-        shares = with_shares(numbers, self._numbers.get(_BASELINE, numbers))
+        shares = with_shares(numbers, self._numbers.get(_BASELINE, self._numbers[self._winners[0]["folder"]]))
         found = FoundModel(self._trials.folder, path, shares, self._finals["minibatches"], self._job.model)
         found._cluster, found._is_baseline, found._objective = self._trials._cluster, name == _BASELINE, self._job.objective
         found.kept = self._finals.get("kept", {}).get(name, found.minibatches)

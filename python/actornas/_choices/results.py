@@ -132,7 +132,7 @@ class FoundModels(list[FoundModel]):
         rows = first._description["latency_rows"]
         notes = [
             f"Trained for {counted(first.minibatches, 'minibatch')}. FLOPs are per row. Latency is for a batch of {rows}.",
-            " ".join(f"{title.capitalize()}: {one.origin}." for title, one in titles.items() if one.origin),
+            " ".join(f"{title[0].upper()}{title[1:]}: {one.origin}." for title, one in titles.items() if one.origin),
             *self._notes,
         ]
         lines = [

@@ -65,11 +65,11 @@ class ChoiceServer(JobServer):
     def _train(self, steps: list[dict[str, Any]]) -> dict[str, Any]:
         rate, matrices = self._highest_rate(), self._net.matrix_steps
         matrices.soap_size = self._request.get("soap_size", 0)
-        matrices.decay = strong_decay(rate, self._pass) if rate and self._adds_decay() else 0
+        matrices.decay = self._decay(rate) if rate else 0
         return super()._train(steps)
 
-    def _adds_decay(self) -> bool:
-        return bool(self._request.get("memorizes"))
+    def _decay(self, rate: float) -> float:
+        return strong_decay(rate, self._pass) if self._request.get("memorizes") else 0
 
     def _train_step(self, choices: Choices, batch: Any, rate: float) -> float | None:
         if repr(choices) not in self._impossible:

@@ -26,6 +26,8 @@ public final class LayerChoices {
   private static final int BOUNDS = 3;
   private static final List<String> DESIGNS = List.of("0", "1", "2", "3");
   private static final int CORES = 2;
+  private static final int SEED_OF_CHOICES = 7;
+  private static final int SEED_OF_FUNCTIONS = 10;
 
   /** The seed that tunes the rates of the designs, and chooses the best design. */
   private static final int CHOOSING_SEED = 1;
@@ -40,22 +42,28 @@ public final class LayerChoices {
 
   public static void measure(SupernetJobs jobs, Consumer<Result> results)
       throws IOException, InterruptedException {
-    compare(jobs, "Choices in a model", jobs.smoke() ? TASKS.subList(0, CORES) : TASKS, results);
+    compare(
+        jobs,
+        "Choices in a model",
+        jobs.smoke() ? TASKS.subList(0, CORES) : TASKS,
+        seeds(jobs, SEED_OF_CHOICES),
+        results);
   }
 
   public static void measureFunctions(SupernetJobs jobs, Consumer<Result> results)
       throws IOException, InterruptedException {
-    compare(jobs, "A model from a function", FUNCTIONS, results);
+    compare(jobs, "A model from a function", FUNCTIONS, seeds(jobs, SEED_OF_FUNCTIONS), results);
   }
 
   /** Compares one search for three bounds, which has twice the time, with a search for each. */
   public static void measureBounds(SupernetJobs jobs, Consumer<Result> results)
       throws IOException, InterruptedException {
     String task = FUNCTIONS.get(0);
+    List<Integer> seeds = seeds(jobs, SEED_OF_FUNCTIONS);
     List<Job> all = new ArrayList<>();
-    seeds(jobs).forEach(seed -> all.add(new Job(task, "front", seed)));
+    seeds.forEach(seed -> all.add(new Job(task, "front", seed)));
     for (int bound = 0; bound < BOUNDS; bound++) {
-      for (int seed : seeds(jobs)) {
+      for (int seed : seeds) {
         all.add(new Job(task, "bound" + bound, seed));
       }
     }
@@ -63,26 +71,29 @@ public final class LayerChoices {
     for (int bound = 0; bound < BOUNDS; bound++) {
       double together = 0;
       double alone = 0;
-      for (int seed : seeds(jobs)) {
+      for (int seed : seeds) {
         together +=
             read(jobs, new Job(task, "front", seed).name()).required("tests").get(bound).asDouble();
         alone += testLoss(jobs, new Job(task, "bound" + bound, seed));
       }
       results.accept(
           Result.of("Several bounds", "1/%d of the bound".formatted(1 << bound))
-              .with("test loss", together / seeds(jobs).size())
+              .with("test loss", together / seeds.size())
               .with("/ a search for this bound", together / alone));
     }
   }
 
-  private static List<Integer> seeds(SupernetJobs jobs) {
-    return jobs.smoke() ? List.of(7) : List.of(7, 8, 9);
+  private static List<Integer> seeds(SupernetJobs jobs, int first) {
+    return jobs.smoke() ? List.of(first) : List.of(first, first + 1, first + 2);
   }
 
   private static void compare(
-      SupernetJobs jobs, String title, List<String> tasks, Consumer<Result> results)
+      SupernetJobs jobs,
+      String title,
+      List<String> tasks,
+      List<Integer> seeds,
+      Consumer<Result> results)
       throws IOException, InterruptedException {
-    List<Integer> seeds = seeds(jobs);
     jobs.await(
         "corpus",
         jobs.start(
