@@ -69,7 +69,7 @@ record FineTuning(
           Optional.of(
               settings.corpus().load(baseOf(run, settings).map(BaseModel::lexicon)).hash()));
     } catch (SearchFailedException e) {
-      if (settings.corpus().reading().isExtended()) {
+      if (settings.corpus().reading().isComplete()) {
         throw e;
       }
       return true; // it may have a format that the run's own rules lack
@@ -128,7 +128,7 @@ record FineTuning(
             run.toAbsolutePath().normalize().resolveSibling("").toString());
     config = unlessGiven(config, "nas.corpus.files", Reading.Listing.GIT.label());
     if (!wanted.settings().corpus().path().equals(GivenRun.settings(run).corpus().path())) {
-      config = unlessGiven(config, "nas.corpus.formats", Reading.Formats.EXTENDED.label());
+      config = unlessGiven(config, "nas.corpus.formats", Reading.Formats.COMPLETE.label());
     }
     Corpus corpus = config.settings().corpus().load(Optional.of(base.lexicon()));
     TrainingSettings training = config.settings().training();

@@ -191,7 +191,7 @@ final class GenerateCommand implements Callable<Integer> {
     if (message != null) {
       require(
           lexicon.conventions().conversations(),
-          "--message needs a model of conversations, but the text of this one has no answer of an assistant. Use --prompt, or train with --text on conversations in JSON Lines or CSV.");
+          "--message needs a model of conversations, but this one has learned plain text. Use --prompt, or train with --text on conversations in JSON Lines or CSV.");
       return new Request(Unit.ANSWER, Conversation.prompt(prompt, message), most, stops);
     }
     if (documents != null) {

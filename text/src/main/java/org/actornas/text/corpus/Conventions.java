@@ -28,14 +28,36 @@ public record Conventions(List<String> lineEnds, String start, boolean conversat
   /** A line end is usual if this share of the lines has it. */
   private static final double USUAL = 0.05;
 
+  // Plain text is a transcript if each side has so many turns, and as many as this share of the
+  // lines.
+  private static final int FEWEST_TURNS = 5;
+  private static final double SHARE_OF_TURNS = 0.005;
+
+  /** For plain text. */
   static Conventions of(byte[] text) {
+    return of(text, false);
+  }
+
+  /**
+   * @param anyAnswerCounts true if the text was read from conversations
+   */
+  static Conventions of(byte[] text, boolean anyAnswerCounts) {
     int[] counts = countEnds(text);
+    int lines = IntStream.of(counts).sum();
     List<String> ends = usual(counts);
-    byte[] answer = Conversation.ANSWER.getBytes(StandardCharsets.US_ASCII);
+    long answers = count(text, Conversation.ANSWER);
     return new Conventions(
         ends,
-        2L * Documents.count(text) > IntStream.of(counts).sum() ? Documents.END : ends.get(0),
-        IntStream.range(0, text.length).anyMatch(at -> Documents.has(text, at, answer)));
+        2L * Documents.count(text) > lines ? Documents.END : ends.get(0),
+        answers > 0
+            && (anyAnswerCounts
+                || Math.min(answers, count(text, "User: ") + count(text, "Human: "))
+                    >= Math.max(FEWEST_TURNS, SHARE_OF_TURNS * lines)));
+  }
+
+  private static long count(byte[] text, String part) {
+    byte[] bytes = part.getBytes(StandardCharsets.US_ASCII);
+    return IntStream.range(0, text.length).filter(at -> Documents.has(text, at, bytes)).count();
   }
 
   /** For a model that has recorded none, its learned tokens stand in for the text. */

@@ -1,35 +1,32 @@
 package org.actornas.text.corpus;
 
+import static org.actornas.text.chat.Turn.ASSISTANT;
+import static org.actornas.text.chat.Turn.SYSTEM;
+import static org.actornas.text.chat.Turn.USER;
+import static org.actornas.text.chat.Turns.LISTS;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.actornas.text.chat.Turn;
+import org.actornas.text.chat.Turns;
 
 /** Writes a conversation as text. Each message begins a line with its role, as in "User: Hello". */
 public final class Conversation {
   private static final String MESSAGES = "messages";
-  private static final String SYSTEM = "system";
-  private static final String USER = "user";
-  private static final String ASSISTANT = "assistant";
   private static final List<String> ROLES = List.of(SYSTEM, "developer", USER, ASSISTANT, "tool");
 
-  /** The speakers and the types of parts that stand for the call of a tool. */
-  private static final Set<String> CALLS = Set.of("function_call", "tool_call", "tool_use");
-
-  private static final List<String> LISTS = List.of(MESSAGES, "conversations", "conversation");
+  // The fields of a pair in the extended formats.
   private static final List<String> QUESTIONS = List.of("instruction", "prompt");
   private static final List<String> INPUTS = List.of("input", "context");
   private static final List<String> ANSWERS = List.of("output", "completion", "response");
-
-  /** The fields of a record that may belong to a conversation. */
-  static final Set<String> FIELDS =
-      Stream.of(LISTS, QUESTIONS, INPUTS, ANSWERS, List.of(SYSTEM, "history"))
-          .flatMap(List::stream)
-          .collect(Collectors.toUnmodifiableSet());
 
   /** Begins an answer. */
   static final String ANSWER = "\nAssistant: ";
@@ -37,19 +34,6 @@ public final class Conversation {
   /** The texts that begin the message after an answer. */
   public static final List<String> AFTER_ANSWER =
       List.of("\nUser:", "\nSystem:", "\nTool:", "\nAssistant:");
-
-  private record Turn(String role, String said) {
-    /** The line of this message; empty if it has no text. */
-    String line() {
-      return said.isEmpty()
-          ? ""
-          : role.substring(0, 1).toUpperCase(Locale.ROOT)
-              + role.substring(1).toLowerCase(Locale.ROOT)
-              + ": "
-              + said
-              + (said.endsWith("\n") ? "" : "\n");
-    }
-  }
 
   private Conversation() {}
 
@@ -69,56 +53,94 @@ public final class Conversation {
    * @throws IllegalArgumentException if the list is empty, or an element is no such message
    */
   public static String prompt(JsonNode messages) {
+    String text =
+        turns(messages).stream()
+            .map(one -> line(one.role(), one.said()))
+            .collect(Collectors.joining());
+    return text.isEmpty() ? prompt("", "") : text.stripTrailing() + ANSWER;
+  }
+
+  /** Returns the last text in such a list, for a model that can only continue it. */
+  public static String lastText(JsonNode messages) {
+    return turns(messages).stream()
+        .map(Turn::said)
+        .reduce("", (earlier, later) -> later.isEmpty() ? earlier : later);
+  }
+
+  private static List<Turn> turns(JsonNode messages) {
     if (!messages.isArray() || messages.isEmpty()) {
       throw new IllegalArgumentException("messages must be a list with at least one message.");
     }
-    StringBuilder text = new StringBuilder();
-    for (int i = 0; i < messages.size(); i++) {
-      Turn turn = turn(messages.get(i), i + 1, true);
-      String role = messages.get(i).path("role").asText();
-      if (!ROLES.contains(role)) {
+    List<Turn> turns = new ArrayList<>();
+    for (JsonNode message : messages) {
+      Turn turn = Turn.of(message, turns.size() + 1);
+      turns.add(turn);
+      if (!ROLES.contains(turn.role())) {
         throw new IllegalArgumentException(
             "message %d has the role '%s'. It must be one of %s."
-                .formatted(i + 1, role, String.join(", ", ROLES)));
+                .formatted(turns.size(), turn.role(), String.join(", ", ROLES)));
       }
-      text.append(line(turn.role(), turn.said()));
     }
-    return text.isEmpty() ? prompt("", "") : text.toString().stripTrailing() + ANSWER;
+    return turns;
   }
 
   /**
    * Returns the text of a record's conversation; empty if it has none. A message without text, such
    * as the call of a tool, is left out.
    *
+   * @param unread receives the name of each field whose words the text lacks
    * @throws IllegalArgumentException if a message or a field has the wrong form
    */
-  static Optional<String> of(JsonNode record, Reading reading) {
+  static Optional<String> of(JsonNode record, Reading reading, Consumer<String> unread) {
     boolean readsAll = reading.readsAllConversations();
-    for (String field : Stream.concat(Stream.of(reading.textField()), LISTS.stream()).toList()) {
-      JsonNode list = record.path(field);
-      if (list.isArray()
-          && (readsAll || field.equals(MESSAGES) || field.equals(reading.textField()))) {
-        boolean isShareGpt = !list.isEmpty() && !list.path(0).hasNonNull("role");
-        return Optional.of(
-            (isShareGpt ? lines(SYSTEM, record, List.of(SYSTEM)) : "")
-                + text(list, reading.isExtended()));
-      }
+    List<JsonNode> lists =
+        Stream.concat(
+                Stream.of(reading.textField()), readsAll ? LISTS.stream() : Stream.of(MESSAGES))
+            .map(record::path)
+            .filter(JsonNode::isArray)
+            .toList();
+    if (lists.isEmpty() && !(readsAll && isPair(record, reading))) {
+      return Optional.of("")
+          .filter(any -> readsAll && LISTS.stream().map(record::path).anyMatch(JsonNode::isNull));
+    } else if (reading.isComplete()) {
+      JsonNode list =
+          lists.stream()
+              .filter(one -> !one.isEmpty())
+              .findFirst()
+              .orElse(MissingNode.getInstance());
+      return Optional.of(
+          Turns.of(record, list, unread).stream().map(Turn::line).collect(Collectors.joining()));
+    } else if (lists.isEmpty()) {
+      return Optional.of(ofPair(record));
     }
-    return readsAll && isPair(record)
-        ? Optional.of(ofPair(record))
-        : Optional.of("")
-            .filter(any -> readsAll && LISTS.stream().map(record::path).anyMatch(JsonNode::isNull));
+    JsonNode list = lists.get(0);
+    boolean isShareGpt = !list.isEmpty() && !list.path(0).hasNonNull("role");
+    return Optional.of(
+        (isShareGpt ? lines(SYSTEM, record, List.of(SYSTEM)) : "")
+            + text(list, reading.isExtended()));
   }
 
-  /**
-   * Whether a record has a question and an answer, as Alpaca has them, or a prompt and its
-   * completion.
-   */
-  static boolean isPair(JsonNode record) {
-    return QUESTIONS.stream().anyMatch(record::has) && ANSWERS.stream().anyMatch(record::has);
+  /** Turns the first unread field of a file into a warning. */
+  static Consumer<String> warningOnce(Supplier<String> place, Consumer<String> doubts) {
+    AtomicBoolean hasWarned = new AtomicBoolean();
+    return field -> {
+      if (!hasWarned.getAndSet(true)) {
+        doubts.accept(
+            "%s: the field '%s' has no place in the conversation, and is left out. To keep it, put it into a message."
+                .formatted(place.get(), field));
+      }
+    };
   }
 
-  static String ofPair(JsonNode record) {
+  /** Whether a record has a question and its answer. */
+  static boolean isPair(JsonNode record, Reading reading) {
+    return reading.isComplete()
+        ? Turns.isPair(record)
+        : QUESTIONS.stream().anyMatch(record::has) && ANSWERS.stream().anyMatch(record::has);
+  }
+
+  /** Reads a pair as the extended formats do, on which stored runs depend. */
+  private static String ofPair(JsonNode record) {
     StringBuilder text = new StringBuilder(lines(SYSTEM, record, List.of(SYSTEM)));
     for (JsonNode earlier : record.path("history")) {
       if (!earlier.path(0).isTextual() || !earlier.path(1).isTextual()) {
@@ -168,59 +190,8 @@ public final class Conversation {
   private static String text(JsonNode messages, boolean isExtended) {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < messages.size(); i++) {
-      text.append(turn(messages.get(i), i + 1, isExtended).line());
+      text.append(Turn.asWritten(messages.get(i), i + 1, isExtended).line());
     }
     return text.toString();
-  }
-
-  private static Turn turn(JsonNode message, int number, boolean isExtended) {
-    boolean isShareGpt = isExtended && !message.hasNonNull("role");
-    JsonNode speaker = message.path(isShareGpt ? "from" : "role");
-    String role = speaker.isTextual() ? speaker.asText() : "";
-    JsonNode content = message.path(isShareGpt ? "value" : "content");
-    boolean hasCall = message.has("tool_calls") || (isExtended && message.has("function_call"));
-    boolean isOnlyCall =
-        CALLS.contains(role)
-            || CALLS.contains(message.path("type").asText())
-            || (hasCall && content.isTextual() && content.asText().isBlank());
-    if (isExtended && isOnlyCall) {
-      return new Turn(role, "");
-    }
-    boolean isCall = content.isNull() || (content.isMissingNode() && hasCall);
-    if (role.isEmpty() || !(content.isTextual() || content.isArray() || isCall)) {
-      throw new IllegalArgumentException(
-          "message %d has no %s. A message looks like {\"role\": \"user\", \"content\": \"Hello\"}."
-              .formatted(number, role.isEmpty() ? "role" : "content with text"));
-    }
-    return new Turn(
-        isShareGpt || (isExtended && role.equals("developer")) ? standardRole(role) : role,
-        content.isTextual()
-            ? content.asText()
-            : String.join("\n", isExtended ? texts(content) : content.findValuesAsText("text")));
-  }
-
-  private static String standardRole(String speaker) {
-    return switch (speaker.strip().toLowerCase(Locale.ROOT)) {
-      case "human" -> USER;
-      case "gpt", "chatgpt", "bard", "bing", "bot", "model" -> ASSISTANT;
-      case "developer" -> SYSTEM;
-      case "observation", "function", "function_response" -> "tool";
-      default -> speaker;
-    };
-  }
-
-  /** The texts of a message's parts. The result of a tool may have parts of its own. */
-  private static List<String> texts(JsonNode parts) {
-    List<String> texts = new ArrayList<>();
-    for (JsonNode part : parts.isTextual() ? List.of(parts) : parts) {
-      String type = part.path("type").asText();
-      JsonNode text = part.isTextual() ? part : part.path("text");
-      if (type.equals("tool_result")) {
-        texts.addAll(texts(part.path("content")));
-      } else if (text.isTextual() && !text.asText().isEmpty() && !CALLS.contains(type)) {
-        texts.add(text.asText());
-      }
-    }
-    return texts;
   }
 }

@@ -13,8 +13,10 @@ import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.actornas.text.chat.Turns;
 
 /**
  * Reads the texts of JSON records. The records follow each other, as in JSON Lines, or they are in
@@ -44,12 +46,17 @@ final class JsonRecords implements Records {
   private final String field;
   private final String option;
   private final boolean readsMessages;
+  private final Consumer<String> unread;
+  private int recordLine;
+  private boolean hasConversations;
 
   /**
    * @param name the name of the file, for error messages
    * @param option the option that names the field, for error messages
    */
-  JsonRecords(String name, Reading reading, String option, boolean readsMessages) {
+  JsonRecords(
+      String name, Reading reading, String option, boolean readsMessages, Consumer<String> doubts) {
+    this.unread = Conversation.warningOnce(() -> name + " line " + recordLine, doubts);
     this.readsMessages = readsMessages;
     this.name = name;
     this.reading = reading;
@@ -145,6 +152,11 @@ final class JsonRecords implements Records {
     }
   }
 
+  @Override
+  public boolean hasConversations() {
+    return hasConversations;
+  }
+
   private void records(JsonParser json, Consumer<String> texts) throws IOException {
     boolean isArray = json.nextToken() == JsonToken.START_ARRAY;
     if (isArray) {
@@ -170,6 +182,7 @@ final class JsonRecords implements Records {
       throw noRecord(json);
     }
     int line = json.currentTokenLocation().getLineNr();
+    recordLine = line;
     String text = null;
     boolean isEmpty = false;
     ObjectNode conversation = JSON.createObjectNode();
@@ -188,7 +201,7 @@ final class JsonRecords implements Records {
         conversation.set(key, list);
       } else if (key.equals(field)) {
         throw noString(line, value(json));
-      } else if (readsMessages && Conversation.FIELDS.contains(key)) {
+      } else if (readsMessages && Turns.FIELDS.contains(key)) {
         conversation.set(key, isNull(json) ? JSON.nullNode() : JSON.readTree(json));
       }
       if (isString && others.size() < SHOWN_FIELDS) {
@@ -198,7 +211,9 @@ final class JsonRecords implements Records {
     }
     if (text == null || (text.isEmpty() && reading.readsAllConversations())) {
       try {
-        text = Conversation.of(conversation, reading).orElse(isEmpty ? "" : text);
+        Optional<String> said = Conversation.of(conversation, reading, unread);
+        hasConversations |= !said.orElse("").isEmpty();
+        text = said.orElse(isEmpty ? "" : text);
       } catch (IllegalArgumentException e) {
         throw new CorpusException("%s line %d: %s".formatted(name, line, e.getMessage()), e);
       }

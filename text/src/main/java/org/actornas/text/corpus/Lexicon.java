@@ -136,7 +136,10 @@ public record Lexicon(
             rules.path("text_field").asText(),
             false,
             Reading.Listing.GIT,
-            rules.has("formats") ? Reading.Formats.EXTENDED : Reading.Formats.BASIC);
+            Arrays.stream(Reading.Formats.values())
+                .filter(one -> one.label().equals(rules.path("formats").asText()))
+                .findAny()
+                .orElse(Reading.Formats.BASIC));
       }
     }
     throw new DamagedFileException(
@@ -156,7 +159,13 @@ public record Lexicon(
   public Lexicon withTextField(String field) {
     return new Lexicon(
         vocabulary,
-        new Reading(reading.maxVocabulary(), reading.tokens(), field),
+        new Reading(
+            reading.maxVocabulary(),
+            reading.tokens(),
+            field,
+            false,
+            reading.listing(),
+            reading.formats()),
         subwords,
         conventions);
   }

@@ -29,6 +29,9 @@ final class Misreadings {
   /** The mean length of words, in letters, from which they must be phrases. */
   private static final int PHRASE = 20;
 
+  private static final String TABLE_ADVICE =
+      "looks like a table (CSV or TSV), but all its columns are read as text. To read one, let the name end in .csv, and give ";
+
   private static final String LFS_ADVICE =
       "is a pointer of Git LFS, not the text. Run git lfs pull.";
 
@@ -55,10 +58,7 @@ final class Misreadings {
     } else if (!reading.textField().isEmpty() && JsonRecords.beginsLikeJson(start)) {
       doubt = "begins like JSON, but its first record is not valid, so it is read as plain text.";
     } else if (!lines.isEmpty() && isTableHeader(lines.get(0))) {
-      doubt =
-          "looks like a table (CSV or TSV), but all its columns are read as text. To read one, let the name end in .csv, and give "
-              + option
-              + "=NAME.";
+      doubt = TABLE_ADVICE + option + "=NAME.";
     } else if (MARKUP.matcher(start).lookingAt()) {
       doubt =
           "looks like HTML, XML, RTF or PDF, and its markup is read as text. Save it as plain text.";
@@ -81,13 +81,20 @@ final class Misreadings {
         && reading.isExtended()
         && !reading.textField().isEmpty()
         && !RawFile.hasTextColumn(file, reading)) {
-      doubt =
-          "has no column '%s', so all its columns are read as text. Name one with %s=NAME."
-              .formatted(reading.textField(), Text.FIELD_OPTION);
+      doubt = ofMissingColumn(reading);
+    } else if (reading.isComplete()
+        && !reading.textField().isEmpty()
+        && start.lines().limit(1).anyMatch(Misreadings::isTableHeader)) {
+      doubt = TABLE_ADVICE + Text.FIELD_OPTION + "=NAME.";
     } else if (start.startsWith(LFS_POINTER)) {
       doubt = LFS_ADVICE;
     }
     return Optional.ofNullable(doubt).map(reason -> file + " " + reason);
+  }
+
+  static String ofMissingColumn(Reading reading) {
+    return "has no column '%s', so all its columns are read as text. Name one with %s=NAME."
+        .formatted(reading.textField(), Text.FIELD_OPTION);
   }
 
   /** Judges the first characters of a text that a model of subwords scores as plain text. */

@@ -1,6 +1,5 @@
 package org.actornas.text.corpus;
 
-import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -33,22 +32,30 @@ final class RawFile {
     }
   }
 
+  /**
+   * The text of a file, as UTF-8.
+   *
+   * @param hasConversations whether it comes from records of conversations
+   */
+  @SuppressWarnings("ArrayRecordComponent") // read-only by convention, to avoid copies
+  record Content(byte[] bytes, boolean hasConversations) {}
+
   private RawFile() {}
 
   /**
    * Reads a file that the user has named, as UTF-8.
    *
-   * @param repairs receives a warning if invalid bytes have been replaced
+   * @param doubts receives a warning if invalid bytes have been replaced, or the format is in doubt
    * @throws CorpusException if the file cannot be read or decoded, or is empty
    */
-  static byte[] named(Path file, Reading reading, Consumer<String> repairs) {
-    byte[] text;
+  static Content named(Path file, Reading reading, Consumer<String> doubts) {
+    Content text;
     try {
-      text = read(file, true, reading, repairs);
+      text = read(file, true, reading, doubts);
     } catch (IOException e) {
       throw CorpusException.unreadable(file.toString(), e);
     }
-    if (text.length == 0) {
+    if (text.bytes().length == 0) {
       throw new CorpusException(file + " is empty.");
     }
     return text;
@@ -60,35 +67,51 @@ final class RawFile {
    * @param isNamed false for a file that was found in a folder
    * @throws CorpusException if a record has no text
    */
-  static byte[] read(Path file, boolean isNamed, Reading reading, Consumer<String> repairs)
+  static Content read(Path file, boolean isNamed, Reading reading, Consumer<String> doubts)
       throws IOException {
     String name = file.toString();
-    List<byte[]> result = new ArrayList<>();
+    List<Content> result = new ArrayList<>();
     TextFile.read(
         file,
         true,
-        Optional.of(repairs).filter(any -> reading.isExtended()),
-        characters ->
-            result.add(
-                text(name, characters, records(name, characters, isNamed, reading), reading)));
+        Optional.of(doubts).filter(any -> reading.isExtended()),
+        characters -> {
+          Optional<Records> records =
+              records(file, TextFile.beginning(characters), isNamed, reading, doubts);
+          byte[] text = text(name, characters, records, reading);
+          result.add(new Content(text, records.filter(Records::hasConversations).isPresent()));
+        });
     return result.get(0);
   }
 
   /** In a folder, a .json file is source code, and so is a table without the column of the text. */
   private static Optional<Records> records(
-      String name, BufferedReader characters, boolean isNamed, Reading reading) throws IOException {
+      Path file, String start, boolean isNamed, Reading reading, Consumer<String> doubts)
+      throws IOException {
     if (reading.textField().isEmpty()) {
       return Optional.empty();
-    } else if (isNamed ? JsonRecords.isNamed(name) : RECORDS.matcher(name).matches()) {
-      boolean readsMessages = isNamed || reading.listing() != Reading.Listing.GITIGNORE;
-      return Optional.of(new JsonRecords(name, reading, Text.FIELD_OPTION, readsMessages));
-    } else if (!Table.isNamed(name)) {
-      return Optional.empty();
     }
-    String start = TextFile.beginning(characters);
-    return isNamed
-        ? Optional.of(Records.requireTable(name, start, reading, Text.FIELD_OPTION))
-        : Records.ofTable(name, start, reading).filter(any -> reading.isExtended());
+    String name = file.toString();
+    boolean isAsked = reading.isComplete() && reading.hasOwnField();
+    boolean readsMessages = isNamed || reading.listing() != Reading.Listing.GITIGNORE;
+    JsonRecords json = new JsonRecords(name, reading, Text.FIELD_OPTION, readsMessages, doubts);
+    TableRecords.Source table =
+        new TableRecords.Source(file, start, reading, Text.FIELD_OPTION, doubts);
+    if (isNamed) {
+      return JsonRecords.isNamed(name) || (isAsked && Text.isJson(name, start, reading))
+          ? Optional.of(json)
+          : table.ofCorpus();
+    } else if (RECORDS.matcher(name).matches() || (isAsked && json.beginsWithText(start))) {
+      return Optional.of(json);
+    }
+    Optional<Records> rows =
+        Table.isNamed(name)
+            ? table.find().filter(any -> reading.isExtended())
+            : isAsked ? table.recognize() : Optional.empty();
+    if (rows.isEmpty() && isAsked && table.isTable()) {
+      doubts.accept(name + " " + Misreadings.ofMissingColumn(reading));
+    }
+    return rows;
   }
 
   /** Whether a file is a table of which only the text is read, even in a folder. */
@@ -96,7 +119,10 @@ final class RawFile {
     try {
       return reading.isExtended()
           && Table.isNamed(file.toString())
-          && Records.ofTable(file.toString(), TextFile.beginning(file), reading).isPresent();
+          && new TableRecords.Source(
+                  file, TextFile.beginning(file), reading, Text.FIELD_OPTION, any -> {})
+              .find()
+              .isPresent();
     } catch (IOException e) {
       return false; // reading the file reports the cause
     }

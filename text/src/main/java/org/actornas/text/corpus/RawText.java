@@ -21,6 +21,7 @@ public final class RawText {
   private final String description;
   private final Optional<String> doubt;
   private final TextFiles files;
+  private final boolean hasConversations;
 
   /**
    * @param splits UTF-8, in the order of {@link Split}
@@ -31,7 +32,9 @@ public final class RawText {
       List<byte[]> splits,
       String description,
       Optional<String> doubt,
-      TextFiles files) {
+      TextFiles files,
+      boolean hasConversations) {
+    this.hasConversations = hasConversations;
     this.files = files;
     this.name = name;
     this.splits = splits;
@@ -50,13 +53,14 @@ public final class RawText {
     String name = CorpusFolder.nameOf(path);
     if (!Files.isDirectory(path)) {
       List<String> repairs = new ArrayList<>();
-      byte[] text = RawFile.named(SplitFiles.of(path).get(0), reading, repairs::add);
+      RawFile.Content text = RawFile.named(SplitFiles.of(path).get(0), reading, repairs::add);
       return of(
           name,
-          List.of(text),
+          List.of(text.bytes()),
           "",
-          Misreadings.ofRawFile(path, text, reading).or(() -> repairs.stream().findFirst()),
-          new TextFiles(path, List.of(path)));
+          Misreadings.ofRawFile(path, text.bytes(), reading).or(() -> repairs.stream().findFirst()),
+          new TextFiles(path, List.of(path)),
+          text.hasConversations());
     }
     if (SplitFiles.areIn(path, reading)) {
       return ofSplitFiles(path, reading);
@@ -67,7 +71,8 @@ public final class RawText {
         folder.texts(),
         folder.omissions(),
         SplitFiles.joinedSplits(path).or(folder::doubt),
-        new TextFiles(path, folder.files().stream().map(path::resolve).toList()));
+        new TextFiles(path, folder.files().stream().map(path::resolve).toList()),
+        folder.hasConversations());
   }
 
   /** Lists the files that {@link #read} takes its text from, in their order. */
@@ -92,7 +97,12 @@ public final class RawText {
   }
 
   static RawText of(
-      String name, List<byte[]> files, String omissions, Optional<String> doubt, TextFiles paths) {
+      String name,
+      List<byte[]> files,
+      String omissions,
+      Optional<String> doubt,
+      TextFiles paths,
+      boolean hasConversations) {
     long bytes = files.stream().mapToLong(file -> file.length).sum();
     if (bytes < LEAST_BYTES) {
       throw new CorpusException(
@@ -108,14 +118,20 @@ public final class RawText {
     String from =
         files.size() == 1 ? "" : String.format(Locale.ROOT, " of %,d files", files.size());
     return new RawText(
-        name, splits, "Read %s%s.%s".formatted(sizes(splits), from, omissions), doubt, paths);
+        name,
+        splits,
+        "Read %s%s.%s".formatted(sizes(splits), from, omissions),
+        doubt,
+        paths,
+        hasConversations);
   }
 
   private static RawText ofSplitFiles(Path folder, Reading reading) {
     List<Path> files = SplitFiles.of(folder);
     List<String> repairs = new ArrayList<>();
-    List<byte[]> splits =
+    List<RawFile.Content> contents =
         files.stream().map(file -> RawFile.named(file, reading, repairs::add)).toList();
+    List<byte[]> splits = contents.stream().map(RawFile.Content::bytes).toList();
     List<String> names = files.stream().map(file -> String.valueOf(file.getFileName())).toList();
     boolean repeats = splits.stream().map(ByteBuffer::wrap).distinct().count() < splits.size();
     return new RawText(
@@ -129,7 +145,8 @@ public final class RawText {
             .or(() -> SplitFiles.unreadParts(folder, files))
             .or(() -> Misreadings.ofRawFile(files.get(0), splits.get(0), reading))
             .or(() -> repairs.stream().findFirst()),
-        new TextFiles(folder, files));
+        new TextFiles(folder, files),
+        contents.get(0).hasConversations());
   }
 
   private static String sizes(List<byte[]> splits) {
@@ -167,9 +184,17 @@ public final class RawText {
                         "the %s split of %s".formatted(split.label(), name),
                         subwords.encode(text(split))))
             .toList();
-    Lexicon lexicon = Lexicon.of(subwords, reading, Conventions.of(text(Split.TRAIN)));
+    Conventions conventions =
+        Conventions.of(text(Split.TRAIN), hasConversations || !reading.isComplete());
+    Lexicon lexicon = Lexicon.of(subwords, reading, conventions);
+    Optional<String> unanswered =
+        Optional.of(
+                "The conversations of %s have no answer with the role 'assistant', so the model will not chat. Name their roles 'user' and 'assistant'."
+                    .formatted(name))
+            .filter(any -> hasConversations && !conventions.conversations());
     String ends =
         documents > 1 ? String.format(Locale.ROOT, " The text has %,d documents.", documents) : "";
-    return new Corpus(name, lexicon, parts, doubt, Optional.of(description + ends), files);
+    return new Corpus(
+        name, lexicon, parts, doubt.or(() -> unanswered), Optional.of(description + ends), files);
   }
 }

@@ -22,7 +22,15 @@ public record Reading(
     Formats formats) {
   /** Which forms of text are understood. */
   public enum Formats implements Labelled {
-    /** Also tables in a folder, all forms of conversations, null texts, and a few invalid bytes. */
+    /**
+     * Also tables under any name, one meaning of quotes in a whole table, and all turns of a
+     * record.
+     */
+    COMPLETE,
+    /**
+     * Also tables in a folder, more forms of conversations, null texts, and a few invalid bytes.
+     * Stored runs depend on these rules.
+     */
     EXTENDED,
     /**
      * Plain text, and JSON records with a text or with messages. Every field "text" within a part
@@ -50,7 +58,7 @@ public record Reading(
 
   public Reading(
       int maxVocabulary, Tokens tokens, String textField, boolean documents, Listing listing) {
-    this(maxVocabulary, tokens, textField, documents, listing, Formats.EXTENDED);
+    this(maxVocabulary, tokens, textField, documents, listing, Formats.COMPLETE);
   }
 
   /** What a token is. */
@@ -84,8 +92,18 @@ public record Reading(
     return new Reading(most, tokens, textField, documents, listing, formats);
   }
 
+  /** Whether at least the extended formats are understood. */
   public boolean isExtended() {
-    return formats == Formats.EXTENDED;
+    return formats != Formats.BASIC;
+  }
+
+  public boolean isComplete() {
+    return formats == Formats.COMPLETE;
+  }
+
+  /** Whether the user has named a field other than the default one. */
+  boolean hasOwnField() {
+    return !textField.isEmpty() && !textField.equals("text");
   }
 
   /** A user who names a field of their own must learn that a record lacks it. */

@@ -39,9 +39,12 @@ final class Text {
           characters -> {
             String start = TextFile.beginning(characters);
             Optional<Records> records =
-                Table.isNamed(name) && !reading.textField().isEmpty()
-                    ? Optional.of(Records.requireTable(name, start, reading, option))
-                    : json(name, start, reading, option, doubts);
+                isJson(name, start, reading) && !Table.isNamed(name)
+                    ? Optional.empty()
+                    : new TableRecords.Source(file, start, reading, option, doubts).ofCorpus();
+            if (records.isEmpty()) {
+              records = json(name, start, reading, option, doubts);
+            }
             result.add(words(name, characters, records, reading));
           });
     } catch (IOException e) {
@@ -54,13 +57,20 @@ final class Text {
   static Optional<Records> json(
       String name, String beginning, Reading reading, String option, Consumer<String> doubts)
       throws IOException {
-    String start = beginning.substring(0, Math.min(beginning.length(), START));
-    if (!reading.textField().isEmpty()
-        && JsonRecords.isJson(name, start, start.length() == START)) {
-      return Optional.of(new JsonRecords(name, reading, option, true));
+    if (isJson(name, beginning, reading)) {
+      return Optional.of(new JsonRecords(name, reading, option, true, doubts));
     }
-    Misreadings.ofStart(name, start, reading, option).ifPresent(doubts);
+    Misreadings.ofStart(name, cut(beginning), reading, option).ifPresent(doubts);
     return Optional.empty();
+  }
+
+  static boolean isJson(String name, String beginning, Reading reading) throws IOException {
+    return !reading.textField().isEmpty()
+        && JsonRecords.isJson(name, cut(beginning), beginning.length() >= START);
+  }
+
+  private static String cut(String beginning) {
+    return beginning.substring(0, Math.min(beginning.length(), START));
   }
 
   /** Reads the tokens of records, or of plain text if there are none. */

@@ -29,6 +29,7 @@ final class TextFolder {
   private static final Pattern NUMBER = Pattern.compile("\\d+");
   private static final int DIGITS = 20;
   private static final int SHOWN_NAMES = 3;
+  private static final double SHARE_OF_CONVERSATIONS = 0.1;
 
   /** Why a file or folder is not read. */
   private enum Omission {
@@ -57,6 +58,7 @@ final class TextFolder {
   private final Map<Omission, List<Path>> leftOut = new EnumMap<>(Omission.class);
   private Optional<String> doubt = Optional.empty();
   private long bytes;
+  private long conversationBytes;
 
   /** The first doubt about a file that was read, and the length of all such files. */
   private Optional<String> misreading = Optional.empty();
@@ -110,6 +112,11 @@ final class TextFolder {
   /** The files that were read, relative to the folder. */
   List<Path> files() {
     return files;
+  }
+
+  /** A few examples among other files do not count. */
+  boolean hasConversations() {
+    return conversationBytes > SHARE_OF_CONVERSATIONS * bytes;
   }
 
   /** The text of each file, as UTF-8. */
@@ -217,7 +224,9 @@ final class TextFolder {
       if (TextFile.isBinary(file)) {
         return Optional.of(Omission.BINARY);
       }
-      text = RawFile.read(file, false, reading, repairs::add);
+      RawFile.Content content = RawFile.read(file, false, reading, repairs::add);
+      text = content.bytes();
+      conversationBytes += content.hasConversations() ? text.length : 0;
     } catch (RawFile.TooLongException e) {
       throw e;
     } catch (IOException | CorpusException e) {

@@ -4,6 +4,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +61,12 @@ public final class TextLines {
     this.lexicon = lexicon;
     this.reading =
         new Reading(
-            0, trained.tokens(), trained.textField(), lexicon.hasDocuments(), Reading.Listing.ALL);
+            0,
+            trained.tokens(),
+            trained.textField(),
+            lexicon.hasDocuments(),
+            Reading.Listing.ALL,
+            trained.isComplete() ? Reading.Formats.COMPLETE : Reading.Formats.EXTENDED);
     this.name = name;
     this.fieldIsGiven = fieldIsGiven;
     this.option = option;
@@ -152,7 +159,7 @@ public final class TextLines {
     } else if (!reading.isRaw()) {
       return Text.json(name, start, reading, option, doubts);
     }
-    JsonRecords json = new JsonRecords(name, reading, option, true);
+    JsonRecords json = new JsonRecords(name, reading, option, true, doubts);
     if (!reading.textField().isEmpty() && isJson(start, json)) {
       return Optional.of(json);
     }
@@ -167,16 +174,21 @@ public final class TextLines {
         || JsonRecords.isNamed(name)
         || JsonRecords.beginsLikeJson(start)) {
       return Optional.empty();
-    } else if (fieldIsGiven) {
-      return Table.isNamed(name)
-          ? Optional.of(Records.requireTable(name, start, reading, option))
-          : Records.ofTable(name, start, reading);
     }
-    // a model with the basic formats has learned its tables as plain text
+    Optional<Path> file =
+        PIPE.matcher(name).matches()
+            ? Optional.empty()
+            : Optional.of(Path.of(name)).filter(Files::isRegularFile);
+    TableRecords.Source source =
+        new TableRecords.Source(name, file, start, reading, option, doubts);
+    if (fieldIsGiven) {
+      return file.isPresent() || Table.isNamed(name) ? source.named() : source.find();
+    }
+    // a model with fewer formats has learned such a table as plain text
     Optional<Records> table =
-        Table.isNamed(name) && lexicon.reading().isExtended()
-            ? Records.ofTable(name, start, reading)
-            : Optional.empty();
+        Table.isNamed(name)
+            ? source.find().filter(any -> lexicon.reading().isExtended())
+            : source.recognize().filter(any -> file.isPresent());
     table.ifPresent(any -> announce("a table"));
     return table;
   }
@@ -189,7 +201,7 @@ public final class TextLines {
     }
     // a model that has learned the syntax of JSON, as from a log, must score that syntax too
     boolean hasRecords =
-        isPipe
+        (isPipe || (reading.isComplete() && reading.hasOwnField()))
             && json.beginsWithText(start)
             && lexicon.vocabulary().words().stream().noneMatch(token -> token.contains("\":"));
     if (hasRecords) {

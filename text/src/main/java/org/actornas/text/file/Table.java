@@ -7,6 +7,8 @@ import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,27 +23,38 @@ import java.util.stream.Stream;
 /** The layout of a CSV or TSV file with a header: its separator, its quoting and its columns. */
 public final class Table {
   private static final Pattern NAME = Pattern.compile("(?i)\\.(csv|tsv)(\\.gz)?$");
+  private static final Pattern CSV = Pattern.compile("(?i)\\.csv(\\.gz)?$");
   private static final Pattern RETURN = Pattern.compile("\r+\n|\r");
 
   /** A separator or quote that no decoded text has. */
   private static final char NONE = '\0';
 
+  /** Stands for no quote where the separator may be {@link #NONE}. */
+  private static final char NO_CHARACTER = '\uFFFF';
+
+  /** The most lines above the header of a {@linkplain #isRegular regular} table. */
+  private static final int MOST_TITLES = 4;
+
+  private static final int COMPARED_ROWS = 20;
+
   private final char separator;
   private final char quote;
-  private final long headerLine;
+  private final CsvRecord header;
+  private final boolean isRegular;
   private final List<String> columns;
 
   /** Whether a space follows each separator, as in "id, text". */
   private final boolean isSpaced;
 
-  private Table(char separator, char quote, CsvRecord header) {
+  private Table(char separator, char quote, CsvRecord header, boolean isRegular) {
+    this.header = header;
+    this.isRegular = isRegular;
     this.columns = names(header);
     this.separator = columns.size() == 1 ? NONE : separator;
     this.quote = quote;
     this.isSpaced =
         columns.size() > 1
             && header.getFields().stream().skip(1).allMatch(cell -> cell.startsWith(" "));
-    this.headerLine = header.getStartingLineNumber();
   }
 
   /** Whether the name of a file is that of a table. */
@@ -71,13 +84,61 @@ public final class Table {
     for (CsvRecord row : rows) {
       boolean isWide = !row.getFields().stream().skip(1).allMatch(String::isBlank);
       if (isWide || (tables.isEmpty() && !row.getField(0).isBlank())) {
-        tables.add(new Table(separator, quote, row));
+        tables.add(
+            new Table(separator, quote, row, isWide && isRegular(start, separator, quote, row)));
       }
       if (isWide) {
         break;
       }
     }
     return tables.stream().filter(table -> table.separator != table.quote).toList();
+  }
+
+  private static boolean isRegular(String start, char separator, char quote, CsvRecord header) {
+    long line = header.getStartingLineNumber();
+    try {
+      List<CsvRecord> rows =
+          parser(separator, quote).allowUnclosedQuote(true).ofCsvRecord(start).stream()
+              .filter(row -> row.getStartingLineNumber() > line)
+              .limit(COMPARED_ROWS)
+              .toList();
+      // the last row may be cut off
+      return line <= MOST_TITLES + 1
+          && rows.size() > 1
+          && rows.stream()
+              .limit(rows.size() - 1L)
+              .allMatch(row -> row.getFieldCount() == header.getFieldCount());
+    } catch (CsvParseException e) {
+      return false;
+    }
+  }
+
+  /** Whether the file begins with several columns, and its first rows have as many. */
+  public boolean isRegular() {
+    return isRegular;
+  }
+
+  public boolean hasTabs() {
+    return separator == '\t';
+  }
+
+  /** For a table with tabs, returns the layout whose quoting fits the whole file. */
+  public Table fittedTo(Path file, int needed, Consumer<String> doubts) throws IOException {
+    boolean isColumnOfTsv = separator == NONE && !CSV.matcher(file.toString()).find();
+    if (!(hasTabs() || isColumnOfTsv) || isSpaced) {
+      return this;
+    }
+    List<TabQuotes> found = new ArrayList<>();
+    TextFile.follow(
+        file.toString(),
+        Files.newInputStream(file),
+        false,
+        repair -> {},
+        lines ->
+            found.add(
+                new TabQuotes(lines, header.getStartingLineNumber(), columns.size(), needed)));
+    found.get(0).doubt().ifPresent(doubt -> doubts.accept(file + " " + doubt));
+    return new Table(separator, found.get(0).areText() ? NO_CHARACTER : '"', header, isRegular);
   }
 
   private static CsvReader.CsvReaderBuilder parser(char separator, char quote) {
@@ -120,7 +181,8 @@ public final class Table {
     try {
       for (CsvRecord row :
           parser(separator, quote).trimWhitespacesAroundQuotes(isSpaced).ofCsvRecord(characters)) {
-        if (row.getStartingLineNumber() > headerLine && (columns.size() == 1 || hasData(row))) {
+        if (row.getStartingLineNumber() > header.getStartingLineNumber()
+            && (columns.size() == 1 || hasData(row))) {
           rows.accept(cells(name, row, needed));
         }
       }

@@ -9,8 +9,10 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.actornas.text.corpus.Reading.Tokens;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,14 +25,20 @@ class RecordsTest {
   private static final Reading STORED =
       new Reading(300, Tokens.SUBWORDS, "text", false, Reading.Listing.GIT, Reading.Formats.BASIC);
 
+  private static final Reading EXTENDED =
+      new Reading(
+          300, Tokens.SUBWORDS, "text", false, Reading.Listing.GIT, Reading.Formats.EXTENDED);
+  private static final Reading REVIEW = new Reading(300, Tokens.SUBWORDS, "review");
+
   @TempDir private Path folder;
+  private final List<String> doubts = new ArrayList<>();
 
   private Path file(String name, String content) throws IOException {
     return Files.writeString(folder.resolve(name), content.replace('\'', '"'));
   }
 
   private String text(String name, String content) throws IOException {
-    return new String(RawFile.named(file(name, content), READING, repair -> {}), UTF_8);
+    return new String(RawFile.named(file(name, content), READING, doubts::add).bytes(), UTF_8);
   }
 
   private List<String> folderTexts(Reading reading) {
@@ -94,6 +102,14 @@ class RecordsTest {
   @ValueSource(
       strings = {
         "{'system': 'S', 'conversations': [{'from': 'human', 'value': 'Q\\nI'}, {'from': 'function_call', 'value': '{}'}, {'from': 'gpt', 'value': 'A'}]}",
+        "{'system': 'S', 'messages': [{'role': 'human', 'content': 'Q\\nI'}, {'role': 'gpt', 'content': 'A'}]}",
+        "{'system': [{'text': 'S'}], 'messages': [{'role': ' user ', 'content': 'Q\\nI'}, {'role': 'model', 'content': 'A'}]}",
+        "{'system': 'S', 'messages': [{'role': 'user', 'content': 'Q\\nI'}], 'response': 'A'}",
+        "{'system': 'S', 'prompt': 'Q', 'response': 'A', 'context': {}, 'messages': [{'from': 'system', 'value': 'S'}, {'from': 'User', 'value': 'Q\\nI'}, {'from': 'AI', 'value': 'A'}]}",
+        "{'messages': [{'role': 'system', 'content': 'S'}], 'prompt': 'Q\\nI', 'response': {'role': 'assistant', 'content': 'A'}}",
+        "{'system': 'S', 'instruction': 'Q', 'input': '', 'context': 'I', 'output': '', 'response': 'A'}",
+        "{'system_prompt': 'S', 'question': 'Q', 'context': ['I'], 'answer': 'A'}",
+        "{'system': 'S', 'messages': [], 'input': 'Q\\nI', 'output': 'A'}",
         "{'text': null, 'output': 'A', 'input': 'I', 'instruction': 'Q', 'system': 'S'}",
         "{'system': 'S', 'history': [['Q\\nI', '']], 'instruction': '', 'input': NaN, 'output': 'A'}",
         "{'system': 'S', 'prompt': 'Q\\nI\\n\\n', 'completion': ' A'}",
@@ -161,7 +177,9 @@ class RecordsTest {
   @Test
   void the_field_messages_takes_a_conversation_that_has_a_text_beside_it() throws IOException {
     Path alpaca = file("a.jsonl", "{'instruction': 'Q', 'output': 'A', 'text': 'Below is'}");
-    assertThat(RawFile.named(alpaca, new Reading(300, Tokens.SUBWORDS, "messages"), repair -> {}))
+    assertThat(
+            RawFile.named(alpaca, new Reading(300, Tokens.SUBWORDS, "messages"), repair -> {})
+                .bytes())
         .asString(UTF_8)
         .isEqualTo("User: Q\nAssistant: A\n")
         .isEqualTo(text("b.jsonl", "{'instruction': 'Q', 'output': 'A', 'text': ''}"));
@@ -174,5 +192,166 @@ class RecordsTest {
                 "a.jsonl",
                 "{'messages': [{'type': 'function_call'}, {'role': 'assistant', 'content': ' ', 'tool_calls': []}, {'role': 'user', 'content': [{'type': 'tool_result', 'content': 'R'}]}]}"))
         .isEqualTo("User: R\n");
+  }
+
+  @Test
+  void a_table_of_questions_keeps_both_sides_and_the_history() throws IOException {
+    assertThat(text("a.csv", "Question;Answer;History\nQ;A;[['q', 'a']]\nR;B;\n"))
+        .isEqualTo("User: q\nAssistant: a\nUser: Q\nAssistant: A\nUser: R\nAssistant: B\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "'Never|27'|'Never|27'|1",
+        "'a'|'b' c|'a'|'b' c|0",
+        "'a'|27'|'a'|27'|0",
+        "'a'|'b|'a'|'b|0",
+        "'a/b'|'27'' c'|a/b|27' c|0"
+      })
+  void quotes_between_tabs_mean_the_same_in_the_first_and_the_last_row(
+      String first, String last, String firstText, String lastText, int warnings)
+      throws IOException {
+    String table = "id\ttext\n1\t" + first + "\n" + "2\tplain\n".repeat(10_000) + "3\t" + last;
+
+    assertThat(text("a.tsv", table.replace('/', '\n')).replace('"', '\'').replace('\n', '/'))
+        .isEqualTo(firstText + "/" + "plain/".repeat(10_000) + lastText + "/");
+    assertThat(doubts).hasSize(warnings).allMatch(one -> one.contains("a.tsv line 2 "));
+  }
+
+  @Test
+  void a_quoted_cell_that_may_hide_rows_is_named() throws IOException {
+    assertThat(text("a.tsv", "text\tid\nshort\n'a\t1\nb'\t2\n")).isEqualTo("short\na\t1\nb\n");
+    assertThat(doubts).singleElement().asString().contains("line 3 ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "id\treview\n1\ta\n2\tb\n",
+        "Title\nReview;id\na;1\nb;2\n",
+        "review\na\nb\n",
+        "{'review': 'a'}\n{'review': 'b'}"
+      })
+  void a_named_column_is_read_under_any_name(String content) throws IOException {
+    Path file = file("a.txt", content);
+
+    assertThat(RawFile.named(file, REVIEW, doubts::add).bytes())
+        .asString(UTF_8)
+        .isEqualTo("a\nb\n");
+    assertThat(folderTexts(REVIEW)).containsExactly("a\nb\n");
+    assertThat(Text.read(file, new Reading(0, Tokens.WORDS, "review"), "", doubts::add).words())
+        .containsOnly("a", "b", "<eos>");
+    assertThat(doubts).isEmpty();
+  }
+
+  @Test
+  void a_missing_column_is_never_ignored() throws IOException {
+    Path table = file("a.txt", "id\tbody\n1\ta\n2\tb\n");
+    Path prose = file("b.txt", "Well, it was late.\n".repeat(9));
+
+    assertThatThrownBy(() -> RawFile.named(table, REVIEW, doubts::add))
+        .hasMessageContainingAll("'review'", "[id, body]");
+    assertThat(TextFolder.read(folder, REVIEW).doubt().orElseThrow()).contains("a.txt", "'review'");
+    assertThat(RawFile.named(prose, REVIEW, doubts::add).bytes())
+        .isEqualTo(Files.readAllBytes(prose));
+    assertThat(doubts).singleElement().asString().contains("b.txt", "'review'");
+  }
+
+  @Test
+  void a_stored_run_with_the_extended_formats_keeps_its_text() throws IOException {
+    file("1.tsv", "id\ttext\n1\t'a\n2\tb'\n");
+    file("2.txt", "id\ttext\n1\ta\n2\tb\n");
+    file("3.csv", "question,answer\nQ,A\n");
+    file(
+        "4.jsonl",
+        "{'system': 'S', 'messages': [{'role': 'human', 'content': 'Q'}, {'from': 'ai', 'value': 'A'}], 'response': 'R'}");
+    file("5.jsonl", "{'instruction': 'Q', 'input': '', 'context': 'C', 'output': 'A'}");
+
+    assertThat(folderTexts(EXTENDED))
+        .containsExactly(
+            "a\n2\tb\n",
+            "id\ttext\n1\ta\n2\tb\n",
+            "question,answer\nQ,A\n",
+            "Human: Q\nAi: A\n",
+            "User: Q\nAssistant: A\n");
+    assertThat(folderTexts(READING))
+        .startsWith("\"a\nb\"\n", "id\ttext\n1\ta\n2\tb\n", "User: Q\nAssistant: A\n");
+  }
+
+  @Test
+  void what_was_read_decides_whether_a_model_chats() throws IOException {
+    Path book = file("book.txt", "User: Q\nAssistant: A\n" + "a line\n".repeat(2000));
+    Path transcript = file("chat.txt", "User: Q\nAssistant: A\n".repeat(200));
+    Path records =
+        file(
+            "long.jsonl",
+            ("{'prompt': 'Q', 'response': '" + "a\\n".repeat(500) + "'}\n").repeat(9));
+    Path others =
+        file("others.jsonl", "{'messages': [{'role': 'agent', 'content': 'a'}]}".repeat(400));
+
+    assertThat(List.of(book, transcript, records, others))
+        .filteredOn(
+            one ->
+                RawText.read(one, READING)
+                    .tokenize(READING)
+                    .lexicon()
+                    .conventions()
+                    .conversations())
+        .containsExactly(transcript, records);
+    assertThat(RawText.read(others, READING).tokenize(READING).doubt().orElseThrow())
+        .contains("'assistant'");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\t5", "\t5\t"})
+  void quotes_join_no_rows_that_are_short_or_end_with_a_tab(String end) throws IOException {
+    assertThat(text("a.tsv", "id\ttext\tstars\n" + "1\t'a/2\tb/3\tc'/".replace("/", end + "\n")))
+        .isEqualTo("\"a\nb\nc\"\n");
+  }
+
+  @Test
+  void the_default_column_of_a_txt_file_is_read_only_between_tabs() throws IOException {
+    Path commas = file("b.txt", "id,text\n" + "1,a\n".repeat(999));
+    assertThat(text("a.txt", "id\ttext\n1\ta\n2\tb\n")).isEqualTo("a\nb\n");
+    assertThat(doubts).singleElement().asString().contains("a.txt", "'text'");
+    assertThat(RawText.read(commas, READING).tokenize(READING).doubt().orElseThrow())
+        .contains("b.txt", ".csv");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "'history': [['Hi', 'B']]|User: Hi/Assistant: B/*|",
+        "'question': 'Q', 'answer': 'B'|*User: Q/Assistant: B/|",
+        "'system': {'role': 'system', 'content': 'S'}|System: S/*|",
+        "'prompt': 'History', 'response': 'A'|*|",
+        "'answer': '1:2'|*|answer",
+        "'context': 'C'|*|context",
+        "'history': [{'event': 'edited'}]|*|history"
+      })
+  void a_field_beside_messages_joins_them_or_is_named(
+      String fields, String expected, @Nullable String unread) throws IOException {
+    String record =
+        "{'messages': [{'role': 'user', 'content': 'History'}, {'role': 'assistant', 'content': 'A'}], "
+            + fields
+            + "}\n";
+    assertThat(text("a.jsonl", record.repeat(2)).replace('\n', '/'))
+        .isEqualTo(expected.replace("*", "User: History/Assistant: A/").repeat(2));
+    assertThat(doubts)
+        .hasSize(unread == null ? 0 : 1)
+        .allMatch(one -> one.contains("line 1: the field '" + unread + "'"));
+  }
+
+  @Test
+  void a_few_examples_do_not_make_a_folder_one_of_conversations() throws IOException {
+    file("faq.csv", "question,answer\nQ,A\n");
+    assertThat(TextFolder.read(folder, READING).hasConversations()).isTrue();
+    file("book.txt", "a line\n".repeat(99));
+    assertThat(TextFolder.read(folder, READING).hasConversations()).isFalse();
   }
 }
