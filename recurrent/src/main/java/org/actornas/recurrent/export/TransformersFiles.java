@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.actornas.recurrent.inference.Accents;
+import org.actornas.text.chat.Turn;
 import org.actornas.text.corpus.Conversation;
 import org.actornas.text.corpus.Lexicon;
 import org.actornas.text.subword.Subwords;
@@ -112,6 +113,7 @@ public final class TransformersFiles {
       config.put(
           "chat_template",
           TorchSource.resource("chat.jinja.template")
+              .replace("@ROLES@", JSON.writeValueAsString(Turn.OTHER_NAMES))
               .replace("@START@", JSON.writeValueAsString(start))
               .replace("@LINE_END@", JSON.writeValueAsString(lexicon.conventions().adapted("\n"))));
     }

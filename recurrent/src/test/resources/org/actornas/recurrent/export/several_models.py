@@ -10,7 +10,7 @@ from unittest import mock
 
 import torch
 from torch.testing import assert_close
-from transformers import AutoModelForCausalLM, AutoTokenizer, pipeline
+from transformers import AutoModelForCausalLM, AutoTokenizer, DataCollatorForLanguageModeling, pipeline
 
 EXPECTED = json.loads(Path("expected.json").read_bytes())
 TEXT, SCORES = EXPECTED["text"], EXPECTED["scores"]
@@ -84,6 +84,32 @@ class TransformersTest(unittest.TestCase):
             found = write(chats, batch_size=2, num_beams=beams, suppress_tokens=[0], **GREEDY)
             self.assertEqual([one[0]["generated_text"][-1]["content"] for one in found], [" A king.\n", " A queen.\n"])
         self.assertIn("\nAssistant: A king", write(PROMPTS[0], **GREEDY)[0]["generated_text"])
+
+    def test_the_usual_collator_keeps_the_ends_of_documents(self) -> None:
+        model, tokenizer = self.models["chat"]
+        tokenizer.save_pretrained("padded")
+        for own in (tokenizer, AutoTokenizer.from_pretrained("padded", trust_remote_code=True)):
+            rows = [own(one + "ÿ" + own.eos_token) for one in PROMPTS]
+            batch = DataCollatorForLanguageModeling(own, mlm=False)(rows)
+            self.assertTrue(torch.equal(batch["labels"] == -100, batch["attention_mask"] == 0))
+            self.assertEqual(own.batch_decode(batch["input_ids"], skip_special_tokens=True), [one + "ÿ" for one in PROMPTS])
+            self.assertEqual(len(own), model.config.vocab_size)
+
+    def test_autocast_changes_no_loss(self) -> None:
+        for name, both in self.models.items():
+            with torch.autocast("cpu", torch.bfloat16):
+                assert_close(score(*both, [TEXT]).item(), SCORES[name], rtol=1e-5, atol=0)
+
+    def test_a_replica_of_data_parallel_returns_only_tensors(self) -> None:
+        for model, tokenizer in self.models.values():
+            model.config.use_cache = False  # as Trainer does
+            replica, ids = model._replicate_for_data_parallel(), tokenizer(TEXT, return_tensors="pt").input_ids
+            vars(replica).update(model.named_parameters())
+            assert_close(dict(replica(ids, labels=ids)), dict(model(ids, labels=ids)))
+
+    def test_the_template_knows_other_names_of_roles(self) -> None:
+        chat = [{"role": role, "content": "a"} for role in ("developer", " Human", "gpt")]
+        self.assertEqual(self.models["chat"][1].apply_chat_template(chat, tokenize=False), "<|endoftext|>System: a\nUser: a\nAssistant: a\n")
 
     def test_half_precision_is_rejected(self) -> None:
         model, tokenizer = self.models["copying"]
