@@ -60,7 +60,10 @@ class LanguageModel:
         stop: str | Sequence[str] | None = None,
         seed: int | None = None,
     ) -> str:
-        """Answers a message, or a list such as `[{"role": "user", "content": "Hello"}]`. See `generate`."""
+        """Answers a message, or a list such as `[{"role": "user", "content": "Hello"}]`. See `generate`.
+
+        A model of plain text continues the last message.
+        """
         messages = [{"role": "user", "content": message}] if isinstance(message, str) else message
         sampling = {"max_tokens": tokens, "temperature": temperature, "top_p": top_p, "stop": stop, "seed": seed}
         return str(self._post("chat/completions", messages=messages, **sampling)["choices"][0]["message"]["content"])

@@ -8,6 +8,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -59,6 +60,13 @@ final class ServeCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description = "Host name under which a proxy forwards requests. May be repeated.")
   private List<String> allowedHosts = new ArrayList<>();
+
+  @Option(
+      names = "--allowed-origin",
+      paramLabel = "URL",
+      description =
+          "Origin of a web page that may call the server, such as http://localhost:5173. May be repeated.")
+  private List<String> allowedOrigins = new ArrayList<>();
 
   @Option(
       names = "--threads",
@@ -140,11 +148,24 @@ final class ServeCommand implements Callable<Integer> {
           address,
           within("--port", port, 0, 65_535),
           Stream.concat(allowedHosts.stream(), Stream.of(host)).toList(),
+          allowedOrigins.stream().map(this::origin).toList(),
           key,
           limits);
     } catch (UnknownHostException e) {
       throw cannotListen(e);
     }
+  }
+
+  /** A browser sends an origin in lower case, without a slash or a default port. */
+  private String origin(String given) {
+    String origin = given.toLowerCase(Locale.ROOT).replaceFirst("/$", "");
+    if (!origin.matches("[a-z][a-z0-9+.-]*://[\\w.:\\[\\]-]+")) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--allowed-origin is '%s'. It must be a scheme and a host without a path, such as http://localhost:5173."
+              .formatted(given));
+    }
+    return origin.replaceFirst(origin.startsWith("https:") ? ":443$" : ":80$", "");
   }
 
   private int within(String option, int value, int least, int most) {

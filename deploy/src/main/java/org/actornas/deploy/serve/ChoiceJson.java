@@ -36,7 +36,7 @@ final class ChoiceJson {
     if (reply.isChat()) {
       ObjectNode message = choice.putObject(reply.streams() ? "delta" : "message");
       if (!hasBegun) {
-        message.put("role", "assistant");
+        message.put("role", "assistant").putNull("refusal");
       }
       message.put("content", text);
     } else {

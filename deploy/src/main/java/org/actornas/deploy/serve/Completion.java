@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -45,9 +47,12 @@ final class Completion {
 
   void write() {
     int index = 0;
+    // With a seed, a prompt gets the text that it gets alone, and another one when it is repeated.
+    Map<String, SplittableRandom> sources = new HashMap<>();
     for (Input input : request.inputs()) {
       TextSampler sampler = new TextSampler(model, input.request(), request.sampling());
-      SplittableRandom random = new SplittableRandom(request.seed());
+      SplittableRandom random =
+          sources.computeIfAbsent(input.request().prompt(), first -> request.random());
       List<ScoredToken> echo =
           reply.echoes()
               ? ScoredText.withAlternatives(model, input.tokens(), reply.alternatives().orElse(0))
@@ -86,6 +91,10 @@ final class Completion {
     }
     TextSampler.Sample sample = draft.finish();
     written += sample.tokens();
+    if (reply
+        .echoes()) { // a client that scores its prompt drops as many entries as it has asked for
+      unsent.addAll(draft.unwritten());
+    }
     ObjectNode last = choice.of(unsent, sample.complete() ? "stop" : "length");
     if (reply.streams()) {
       out.accept(response(List.of(last)));

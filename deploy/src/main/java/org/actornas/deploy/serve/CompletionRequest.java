@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.SplittableRandom;
 import org.actornas.recurrent.inference.ExportedModel;
 import org.actornas.recurrent.inference.Sampling;
 import org.actornas.recurrent.inference.TextSampler;
@@ -18,15 +18,23 @@ import org.actornas.text.corpus.Lexicon;
  * @param choices the number of texts for each prompt
  */
 record CompletionRequest(
-    List<Input> inputs, int choices, Sampling sampling, long seed, Reply reply) {
+    List<Input> inputs, int choices, Sampling sampling, Optional<Long> seed, Reply reply) {
   private static final int USUAL_TOKENS = 16;
   private static final int MOST_CHOICES = 128;
   private static final int MOST_ALTERNATIVES = 20;
+  private static final int MOST_PENALTY = 2;
   private static final int MOST_STOPS = 16;
   private static final int LONGEST_STOP = 1000;
 
   /** What to write for one prompt, and the tokens of that prompt. */
-  record Input(Request request, List<String> tokens) {}
+  record Input(Request request, List<String> tokens) {
+    Input within(long most) {
+      return new Input(
+          new Request(
+              request.unit(), request.prompt(), Math.min(most, request.most()), request.stops()),
+          tokens);
+    }
+  }
 
   /**
    * The form of the response.
@@ -51,10 +59,7 @@ record CompletionRequest(
     String length = body.has("max_completion_tokens") ? "max_completion_tokens" : "max_tokens";
     int most =
         body.whole(length, 0, Integer.MAX_VALUE)
-            .orElse(
-                Math.min(
-                    isChat ? TextSampler.DOCUMENT_LENGTH : USUAL_TOKENS,
-                    Math.max(1, limit / choices)));
+            .orElse(isChat ? TextSampler.DOCUMENT_LENGTH : USUAL_TOKENS);
     List<Input> inputs =
         isChat ? List.of(conversation(body, model.lexicon(), most)) : prompts(body, model, most);
     Reply reply =
@@ -64,41 +69,50 @@ record CompletionRequest(
             alternatives(body, isChat),
             body.flag("stream"),
             new RequestBody(body.json().path("stream_options")).flag("include_usage"));
-    long tokens =
-        choices
-            * inputs.stream()
-                .mapToLong(
-                    one -> Math.max(1, (long) most + (reply.echoes() ? one.tokens().size() : 0)))
-                .sum();
-    if (tokens > limit) {
+    long echoed = reply.echoes() ? inputs.stream().mapToLong(one -> one.tokens().size()).sum() : 0;
+    long least = choices * Math.max(inputs.size(), echoed + (most > 0 ? inputs.size() : 0));
+    if (least > limit) {
       throw new RequestException(
           length,
-          "The response could have %,d tokens in all, but this server allows %,d (--max-tokens). Ask for fewer or shorter texts."
-              .formatted(tokens, limit));
+          "The response would have at least %,d tokens in all, but this server allows %,d (--max-tokens). Ask for fewer or shorter texts."
+              .formatted(least, limit));
     }
-    Sampling sampling =
-        new Sampling(
-            body.number("temperature", 100).orElse(model.temperature()),
-            body.number("top_p", 1).orElse(1.0),
-            false);
+    long each = (limit / choices - echoed) / inputs.size();
     return new CompletionRequest(
-        inputs,
+        inputs.stream().map(one -> one.within(each)).toList(),
         choices,
-        sampling,
-        body.whole("seed").orElseGet(ThreadLocalRandom.current()::nextLong),
+        sampling(body, model),
+        body.whole("seed"),
         reply);
   }
 
+  /** Returns new random numbers, which are always the same if the request has a seed. */
+  SplittableRandom random() {
+    return seed.map(SplittableRandom::new).orElseGet(SplittableRandom::new);
+  }
+
+  private static Sampling sampling(RequestBody body, ExportedModel model) {
+    return new Sampling(
+        body.number("temperature", 0, 100).orElse(model.temperature()),
+        body.number("top_p", 0, 1).orElse(1.0),
+        false,
+        Sampling.USUAL_REMEMBERED,
+        Math.max(0, body.whole("top_k", -1, Integer.MAX_VALUE).orElse(0)),
+        new Sampling.Penalty(
+            body.number("presence_penalty", -MOST_PENALTY, MOST_PENALTY).orElse(0.0),
+            body.number("frequency_penalty", -MOST_PENALTY, MOST_PENALTY).orElse(0.0)));
+  }
+
   private static void rejectUnsupported(RequestBody body, int choices) {
-    for (String name : List.of("frequency_penalty", "presence_penalty")) {
-      body.unsupported(name, value -> value.isNumber() && value.asDouble() == 0);
-    }
-    for (String name : List.of("logit_bias", "suffix", "functions")) {
+    for (String name : List.of("logit_bias", "suffix")) {
       body.unsupported(name, value -> value.isEmpty() && value.asText().isEmpty());
     }
-    body.unsupported(
-        "tools",
-        value -> value.isEmpty() || body.json().path("tool_choice").asText().equals("none"));
+    boolean hasTools = !body.list("tools").isEmpty() || !body.list("functions").isEmpty();
+    for (String name : List.of("tool_choice", "function_call")) {
+      if (hasTools && body.has(name) && !body.json().get(name).asText().matches("auto|none")) {
+        throw body.wrong(name, "auto or none, because this model cannot call a tool");
+      }
+    }
     body.unsupported("best_of", value -> value.asInt() == 1 || value.asInt() == choices);
     body.unsupported("response_format", value -> value.path("type").asText().equals("text"));
   }
@@ -128,19 +142,16 @@ record CompletionRequest(
   }
 
   private static Input conversation(RequestBody body, Lexicon lexicon, int most) {
-    if (!lexicon.conventions().conversations()) {
-      throw new RequestException(
-          "model",
-          "This model has not been trained on conversations. It can only continue a prompt (/v1/completions).");
-    }
     JsonNode messages = body.json().path("messages");
     if (!messages.isArray() || messages.isEmpty()) {
       throw body.wrong("messages", "a list of at least one message");
     }
     try {
-      String prompt = Conversation.prompt(messages);
+      boolean chats = lexicon.conventions().conversations();
+      String prompt = chats ? Conversation.prompt(messages) : Conversation.lastText(messages);
       return new Input(
-          new Request(TextSampler.Unit.ANSWER, prompt, most, stops(body)),
+          new Request(
+              chats ? TextSampler.Unit.ANSWER : TextSampler.Unit.REPLY, prompt, most, stops(body)),
           lexicon.promptTokens(prompt));
     } catch (IllegalArgumentException e) {
       throw new RequestException("messages", "In 'messages', " + e.getMessage());

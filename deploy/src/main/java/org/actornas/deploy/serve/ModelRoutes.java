@@ -27,6 +27,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.actornas.deploy.serve.ServedModel.Delivery;
 import org.actornas.deploy.serve.ServedModel.Job;
 import org.actornas.web.Assets;
 import org.actornas.web.KnownHosts;
@@ -35,7 +36,7 @@ import org.actornas.web.KnownHosts;
 final class ModelRoutes extends AllDirectives {
   private static final long UPLOAD_MILLIS = 60_000;
   private static final String ROUTES =
-      "The routes are GET /v1/models, and POST /v1/completions, /v1/chat/completions, /v1/score and /v1/words.";
+      "The routes are GET /v1/models, and POST /v1/completions, /v1/chat/completions, /v1/responses, /v1/score and /v1/words.";
 
   private final ActorSystem<?> system;
   private final ServerOptions options;
@@ -70,15 +71,17 @@ final class ModelRoutes extends AllDirectives {
         options.host().isLoopbackAddress()
             ? new KnownHosts("localhost", options.allowedHosts(), "--allowed-host").only(all)
             : all;
-    return mapResponse(
-        ModelRoutes::inApiForm,
-        () ->
-            handleExceptions(
-                    ExceptionHandler.newBuilder()
-                        .matchAny(e -> complete(error(explained(e))))
-                        .build(),
-                    () -> known)
-                .seal());
+    return new AllowedOrigins(options.allowedOrigins())
+        .around(
+            mapResponse(
+                ModelRoutes::inApiForm,
+                () ->
+                    handleExceptions(
+                            ExceptionHandler.newBuilder()
+                                .matchAny(e -> complete(error(explained(e))))
+                                .build(),
+                            () -> known)
+                        .seal()));
   }
 
   private Route api(HttpRequest request) {
@@ -92,6 +95,7 @@ final class ModelRoutes extends AllDirectives {
         path(
             PathMatchers.segment("chat").slash("completions"),
             () -> job(request, body -> model.completion(body, true))),
+        path("responses", () -> job(request, model::response)),
         path("score", () -> job(request, model::score)),
         path("words", () -> job(request, model::words)));
   }
@@ -131,7 +135,7 @@ final class ModelRoutes extends AllDirectives {
                       body -> checked.apply(RequestBody.parse(body.getData().toArray())))
                   .thenCompose(
                       job ->
-                          job.streams()
+                          job.delivery() != Delivery.WHOLE
                               ? CompletableFuture.completedFuture(events(job))
                               : whole(job)));
         });
@@ -158,14 +162,18 @@ final class ModelRoutes extends AllDirectives {
         Source.<ByteString>queue(1, OverflowStrategy.backpressure(), 2)
             .conflate(ByteString::concat)
             .preMaterialize(system);
-    Function<Object, CompletionStage<?>> send =
-        data -> stream.first().offer(ByteString.fromString("data: " + data + "\n\n"));
+    Function<String, CompletionStage<?>> send =
+        text -> stream.first().offer(ByteString.fromString(text));
+    String end = job.delivery() == Delivery.CHUNKS ? "data: [DONE]\n\n" : "";
     try {
       var unused =
-          start(job, chunk -> send.apply(chunk).toCompletableFuture().join())
+          start(job, chunk -> send.apply(event(job, chunk)).toCompletableFuture().join())
               .handle(
                   (done, failure) ->
-                      send.apply(failure == null ? "[DONE]" : explained(failure).json())
+                      send.apply(
+                              failure == null
+                                  ? end
+                                  : event(job, explained(failure).json().put("type", "error")))
                           .thenRun(stream.first()::complete));
     } catch (RequestException e) {
       stream.first().complete();
@@ -176,6 +184,11 @@ final class ModelRoutes extends AllDirectives {
         .withEntity(
             HttpEntities.createChunked(
                 MediaTypes.TEXT_EVENT_STREAM.toContentType(), stream.second()));
+  }
+
+  private static String event(Job job, ObjectNode data) {
+    String name = "event: " + data.path("type").asText() + "\n";
+    return (job.delivery() == Delivery.EVENTS ? name : "") + "data: " + data + "\n\n";
   }
 
   private Route asset(String name) {

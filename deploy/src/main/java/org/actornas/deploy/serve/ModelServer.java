@@ -1,5 +1,6 @@
 package org.actornas.deploy.serve;
 
+import akka.Done;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.http.javadsl.Http;
@@ -9,6 +10,7 @@ import akka.stream.SystemMaterializer;
 import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Sink;
 import com.typesafe.config.ConfigFactory;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import org.actornas.recurrent.inference.ExportedModel;
 
@@ -44,7 +46,7 @@ public final class ModelServer implements AutoCloseable {
   /** Prepares a server. The caller closes it, and then the model. */
   public ModelServer(ExportedModel model, String name, ServerOptions options) {
     this.options = options;
-    this.model = new ServedModel(model, name, options.limits().tokens());
+    this.model = new ServedModel(model, name, options.limits());
     this.queue = new JobQueue(options.limits().threads(), options.limits().waiting());
   }
 
@@ -57,7 +59,8 @@ public final class ModelServer implements AutoCloseable {
     return Http.get(system)
         .newServerAt(options.host().getHostAddress(), options.port())
         .connectionSource()
-        .to(Sink.foreach(this::accept))
+        .mapAsyncUnordered(options.limits().connections(), this::accept)
+        .to(Sink.ignore())
         .run(system)
         .toCompletableFuture()
         .get()
@@ -65,15 +68,17 @@ public final class ModelServer implements AutoCloseable {
         .getPort();
   }
 
-  private void accept(IncomingConnection connection) {
+  /** Returns the end of the connection. Its failure must not end the server. */
+  private CompletionStage<Done> accept(IncomingConnection connection) {
     ModelRoutes routes = new ModelRoutes(system, options, model, queue);
-    var unused =
-        connection.handleWith(
+    return connection
+        .handleWith(
             Flow.of(HttpRequest.class)
                 .watchTermination(
                     (none, end) -> end.whenComplete((done, failure) -> routes.clientLeft()))
                 .mapAsync(2, routes.route().handler(system)),
-            SystemMaterializer.get(system).materializer());
+            SystemMaterializer.get(system).materializer())
+        .exceptionally(failure -> Done.done());
   }
 
   @Override

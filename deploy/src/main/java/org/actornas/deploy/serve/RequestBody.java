@@ -88,11 +88,11 @@ record RequestBody(JsonNode json) {
     return value.canConvertToExactIntegral() && value.canConvertToLong();
   }
 
-  Optional<Double> number(String name, int most) {
+  Optional<Double> number(String name, int least, int most) {
     return value(
             name,
-            one -> one.isNumber() && one.asDouble() >= 0 && one.asDouble() <= most,
-            "a number from 0 to " + most)
+            one -> one.isNumber() && one.asDouble() >= least && one.asDouble() <= most,
+            "a number from %d to %d".formatted(least, most))
         .map(JsonNode::asDouble);
   }
 

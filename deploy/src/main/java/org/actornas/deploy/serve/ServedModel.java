@@ -14,22 +14,33 @@ import org.actornas.recurrent.inference.WordSearch;
 
 /** Turns the body of each request into the work that answers it. It knows nothing of HTTP. */
 final class ServedModel {
-  /**
-   * The work for a request that has been checked.
-   *
-   * @param streams whether it passes any number of chunks to its consumer, and not one response
-   */
-  record Job(boolean streams, Consumer<Consumer<ObjectNode>> work) {}
+  /** How a job answers. */
+  enum Delivery {
+    WHOLE,
+    /** Events without a name, and then {@code [DONE]}. */
+    CHUNKS,
+    /** Events that are named after their {@code type}. */
+    EVENTS
+  }
 
+  /**
+   * The work for a request that has been checked. It passes the response, or each event, to its
+   * consumer.
+   */
+  record Job(Delivery delivery, Consumer<Consumer<ObjectNode>> work) {}
+
+  private static final int REMEMBERED_CHARACTERS = 4_000_000;
+
+  private final RecentMessages recent = new RecentMessages(REMEMBERED_CHARACTERS);
   private final ExportedModel model;
   private final String name;
-  private final int maxTokens;
+  private final ServerOptions.Limits limits;
   private final long loaded = Instant.now().getEpochSecond();
 
-  ServedModel(ExportedModel model, String name, int maxTokens) {
+  ServedModel(ExportedModel model, String name, ServerOptions.Limits limits) {
     this.model = model;
     this.name = name;
-    this.maxTokens = maxTokens;
+    this.limits = limits;
   }
 
   ObjectNode list() {
@@ -51,13 +62,21 @@ final class ServedModel {
         .put("owned_by", "actor-nas")
         .put("conversations", model.lexicon().conventions().conversations())
         .put("temperature", model.temperature())
-        .put("max_tokens", maxTokens);
+        .put("max_tokens", limits.tokens());
   }
 
   Job completion(RequestBody body, boolean isChat) {
-    CompletionRequest request = CompletionRequest.of(body, isChat, model, maxTokens);
+    CompletionRequest request = CompletionRequest.of(body, isChat, model, limits.tokens());
     return new Job(
-        request.reply().streams(), out -> new Completion(model, name, request, out).write());
+        request.reply().streams() ? Delivery.CHUNKS : Delivery.WHOLE,
+        out -> new Completion(model, name, request, out).write());
+  }
+
+  Job response(RequestBody body) {
+    ResponseRequest request = ResponseRequest.of(body, model, recent, limits);
+    return new Job(
+        request.chat().reply().streams() ? Delivery.EVENTS : Delivery.WHOLE,
+        out -> new ResponseWriter(name, request, out).write(model, recent));
   }
 
   Job score(RequestBody body) {
@@ -66,15 +85,17 @@ final class ServedModel {
     boolean perLine = body.flag("per_line");
     List<String> lines = perLine ? LineScores.split(text) : List.of();
     long entries = (long) lines.size() + (perToken ? model.lexicon().promptTokens(text).size() : 0);
-    if (entries > maxTokens) {
+    if (entries > limits.tokens()) {
       throw new RequestException(
           "text",
           "The response would list %,d lines and tokens, but this server allows %,d (--max-tokens). Send a shorter text."
-              .formatted(entries, maxTokens));
+              .formatted(entries, limits.tokens()));
     }
     return perLine
-        ? new Job(false, out -> out.accept(lines(lines, perToken)))
-        : new Job(false, out -> out.accept(ScoredText.of(model, text).json("summary", perToken)));
+        ? new Job(Delivery.WHOLE, out -> out.accept(lines(lines, perToken)))
+        : new Job(
+            Delivery.WHOLE,
+            out -> out.accept(ScoredText.of(model, text).json("summary", perToken)));
   }
 
   private ObjectNode lines(List<String> lines, boolean perToken) {
@@ -95,7 +116,7 @@ final class ServedModel {
     String prefix = body.text("prefix");
     int count = body.whole("n", 1, WordSearch.MOST).orElse(5);
     return new Job(
-        false,
+        Delivery.WHOLE,
         out -> {
           ObjectNode response = JsonNodeFactory.instance.objectNode();
           ArrayNode words = response.putArray("words");

@@ -19,12 +19,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -52,6 +55,7 @@ class ServeTest {
   private static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private static final String KEY = "secret";
+  private static final String ORIGIN = "http://localhost:5173";
   private static final String QUESTION =
       "'messages': [{'role': 'user', 'content': 'Who is the king?'}]";
   private static final String ANSWER = "A king, <b>I say</b>.\nMore?";
@@ -99,7 +103,12 @@ class ServeTest {
         served,
         "chat",
         new ServerOptions(
-            InetAddress.getLoopbackAddress(), 0, List.of(), Optional.of(KEY), limits));
+            InetAddress.getLoopbackAddress(),
+            0,
+            List.of(),
+            List.of(ORIGIN),
+            Optional.of(KEY),
+            limits));
   }
 
   @AfterAll
@@ -324,8 +333,14 @@ class ServeTest {
           completions      | {'prompt': [99999]}                          | 400 | token ids below
           completions      | {'prompt': '', 'n': 1.5}                     | 400 | 'n' is 1.5
           completions      | {'prompt': '', 'stop': [1]}                  | 400 | 'stop' is [1]
-          completions      | {'prompt': '', 'presence_penalty': 1}        | 400 | does not support
-          completions      | {'prompt': ['', ''], 'max_tokens': 501}      | 400 | 1,002 tokens
+          completions      | {'prompt': '', 'presence_penalty': 3}        | 400 | from -2 to 2
+          completions      | {'prompt': '', 'suffix': 'a'}                | 400 | does not support
+          chat/completions | {'tools': [{}], 'tool_choice': 'required'}   | 400 | 'tool_choice'
+          responses        | {}                                           | 400 | 'input' is missing
+          responses        | {'input': [{'content': 'a'}]}                | 400 | 'input', message 1
+          responses        | {'input': 'a', 'previous_response_id': 'b'}  | 400 | names 'b'
+          responses        | {'text': {'format': {'type': 'json_object'}}}| 400 | does not support
+          completions      | {'prompt': '~~~~~~~', 'n': 128, 'echo': true}| 400 | 1,024 tokens
           chat/completions | {'messages': [{'content': 'a'}]}             | 400 | message 1 has no role
           completions      | ``                                           | 405 | POST
           embeddings       | {}                                           | 404 | The routes are
@@ -380,16 +395,146 @@ class ServeTest {
               request(to, "/v1/completions", "{'prompt': '', 'stream': " + streams + "}"),
               429,
               "--max-waiting");
-          assertRejected(
-              request(to, "/v1/chat/completions", "{" + QUESTION + "}"),
-              400,
-              "not been trained on conversations");
+          assertRejected(request(to, "/v1/chat/completions", "{}"), 400, "'messages' is missing");
         }
         awaitLoad(to, 1, 0);
       }
       awaitLoad(to, 0, 0);
       assertThat(send(request(to, "/v1/completions", "{'prompt': ''}")).body())
           .contains("\"completion_tokens\":16");
+    }
+  }
+
+  private static List<String> texts(String parameters) throws Exception {
+    return ask("completions", "{" + parameters + "}").findValuesAsText("text");
+  }
+
+  @Test
+  void a_model_of_plain_text_continues_the_last_message_and_ends_at_the_limit() throws Exception {
+    try (ExportedModel plain =
+            ModelFolder.open(StoredRuns.named("format-15-parts").folder().resolve("model"));
+        ModelServer own = server(plain, new ServerOptions.Limits(1, 1, 600, 2000))) {
+      int to = own.listen();
+      String body =
+          "{%s, 'prompt': 'Who is the king?', 'seed': 1, 'max_tokens': 9999, 'tools': [{}]}"
+              .formatted(QUESTION.replace("[", "[{'role': 'system', 'content': 'No.'}, "));
+      JsonNode reply = JSON.readTree(send(request(to, "/v1/chat/completions", body)).body());
+      JsonNode completion = JSON.readTree(send(request(to, "/v1/completions", body)).body());
+
+      assertThat(completion.at("/usage/completion_tokens").asInt()).isEqualTo(600);
+      assertThat(reply.at("/usage/completion_tokens").asInt()).isBetween(50, 599);
+      assertThat(reply.at("/choices/0/message/refusal").isNull()).isTrue();
+      assertThat(completion.at("/choices/0/text").asText())
+          .startsWith(reply.requiredAt("/choices/0/message/content").asText());
+    }
+  }
+
+  @Test
+  void each_prompt_of_a_list_has_its_own_random_numbers() throws Exception {
+    String hot = "'temperature': 9, 'prompt': ";
+    assertThat(texts(hot + "['U', 'U', 'U']")).hasSize(3).doesNotHaveDuplicates();
+    assertThat(texts(hot + "['A', 'U', 'U'], 'seed': 1").subList(1, 3))
+        .doesNotHaveDuplicates()
+        .isEqualTo(texts(hot + "'U', 'n': 2, 'seed': 1"));
+  }
+
+  @Test
+  void top_k_and_the_penalties_change_the_text() throws Exception {
+    assertThat(texts("'prompt': 'U', 'temperature': 9, 'top_k': 1"))
+        .isEqualTo(texts("'prompt': 'U', 'temperature': 0"));
+    for (String penalty : List.of("presence_penalty", "frequency_penalty")) {
+      String body =
+          "{'prompt': 'U', 'temperature': 3, 'seed': 1, 'n': 20, 'max_tokens': 50, 'logprobs': 0, '"
+              + penalty
+              + "': %d}";
+      assertThat(repeats(ask("completions", body.formatted(2))))
+          .isLessThan(repeats(ask("completions", body.formatted(-2))));
+    }
+  }
+
+  private static long repeats(JsonNode reply) {
+    return reply.findValues("tokens").stream()
+        .mapToLong(one -> one.size() - one.valueStream().distinct().count())
+        .sum();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"User: Who is", "User: Who is the king?\nAssistant: " + ANSWER + "\n"})
+  void an_echo_lists_a_token_that_ends_the_text(String prompt) throws Exception {
+    JsonNode reply =
+        ask(
+            "completions",
+            "{'prompt': %s, 'echo': true, 'logprobs': 1, 'max_tokens': 1, 'temperature': 0, 'stop': ' '}"
+                .formatted(JSON.writeValueAsString(prompt)));
+    assertThat(reply.at("/choices/0/text").asText()).isEqualTo(prompt);
+    assertThat(reply.at("/choices/0/logprobs/token_logprobs"))
+        .hasSize(reply.at("/usage/prompt_tokens").asInt() + 1);
+  }
+
+  @Test
+  void the_id_of_a_response_or_its_message_stands_for_the_earlier_text() throws Exception {
+    JsonNode first = ask("responses", "{'input': 'Who is the king?', 'temperature': 0}");
+    String later =
+        "{'temperature': 3, 'seed': 1, 'max_output_tokens': 9, 'instructions': 'S', 'input': %s}";
+    String around = "['Who is the king?', %s, 'Who?']";
+    JsonNode spelled = ask("responses", later.formatted(around.formatted(first.at("/output/0"))));
+
+    assertThat(first.at("/output/0/content/0/text").asText()).isEqualTo(ANSWER);
+    for (String input :
+        List.of(
+            "'Who?', 'previous_response_id': " + first.get("id"),
+            around.formatted(
+                "{'type': 'item_reference', 'id': " + first.at("/output/0/id") + "}"))) {
+      JsonNode reply = ask("responses", later.formatted(input));
+      assertThat(reply.get("usage")).isEqualTo(spelled.get("usage"));
+      assertThat(reply.at("/output/0/content")).isEqualTo(spelled.at("/output/0/content"));
+    }
+    JsonNode unstored = ask("responses", "{'input': 'a', 'store': false}").get("id");
+    assertRejected(
+        request(port, "/v1/responses", later.formatted("'a', 'previous_response_id': " + unstored)),
+        400,
+        unstored.asText());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"OPTIONS, 204", "GET, 401"})
+  void only_an_allowed_origin_may_read_a_response(String method, int status) throws Exception {
+    String header = "Access-Control-Allow-Origin";
+    HttpRequest.Builder asked =
+        request(port, "/v1/models", "")
+            .setHeader("Authorization", "")
+            .method(method, HttpRequest.BodyPublishers.noBody());
+    HttpResponse<String> allowed = send(asked.setHeader("Origin", ORIGIN));
+
+    assertThat(allowed.statusCode()).isEqualTo(status);
+    assertThat(allowed.headers().allValues(header)).containsExactly(ORIGIN);
+    assertThat(send(asked.setHeader("Origin", ORIGIN + "1")).headers().allValues(header)).isEmpty();
+    assertThat(SmallSearch.plain("serve", "run", "--allowed-origin=*").err())
+        .contains("--allowed-origin is '*'");
+  }
+
+  @Tag("integration")
+  @Test
+  void a_connection_beyond_the_limit_waits_until_another_one_closes() throws Exception {
+    ServerOptions.Limits limits = new ServerOptions.Limits(1, 0, 9, 99);
+    List<Socket> open = new ArrayList<>();
+    try (ModelServer small = server(model, limits)) {
+      int to = small.listen();
+      while (open.size() < limits.connections()) {
+        open.add(new Socket(InetAddress.getLoopbackAddress(), to));
+        askForEver(open.get(open.size() - 1), false);
+        assertThat(open.get(open.size() - 1).getInputStream().read()).isEqualTo('H');
+      }
+      var late =
+          CLIENT.sendAsync(
+              request(to, "/health", "").build(), HttpResponse.BodyHandlers.ofString());
+      assertThatThrownBy(() -> late.get(1, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+      open.get(0).close();
+      assertThat(late.get(1, TimeUnit.MINUTES).statusCode()).isEqualTo(200);
+    } finally {
+      for (Socket one : open) {
+        one.close();
+      }
     }
   }
 

@@ -25,7 +25,7 @@ final class ServerInterfaces {
   private static final JsonMapper JSON = new JsonMapper();
   private static final String BODY =
       """
-      {"prompt": "a", "prefix": "a", "text": "a", "per_line": true, "per_token": true}""";
+      {"prompt": "a", "input": "a", "max_output_tokens": 1, "prefix": "a", "text": "a", "per_line": true, "per_token": true}""";
 
   private ServerInterfaces() {}
 
@@ -44,6 +44,7 @@ final class ServerInterfaces {
               "GET /health",
               "GET /v1/models",
               "POST /v1/completions",
+              "POST /v1/responses",
               "POST /v1/score",
               "POST /v1/words")) {
         String[] words = route.split(" ", 2);

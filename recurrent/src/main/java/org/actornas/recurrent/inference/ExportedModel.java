@@ -80,6 +80,7 @@ public final class ExportedModel implements AutoCloseable {
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
 
   private boolean isClosed;
+  private Optional<KnownWords> words = Optional.empty();
 
   /**
    * All that a model knows of the text so far.
@@ -163,6 +164,14 @@ public final class ExportedModel implements AutoCloseable {
   /** Returns a text with the accents and the line ends that the model knows. */
   public String adapted(String text) {
     return lexicon.conventions().adapted(normalized(text));
+  }
+
+  /**
+   * The words of the training text; empty unless a lookup has that text. The first call finds them.
+   */
+  synchronized Optional<KnownWords> words() {
+    words = words.or(() -> index.map(own -> KnownWords.of(lexicon, own.text())));
+    return words;
   }
 
   /** Returns the state at the beginning of a text. */

@@ -12,10 +12,33 @@ import org.actornas.recurrent.cell.Copying;
  *     al., 2020); 1 for all tokens
  * @param allowsUnknown whether {@code <unk>} may be drawn
  * @param remembered how many of its own tokens a model can copy, besides the newest and its prompt
+ * @param topK only so many of the most probable tokens may be drawn; 0 for all
  */
-public record Sampling(double temperature, double topP, boolean allowsUnknown, int remembered) {
+public record Sampling(
+    double temperature,
+    double topP,
+    boolean allowsUnknown,
+    int remembered,
+    int topK,
+    Penalty penalty) {
+  /**
+   * Lowers the log probability of a token that the model has already written.
+   *
+   * @param presence counts once
+   * @param frequency counts for each time
+   */
+  public record Penalty(double presence, double frequency) {
+    float after(int times) {
+      return (float) (presence + times * frequency);
+    }
+  }
+
   /** A model is trained to write with so few. With more, it soon repeats a phrase without end. */
   public static final int USUAL_REMEMBERED = Copying.LAST - 1;
+
+  public Sampling(double temperature, double topP, boolean allowsUnknown, int remembered) {
+    this(temperature, topP, allowsUnknown, remembered, 0, new Penalty(0, 0));
+  }
 
   public Sampling(double temperature, double topP, boolean allowsUnknown) {
     this(temperature, topP, allowsUnknown, USUAL_REMEMBERED);
@@ -28,6 +51,9 @@ public record Sampling(double temperature, double topP, boolean allowsUnknown, i
    */
   int draw(float[] logProbabilities, RandomGenerator random) {
     float[] allowed = logProbabilities.clone();
+    if (topK > 0 && topK < allowed.length) {
+      dropBelow(sorted(allowed)[allowed.length - topK], allowed);
+    }
     if (topP < 1 && temperature > 0) {
       keepNucleus(allowed);
     }
@@ -35,8 +61,7 @@ public record Sampling(double temperature, double topP, boolean allowsUnknown, i
   }
 
   private void keepNucleus(float[] logits) {
-    float[] sorted = logits.clone();
-    Arrays.sort(sorted);
+    float[] sorted = sorted(logits);
     double[] weights = new double[sorted.length];
     Arrays.setAll(weights, i -> Math.exp((sorted[i] - sorted[sorted.length - 1]) / temperature));
     double left = topP * Arrays.stream(weights).sum();
@@ -44,8 +69,18 @@ public record Sampling(double temperature, double topP, boolean allowsUnknown, i
     do {
       left -= weights[--least];
     } while (left > 0 && least > 0);
+    dropBelow(sorted[least], logits);
+  }
+
+  private static float[] sorted(float[] logits) {
+    float[] sorted = logits.clone();
+    Arrays.sort(sorted);
+    return sorted;
+  }
+
+  private static void dropBelow(float least, float[] logits) {
     for (int id = 0; id < logits.length; id++) {
-      if (logits[id] < sorted[least]) {
+      if (logits[id] < least) {
         logits[id] = Float.NEGATIVE_INFINITY;
       }
     }

@@ -3,6 +3,7 @@ package org.actornas.recurrent.inference;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A growing text that ends before the first of some stop texts. It holds back what may be the
@@ -76,6 +77,11 @@ final class StoppedText {
     taken = Math.min(certain, from + token.text().length());
     return new ScoredToken(
         text.substring(from, taken), token.logProbability(), token.alternatives());
+  }
+
+  /** The tokens that have not been taken. */
+  Stream<ScoredToken> held() {
+    return held.stream();
   }
 
   @Override

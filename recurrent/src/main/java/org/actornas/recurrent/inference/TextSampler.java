@@ -1,8 +1,11 @@
 package org.actornas.recurrent.inference;
 
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,6 +25,9 @@ public final class TextSampler {
   /** The usual limit on the tokens of a document or an answer. */
   public static final int DOCUMENT_LENGTH = 2000;
 
+  /** After so many tokens, a reply ends with its line. */
+  private static final int REPLY_LENGTH = 50;
+
   /** The kind of text to write. */
   public enum Unit {
     /** Ends with its line, and has at least one token more than the prompt. */
@@ -35,6 +41,11 @@ public final class TextSampler {
      * document.
      */
     COMPLETION,
+    /**
+     * A completion in place of an answer. It has some text, and ends with a line after a few
+     * sentences.
+     */
+    REPLY,
     /** The rest of a message in a conversation, without the white space at its end. */
     ANSWER
   }
@@ -82,7 +93,7 @@ public final class TextSampler {
                 Conversation.AFTER_ANSWER.stream().filter(any -> isAnswer))
             .map(model::adapted)
             .toList();
-    boolean isCompletion = request.unit() == Unit.COMPLETION;
+    boolean isCompletion = request.unit() == Unit.COMPLETION || request.unit() == Unit.REPLY;
     boolean beginsDocument =
         (isAnswer || request.unit() == Unit.DOCUMENT) && lexicon.hasDocuments();
     ExportedModel.State from = prompt.isEmpty() ? model.anywhere() : model.start();
@@ -135,6 +146,8 @@ public final class TextSampler {
     private final TextDecoder decoder = new TextDecoder(lexicon, needsSpace);
     private final StoppedText text = new StoppedText(stops, request.unit() == Unit.ANSWER);
     private @Nullable Opening last;
+    private final Map<Integer, Integer> counts = new HashMap<>();
+    private Optional<ScoredToken> end = Optional.empty();
     private long added;
     private boolean isComplete;
 
@@ -165,27 +178,51 @@ public final class TextSampler {
       return new Sample(text.toString(), added, isComplete);
     }
 
+    /** After the end, returns the drawn tokens that have added nothing, each with an empty text. */
+    public List<ScoredToken> unwritten() {
+      return Stream.concat(text.held(), end.stream())
+          .map(one -> new ScoredToken("", one.logProbability(), one.alternatives()))
+          .toList();
+    }
+
     private void drawToken() {
       Prompt choices =
           last == null
               ? openings
               : Prompt.whole(
                   model.afterOwn(last.token(), last.before(), added, sampling.remembered()));
-      int index = draw(choices, added == 0, random);
+      int index = draw(choices, counts, random);
       if (isInPrompt(choices.opening(index))) {
         choices = choices.after(model, index);
-        index = draw(choices, true, random);
+        index = draw(choices, counts, random);
       }
       add(choices, index);
     }
 
     private void add(Prompt choices, int index) {
       Opening drawn = choices.opening(index);
-      if (ends(drawn) || added == request.most()) {
-        isComplete = ends(drawn);
+      isComplete = request.unit() == Unit.REPLY ? endsReply(drawn) : ends(drawn);
+      if (added == request.most()) {
         text.end();
-        return;
+      } else if (isComplete) {
+        end = Optional.of(scored(choices, index));
+        text.end();
+      } else {
+        text.add(scored(choices, index));
+        isComplete = text.hasEnded();
+        counts.merge(drawn.token(), 1, Integer::sum);
+        last = drawn;
+        added++;
       }
+    }
+
+    private boolean endsReply(Opening next) {
+      return added >= REPLY_LENGTH
+          ? lexicon.endsLine(next.token())
+          : lexicon.endsDocument(next.token()) && !text.toString().isBlank();
+    }
+
+    private ScoredToken scored(Prompt choices, int index) {
       Prompt all =
           added == 0 && alternatives > 0
               ? openings.skipping(model, TextSampler.this::isInPrompt)
@@ -195,10 +232,8 @@ public final class TextSampler {
               all.logProbabilities,
               alternatives,
               other -> spelled(all.opening(other), decoder.copy()));
-      text.add(new ScoredToken(spelled(drawn, decoder), choices.logProbabilities[index], best));
-      isComplete = text.hasEnded();
-      last = drawn;
-      added++;
+      return new ScoredToken(
+          spelled(choices.opening(index), decoder), choices.logProbabilities[index], best);
     }
 
     private String spelled(Opening one, TextDecoder by) {
@@ -212,12 +247,16 @@ public final class TextSampler {
     return switch (request.unit()) {
       case SENTENCE -> lexicon.endsLine(next.token(), next.known());
       case PASSAGE -> stops.contains(Subwords.END_NAME) && lexicon.endsDocument(next.token());
+      case REPLY -> false; // the text so far decides
       case DOCUMENT, COMPLETION, ANSWER -> lexicon.endsDocument(next.token());
     };
   }
 
-  private int draw(Prompt choices, boolean isFirst, RandomGenerator random) {
+  private int draw(Prompt choices, Map<Integer, Integer> written, RandomGenerator random) {
+    boolean isFirst = written.isEmpty();
     float[] logits = choices.logProbabilities.clone();
+    // after the first token, the index of each is its id
+    written.forEach((id, times) -> logits[id] -= sampling.penalty().after(times));
     if (!sampling.allowsUnknown()) { // only words can be unknown, and their index is their id
       lexicon
           .vocabulary()

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
@@ -22,15 +23,23 @@ import org.actornas.text.corpus.TextDecoder;
 
 /**
  * Finds the most probable whole words for the end of a text. A word may span several tokens, so the
- * search always extends the most probable unfinished spelling.
+ * search always extends the most probable unfinished spelling. If the model has its training text,
+ * each word must occur there or in the prefix.
  */
 public final class WordSearch {
   /** The most words to ask for. */
   public static final int MOST = 100;
 
-  private static final String WORD = "[\\p{L}\\p{M}\\p{N}_]++(?:['’-][\\p{L}\\p{M}\\p{N}]++)*+";
+  /** A word may have apostrophes and hyphens inside. */
+  public static final Pattern WORD = KnownWords.WORD;
+
   private static final Pattern BEGUN = Pattern.compile(WORD + "['’-]?\\z");
   private static final Pattern NEXT = Pattern.compile("\\h*+(" + WORD + ")");
+
+  /** In these scripts, no space tells where a word ends. */
+  private static final Pattern UNSPACED =
+      Pattern.compile(
+          "[\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}\\p{IsThai}\\p{IsLao}\\p{IsKhmer}\\p{IsMyanmar}]");
 
   /** The last characters of a prefix in which a word may have begun. */
   private static final int LONGEST = 200;
@@ -54,14 +63,18 @@ public final class WordSearch {
 
   private final Lexicon lexicon;
   private final String begun;
+  private final Optional<KnownWords> trained;
+  private final KnownWords typed;
   private final Queue<Spelling> open =
       new PriorityQueue<>(Comparator.comparingDouble(one -> -one.logProbability()));
 
   /** The probability of each completion, summed over its spellings. */
   private final Map<String, Double> found = new TreeMap<>();
 
-  private WordSearch(Lexicon lexicon, String begun) {
-    this.lexicon = lexicon;
+  private WordSearch(ExportedModel model, String prefix, String begun) {
+    this.lexicon = model.lexicon();
+    this.trained = model.words();
+    this.typed = KnownWords.of(prefix.substring(0, prefix.length() - begun.length()));
     this.begun = begun;
   }
 
@@ -77,7 +90,7 @@ public final class WordSearch {
     Matcher begun = BEGUN.matcher(text);
     WordSearch search =
         new WordSearch(
-            lexicon, begun.find(Math.max(0, text.length() - LONGEST)) ? begun.group() : "");
+            model, text, begun.find(Math.max(0, text.length() - LONGEST)) ? begun.group() : "");
     search.extend("", 0, Prompt.toComplete(model, model.anywhere(), text));
     for (int step = 0; step < STEPS * (count + 4) && search.mayImprove(count); step++) {
       Spelling best = search.open.remove();
@@ -119,8 +132,12 @@ public final class WordSearch {
             text.length() - (text.endsWith("\uFFFD") ? 1 : 0); // a token may end inside a character
         boolean isWord = word.reset(text).region(0, whole).lookingAt();
         if (word.hitEnd()) {
-          open.add(longer);
-        } else if (isWord && word.end() >= begun.length()) {
+          if (!isWord
+              || isKnown(text.substring(word.start(1), whole), false)
+              || isKnown(word.group(1), true)) {
+            open.add(longer);
+          }
+        } else if (isWord && word.end() >= begun.length() && isKnown(word.group(1), true)) {
           found.merge(
               text.substring(begun.length(), word.end()),
               Math.exp(longer.logProbability()),
@@ -128,6 +145,13 @@ public final class WordSearch {
         }
       }
     }
+  }
+
+  private boolean isKnown(String letters, boolean areWhole) {
+    return trained.isEmpty()
+        || trained.get().has(letters, areWhole)
+        || typed.has(letters, areWhole)
+        || UNSPACED.matcher(letters).find();
   }
 
   private String bytes(Opening one) {

@@ -64,19 +64,24 @@ class SubwordModelTest {
 
   @BeforeAll
   void train(@TempDir Path folder) throws IOException {
+    model = trained(folder, "lstm", 4);
+  }
+
+  private static ExportedModel trained(Path folder, String architecture, int epochs)
+      throws IOException {
     Corpus corpus = corpus(folder, book());
     TrainingSettings settings =
         new TrainingSettings(
             new TrainingSettings.Sizes(24, 24, 16, 8),
             Regularization.none(1, 25),
             new TrainingSettings.Descent(0.01f, new AdamWMethod(0.1f, 5, 0.6f)),
-            new TrainingSettings.Limits(4, 0, Optional.empty()),
+            new TrainingSettings.Limits(epochs, 0, Optional.empty()),
             3,
             7);
     try (Trainer trainer =
         new Trainer(
             settings,
-            ArchitectureText.parse("lstm").architecture(),
+            ArchitectureText.parse(architecture).architecture(),
             NodeForm.HIGHWAY,
             corpus,
             SessionSettings.singleThreaded(),
@@ -84,7 +89,7 @@ class SubwordModelTest {
       trainer.train(TrainingListener.NONE, null, () -> false);
       BestCellFolder.write(folder, trainer.finish(), corpus);
     }
-    model = ExportedModel.open(folder, corpus.lexicon());
+    return ExportedModel.open(folder, corpus.lexicon());
   }
 
   @AfterAll
@@ -227,5 +232,29 @@ class SubwordModelTest {
         .extracting(ScoredToken::text)
         .contains("\n")
         .doesNotContain("");
+  }
+
+  @Test
+  void a_model_with_its_text_completes_only_to_words_of_that_text_or_the_prefix(
+      @TempDir Path folder) throws IOException {
+    assertThat(WordSearch.complete(model, "The Kö", 9)).hasSize(9);
+    try (ExportedModel knowing = trained(folder, "lstm + lookup 64", 1)) {
+      assertThat(WordSearch.complete(knowing, "The Kö", 9))
+          .extracting(WordSearch.Word::word)
+          .containsOnly("König", "Köchin");
+      assertThat(WordSearch.complete(knowing, "If Köch:\n    The Kö", 9))
+          .extracting(WordSearch.Word::word)
+          .containsOnly("König", "Köchin", "Köch");
+      assertThat(WordSearch.complete(knowing, "The Kx", 9)).isEmpty();
+    }
+  }
+
+  @Test
+  void no_word_of_a_long_text_is_cut() {
+    // each byte is a token, so the pieces end at every place of the word
+    KnownWords words = KnownWords.of(model.lexicon(), "O'Hara ".repeat(70_000).chars().toArray());
+    assertThat(List.of("O", "O'H", "O'Hara", "Hara", "ra"))
+        .filteredOn(one -> words.has(one, true))
+        .containsOnly("O'Hara");
   }
 }
