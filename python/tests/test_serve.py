@@ -22,11 +22,11 @@ ANSWER = "A king of the United Isles."
 def block(page, heading):
     """Returns the first program after a heading."""
     text = (ROOT / "docs" / page).read_text(encoding="utf-8").split(f"# {heading}\n")[1]
-    return re.search(r"```(?:java|bash|python)\n(.*?)```", text, re.DOTALL)[1]
+    return re.search(r"```(?:java|python)\n(.*?)```", text, re.DOTALL)[1]
 
 
 class ServedModel(unittest.TestCase):
-    """One model of conversations stands in for the guide's three."""
+    """One model of conversations stands in for the guide's two."""
 
     @classmethod
     def setUpClass(cls):
@@ -42,8 +42,7 @@ class ServedModel(unittest.TestCase):
             "--parameters=15k", "--epochs=6", "--set=corpus.documents=true", "--set=from-scratch.batch-size=8",
             "--set=from-scratch.adamw.learning-rate=0.02",
         )  # fmt: skip
-        for name in "book", "log":
-            (cls.folder / "runs" / name).symlink_to("chat")
+        (cls.folder / "runs/book").symlink_to("chat")
         server = subprocess.Popen(
             ["./nas", "serve", "chat", "--port=0", "--json", "--until-input-ends"],
             cwd=cls.folder,
@@ -75,12 +74,6 @@ class ServedModel(unittest.TestCase):
         example = ROOT / "examples/java/src/main/java/example/Autocomplete.java"
         printed = self.call(JAVA, "-cp", f"{HOME}/lib/*", example, "runs/book", "User: Who is the ki")
         self.assertRegex(printed, r"(?s)\AUser: Who is the king\n.*perplexity [0-9.]+\nng")
-
-    def test_the_guide_finds_the_odd_line(self):
-        usual = f"User: Who is the king?\nAssistant: {ANSWER}\n" * 20
-        (self.folder / "today.log").write_text(usual + "User: Who is the Isles?\n" + usual)
-        rows = self.call("sh", "-c", block("model.md", "Find odd lines in a log")).splitlines()
-        self.assertEqual((len(rows), rows[0].split("\t")[0]), (3, "41"))
 
     def test_the_guide_chats(self):
         self.assertEqual(self.python(block("model.md", "Chat").replace("stream=", "temperature=0, stream=")), ANSWER)
@@ -125,9 +118,18 @@ class ServedModel(unittest.TestCase):
         self.assertEqual([(one.message.role, one.message.content) for one in choices], [("assistant", ANSWER)] * 2)
         self.assertEqual(["".join(one.token for one in choice.logprobs.content) for choice in choices], [ANSWER] * 2)
 
+    def test_a_response_is_the_same_as_a_stream(self):
+        request = {"model": "chat", "input": QUESTION, "temperature": 0}
+        with self.client.responses.stream(**request) as stream:
+            pieces = "".join(one.delta for one in stream if one.type == "response.output_text.delta")
+            texts = pieces, stream.get_final_response().output_text, self.client.responses.create(**request).output_text
+        self.assertEqual(texts, (ANSWER,) * 3)
+        cut = self.client.responses.create(**request, max_output_tokens=2)
+        self.assertEqual((cut.output_text, cut.status, cut.incomplete_details.reason), ("A king", "incomplete", "max_output_tokens"))
+
     def test_errors_become_the_exceptions_of_the_client(self):
         with self.assertRaises(openai.BadRequestError) as raised:
-            self.client.completions.create(model="chat", prompt="", max_tokens=10**6, stream=True)
+            self.client.completions.create(model="chat", prompt=[""] * 200, n=100, stream=True)
         self.assertEqual(raised.exception.param, "max_tokens")
         with self.assertRaises(openai.APIStatusError) as raised:
             self.client.completions.create(model="chat", prompt="a" * 20_000_000)

@@ -52,7 +52,7 @@ public final class Benchmarks implements Callable<Integer> {
       split = ",",
       paramLabel = "PART",
       description =
-          "Parts to measure: step, mixture, profile, checkpoint, scaling, slow_worker, stopped, ranking, demo, writing; transfer, which needs 8 GiB of disk; one_stage, which needs 7z and zpaq;"
+          "Parts to measure: step, mixture, profile, checkpoint, scaling, slow_worker, stopped, ranking, demo, writing, words; transfer, which needs 8 GiB of disk; one_stage, which needs 7z and zpaq;"
               + " optuna, conditions and held_out, which need Optuna; pytorch, inference, worth, supernet_overhead, supernet_memory,"
               + " supernet_optuna, final_step, between_leases, two_nodes, choices, functions, bounds, small_tables and shrink, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
@@ -66,7 +66,8 @@ public final class Benchmarks implements Callable<Integer> {
           Part.STOPPED,
           Part.RANKING,
           Part.DEMO,
-          Part.WRITING);
+          Part.WRITING,
+          Part.WORDS);
 
   @Option(
       names = "--smoke",
@@ -92,7 +93,7 @@ public final class Benchmarks implements Callable<Integer> {
       arity = "1..*",
       paramLabel = "PATH",
       description =
-          "Files or folders for one_stage, longer, worth and writing. Default: the demo's text, and for writing a generated log.")
+          "Files or folders for one_stage, longer, worth, words and writing. Default: the demo's text, and for writing a generated log.")
   private List<String> texts = List.of();
 
   @Option(
@@ -224,7 +225,8 @@ public final class Benchmarks implements Callable<Integer> {
     if (part == Part.STEP || part == Part.MIXTURE || part == Part.PYTORCH) {
       return sizes;
     } else if (!texts.isEmpty()
-        && Set.of(Part.WORTH, Part.ONE_STAGE, Part.LONGER, Part.WRITING).contains(part)) {
+        && Set.of(Part.WORTH, Part.ONE_STAGE, Part.LONGER, Part.WRITING, Part.WORDS)
+            .contains(part)) {
       return texts;
     }
     return part.variants();

@@ -13,6 +13,7 @@ import org.actornas.benchmarks.cluster.TransferProcess;
 import org.actornas.benchmarks.demo.InferenceProcess;
 import org.actornas.benchmarks.demo.OneStageProcess;
 import org.actornas.benchmarks.demo.StoppedProcess;
+import org.actornas.benchmarks.demo.WordsProcess;
 import org.actornas.benchmarks.demo.WorthProcess;
 import org.actornas.benchmarks.demo.WritingProcess;
 import org.actornas.benchmarks.harness.ForkedJvm;
@@ -39,6 +40,7 @@ enum Part {
   ONE_STAGE,
   LONGER,
   WRITING,
+  WORDS,
   INFERENCE,
   WORTH,
   OPTUNA,
@@ -67,7 +69,7 @@ enum Part {
       case TRANSFER -> List.of("1024");
       case SLOW_WORKER -> List.of("4", "5");
       case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
-      case WORTH, ONE_STAGE, LONGER -> List.of(ConfiguredCorpus.GLOSSES);
+      case WORTH, ONE_STAGE, LONGER, WORDS -> List.of(ConfiguredCorpus.GLOSSES);
       case WRITING -> List.of(WritingProcess.LOG);
       case OPTUNA,
           CONDITIONS,
@@ -134,6 +136,7 @@ enum Part {
       case ONE_STAGE -> OneStageProcess.measure(variant, directory);
       case LONGER -> OneStageProcess.measureLonger(variant, directory);
       case WRITING -> WritingProcess.measure(variant, directory);
+      case WORDS -> WordsProcess.measure(variant, directory);
       case INFERENCE -> InferenceProcess.measure(variant, longRounds, directory);
       case WORTH -> WorthProcess.measure(variant, directory);
       default -> throw new IllegalArgumentException(this + " has no variants");

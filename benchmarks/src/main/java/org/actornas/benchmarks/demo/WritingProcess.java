@@ -67,12 +67,18 @@ public final class WritingProcess {
     return results;
   }
 
-  /** Returns rows for the model of a run, for its LSTM and for its test split. */
-  static List<Result> judge(String subject, Path run) throws IOException, InterruptedException {
+  /** Writes the splits of a run's text, and returns their folder. */
+  static Path splits(Path run) throws IOException, InterruptedException {
     Path splits = run.resolveSibling(run.getFileName() + "-splits");
     var unused =
         NasCommand.run(
             NasCommand.OWN, "corpus", "--config=" + RunFile.CONFIG.in(run), "--out=" + splits);
+    return splits;
+  }
+
+  /** Returns rows for the model of a run, for its LSTM and for its test split. */
+  static List<Result> judge(String subject, Path run) throws IOException, InterruptedException {
+    Path splits = splits(run);
     WritingProcess judge = new WritingProcess(Files.readString(splits.resolve("train.txt")));
     String test = Files.readString(splits.resolve("test.txt"));
     return List.of(
