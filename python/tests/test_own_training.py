@@ -89,10 +89,11 @@ class OwnTrainingTest(unittest.TestCase):
         self.assertEqual(usual.store[bias], strong.store[bias])
 
     def test_a_function_with_new_batch_normalization_has_the_strong_decay_at_once(self):
-        def weights(mean, **keys):
+        def weights(mean, others=0, **keys):
             def build(choices):
-                model = nn.Sequential(nn.Linear(8, 8), nn.BatchNorm1d(8))
-                model[1].running_mean.fill_(mean)
+                head = (nn.Linear(8, 8) for _ in range(others))
+                model = nn.Sequential(nn.Linear(8, 8), nn.Unflatten(1, (8, 1, 1)), nn.BatchNorm2d(8), nn.Flatten(), *head)
+                model[2].running_mean.fill_(mean)
                 return model
 
             one = Finalist(BuiltJob(**vars(dataclasses.replace(job(), model=Factory(build))))).trained([0], **keys)
@@ -100,6 +101,7 @@ class OwnTrainingTest(unittest.TestCase):
 
         self.assertEqual(weights(0), weights(1, memorizes=True))
         self.assertNotEqual(weights(0), weights(1))
+        self.assertEqual(weights(0, others=2), weights(1, others=2))
 
     def test_a_validation_reads_the_average_and_training_goes_on_with_the_last_weights(self):
         short, long = (Finalist(job()).trained(range(steps)) for steps in (1, 2))

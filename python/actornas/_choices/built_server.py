@@ -79,7 +79,7 @@ class BuiltServer(ChoiceServer):
         return error if self._is_trial else super()._cause_of(error, choices)
 
     def _decay(self, rate: float) -> float:
-        """Batch normalization undoes the scale of the weights, so such a model can have a strong decay before it overfits."""
+        """Batch normalization undoes the scale of the weights, so such a CNN can have a strong decay before it overfits."""
         if DECAY in self._net.choices:
             return 0
         return strong_decay(rate, self._pass, _PASSES_WITH_NORMS) if self._net.has_new_norms else super()._decay(rate)

@@ -129,12 +129,14 @@ record DesignContest(
 
   /**
    * Short trainings propose shallow models, which lead early and end worse. So the best of the
-   * given designs stays until the last comparison.
+   * given designs stays until the last comparison, even in place of a faster model.
+   *
+   * @param certain those that are not optional
    */
-  StageRound withGivenSecond(StageRound round) {
+  StageRound withGivenSecond(StageRound round, List<Architecture> certain) {
     return designs.isOn()
         ? round
-        : withSecond(round, one -> given.contains(one.trial().architecture()));
+        : withSecond(round, one -> certain.contains(one.trial().architecture()));
   }
 
   /** Moves the best wanted model up to the second place. */

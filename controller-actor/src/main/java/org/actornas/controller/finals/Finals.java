@@ -29,11 +29,7 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
   @Override
   public StageRound first(FinalsPlan plan, List<Trial> scored, List<Trial> ranked) {
     Objectives objectives = subject.objectives();
-    List<Architecture> starts =
-        subject.startWith().stream()
-            .filter(one -> !one.isOptional())
-            .map(StartingPoint::trained)
-            .toList();
+    List<Architecture> starts = certainStarts();
     Set<Architecture> wanted = new HashSet<>(starts);
     List<Trial> given =
         objectives.rank(scored).all().stream()
@@ -58,6 +54,13 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
     return FinalsField.of(given, found, own, brackets, usual, pace, contest);
   }
 
+  private List<Architecture> certainStarts() {
+    return subject.startWith().stream()
+        .filter(one -> !one.isOptional())
+        .map(StartingPoint::trained)
+        .toList();
+  }
+
   @Override
   public StageRound next(StageRound ended) {
     StageRound ranked = ended.index() < 0 ? ended : ranked(ended);
@@ -69,7 +72,7 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
       ranked = pace.budget().hasTime() ? contest.get().withFasterSecond(joined) : joined;
     }
     if (contest.isPresent() && ended.index() >= 0 && pace.hasOneWinner(ended.plan())) {
-      ranked = contest.get().withGivenSecond(ranked);
+      ranked = contest.get().withGivenSecond(ranked, certainStarts());
     }
     if (ended.index() + 1 == ended.plan().halvings()
         && ranked.contenders().limit(1).anyMatch(this::standsForYardstick)) {
