@@ -76,7 +76,9 @@ final class Misreadings {
     String doubt = null;
     if (JsonRecords.beginsLikeJson(start)) {
       doubt =
-          "looks like JSON, but is read as plain text. To read only the field corpus.text-field, let its name end in .jsonl.";
+          RawFile.hasTextColumn(file, reading)
+              ? "has JSON in its column, which is read as plain text. To read records or conversations, save them as JSON Lines."
+              : "looks like JSON, but is read as plain text. To read only the field corpus.text-field, let its name end in .jsonl.";
     } else if (Table.isNamed(file.toString())
         && reading.isExtended()
         && !reading.textField().isEmpty()

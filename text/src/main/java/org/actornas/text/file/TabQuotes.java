@@ -20,6 +20,7 @@ final class TabQuotes {
   private Place place = Place.START;
   private boolean eachLineIsRow = true;
   private boolean hasQuoteInPlainCell;
+  private boolean enclosesTab;
 
   // Numbers of lines, or 0 for none:
   private long opened;
@@ -32,18 +33,13 @@ final class TabQuotes {
   TabQuotes(BufferedReader lines, long headerLine, int columns, int needed) throws IOException {
     this.columns = columns;
     long number = 0;
-    boolean followsRow = false;
     for (String line; (line = lines.readLine()) != null; ) {
       if (++number >= headerLine && !line.isBlank()) {
         // Any line of a cell would be a row if one cell were enough.
-        boolean isRow =
+        eachLineIsRow &=
             cells(line) >= Math.min(columns, Math.max(2, needed))
                 && cells(line.stripTrailing()) <= columns;
-        eachLineIsRow &= isRow;
-        if (place == Place.QUOTED && followsRow && isRow && firstJoiningRows == 0) {
-          firstJoiningRows = opened;
-        }
-        followsRow = isRow;
+
         read(line, number);
       }
     }
@@ -61,7 +57,12 @@ final class TabQuotes {
       char next = at < line.length() ? line.charAt(at) : '\t';
       if (place == Place.QUOTED) {
         place = next == '"' ? Place.AFTER_QUOTE : place;
+        enclosesTab |= next == '\t' && at < line.length();
       } else if (next == '\t') {
+        if (place == Place.AFTER_QUOTE && opened < number) {
+          noteSeveralLines();
+        }
+        enclosesTab = false;
         place = Place.START;
       } else if (next == '"' && place != Place.PLAIN) {
         opened = place == Place.START ? number : opened;
@@ -73,6 +74,15 @@ final class TabQuotes {
         hasQuoteInPlainCell |= next == '"';
         place = Place.PLAIN;
       }
+    }
+  }
+
+  /** A cell that has swallowed rows has their tabs too. */
+  private void noteSeveralLines() {
+    if (!enclosesTab && columns > 1) {
+      eachLineIsRow = false;
+    } else if (firstJoiningRows == 0) {
+      firstJoiningRows = opened;
     }
   }
 

@@ -354,4 +354,11 @@ class RecordsTest {
     file("book.txt", "a line\n".repeat(99));
     assertThat(TextFolder.read(folder, READING).hasConversations()).isFalse();
   }
+
+  @Test
+  void a_cell_with_a_line_break_is_not_taken_for_two_short_rows() throws IOException {
+    assertThat(text("a.tsv", "id\ttext\tstars\n1\t'a\nb'\t5\n2\t27'\t4\n"))
+        .isEqualTo("a\nb\n27\"\n");
+    assertThat(doubts).isEmpty();
+  }
 }
