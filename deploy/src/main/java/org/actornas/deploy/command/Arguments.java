@@ -1,7 +1,5 @@
 package org.actornas.deploy.command;
 
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -27,8 +25,7 @@ final class Arguments {
         .registerConverter(Level.class, choice(Level.values()))
         .registerConverter(int.class, text -> (int) whole(text, Integer.MAX_VALUE))
         .registerConverter(Long.class, text -> whole(text, Long.MAX_VALUE))
-        .registerConverter(GivenRun.class, Arguments::run)
-        .registerConverter(URI.class, Arguments::address);
+        .registerConverter(GivenRun.class, Arguments::run);
   }
 
   private static <E extends Enum<E>> ITypeConverter<E> choice(E[] values) {
@@ -66,14 +63,6 @@ final class Arguments {
       return new GivenRun(text);
     } catch (InvalidPathException e) {
       throw new TypeConversionException("expected a name or a folder, but found '" + text + "'");
-    }
-  }
-
-  private static URI address(String text) {
-    try {
-      return new URI(text);
-    } catch (URISyntaxException e) {
-      throw new TypeConversionException("expected http://HOST:PORT, but found '" + text + "'");
     }
   }
 }

@@ -2,6 +2,7 @@ package org.actornas.deploy.command;
 
 import java.io.IOException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -35,7 +36,7 @@ final class ClusterOptions {
       paramLabel = "URL",
       defaultValue = "${env:NAS_CORE:-http://127.0.0.1:8558}",
       description = "Web server of a core node (${DEFAULT-VALUE}). NAS_CORE sets it too.")
-  private URI core = URI.create("http://127.0.0.1:8558");
+  private String core = ""; // checked on use, so that a wrong variable fails no local command
 
   @Option(
       names = "--token-file",
@@ -53,14 +54,24 @@ final class ClusterOptions {
   }
 
   private ClusterClient client(Token token) throws CommandException {
-    if (core.getHost() == null
-        || core.getScheme() == null
-        || !core.getScheme().startsWith("http")) {
-      throw new CommandException(
-          ExitCode.USAGE, "--core %s: expected http://HOST:PORT".formatted(core));
-    }
     return new ClusterClient(
-        core, token, reason -> spec.commandLine().getErr().println("still waiting: " + reason));
+        uri(), token, reason -> spec.commandLine().getErr().println("still waiting: " + reason));
+  }
+
+  private URI uri() throws CommandException {
+    try {
+      URI uri = new URI(core);
+      if (uri.getHost() != null && String.valueOf(uri.getScheme()).startsWith("http")) {
+        return uri;
+      }
+    } catch (URISyntaxException e) {
+      // the message below covers it
+    }
+    boolean isOption = spec.commandLine().getParseResult().hasMatchedOption("--core");
+    throw new CommandException(
+        ExitCode.USAGE,
+        "%s: expected http://HOST:PORT, but found '%s'"
+            .formatted(isOption ? "'--core'" : "NAS_CORE", core));
   }
 
   /** Waits for a core node that is starting, and only then reads the token that it creates. */
@@ -87,7 +98,7 @@ final class ClusterOptions {
     return Files.exists(DEFAULT_TOKEN);
   }
 
-  URI address() {
+  String address() {
     return core;
   }
 
@@ -120,7 +131,7 @@ final class ClusterOptions {
     List<String> words = new ArrayList<>(List.of(command, run));
     words.addAll(List.of(options));
     if (needsAddress || spec.commandLine().getParseResult().hasMatchedOption("--core")) {
-      words.addAll(List.of("--core", core.toString()));
+      words.addAll(List.of("--core", core));
     }
     if (tokenFile != null) {
       words.addAll(List.of("--token-file", tokenFile.toString()));

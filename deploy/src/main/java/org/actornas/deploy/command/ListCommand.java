@@ -70,7 +70,7 @@ final class ListCommand implements Callable<Integer> {
             Diagnostic.note(
                     "runs-local",
                     "these runs are on this machine. For those of the cluster: "
-                        + SuggestedCommand.of("ls", "--core", cluster.address().toString()))
+                        + SuggestedCommand.of("ls", "--core", cluster.address()))
                 .line());
       }
     }

@@ -153,4 +153,13 @@ class GivenRunTest {
     assertThat(ended).as(text).isEqualTo(code);
     return text;
   }
+
+  @Tag("integration")
+  @Test
+  void a_malformed_address_fails_only_a_command_that_needs_it() throws Exception {
+    Map<String, String> wrong = Map.of("NAS_CORE", "127.0.0.1:1");
+
+    assertThat(nas(0, "show " + run, wrong)).doesNotContain("NAS_CORE");
+    assertThat(nas(2, "status", wrong)).contains("NAS_CORE", "'127.0.0.1:1'");
+  }
 }
