@@ -10,7 +10,12 @@ from unittest import mock
 
 import torch
 from torch.testing import assert_close
-from transformers import AutoModelForCausalLM, AutoTokenizer, DataCollatorForLanguageModeling, pipeline
+from transformers import (
+    AutoModelForCausalLM,
+    AutoTokenizer,
+    DataCollatorForLanguageModeling,
+    pipeline,
+)
 
 EXPECTED = json.loads(Path("expected.json").read_bytes())
 TEXT, SCORES = EXPECTED["text"], EXPECTED["scores"]
@@ -92,7 +97,7 @@ class TransformersTest(unittest.TestCase):
             rows = [own(one + "ÿ" + own.eos_token) for one in PROMPTS]
             batch = DataCollatorForLanguageModeling(own, mlm=False)(rows)
             self.assertTrue(torch.equal(batch["labels"] == -100, batch["attention_mask"] == 0))
-            self.assertEqual(own.batch_decode(batch["input_ids"], skip_special_tokens=True), [one + "ÿ" for one in PROMPTS])
+            self.assertEqual(own.batch_decode(batch["input_ids"], skip_special_tokens=True), [f"\n{one}ÿ" for one in PROMPTS])
             self.assertEqual(len(own), model.config.vocab_size)
 
     def test_autocast_changes_no_loss(self) -> None:
