@@ -151,7 +151,12 @@ public final class WordSearch {
     return trained.isEmpty()
         || trained.get().has(letters, areWhole)
         || typed.has(letters, areWhole)
-        || UNSPACED.matcher(letters).find();
+        || isUnspaced(begun, letters);
+  }
+
+  /** A drawn letter of such a script must not excuse a word that has begun in another one. */
+  static boolean isUnspaced(String begun, String letters) {
+    return UNSPACED.matcher(begun).find() || UNSPACED.matcher(letters).lookingAt();
   }
 
   private String bytes(Opening one) {

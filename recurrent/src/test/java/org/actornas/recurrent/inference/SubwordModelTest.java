@@ -257,4 +257,11 @@ class SubwordModelTest {
         .filteredOn(one -> words.has(one, true))
         .containsOnly("O'Hara");
   }
+
+  @Test
+  void only_a_word_that_has_begun_in_a_script_without_spaces_may_be_new() {
+    assertThat(WordSearch.isUnspaced("", "你好")).isTrue();
+    assertThat(WordSearch.isUnspaced("3月", "3月份")).isTrue();
+    assertThat(WordSearch.isUnspaced("Wor", "World好")).isFalse();
+  }
 }
