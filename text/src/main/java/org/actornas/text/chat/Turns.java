@@ -12,9 +12,11 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,7 +35,7 @@ public final class Turns {
   private static final List<String> INPUTS = List.of("question", "input", "context");
   private static final List<String> ANSWERS = List.of("output", "completion", "response", "answer");
 
-  private static final List<String> OPTIONS = List.of("choices", "options");
+  private static final List<String> OPTIONS = List.of("choices", "options", "a", "A");
 
   /** The fields of a record that may belong to a conversation. */
   public static final Set<String> FIELDS =
@@ -47,6 +49,9 @@ public final class Turns {
           .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
+
+  private static final Pattern MESSAGES_IN_CELL =
+      Pattern.compile("\\[\\{['\"](role|content|from)['\"]:");
 
   private final JsonNode record;
   private final JsonNode list;
@@ -72,36 +77,68 @@ public final class Turns {
    * @throws IllegalArgumentException if a message or a field has the wrong form
    */
   public static List<Turn> of(JsonNode record, JsonNode list, Consumer<String> unread) {
-    List<Turn> all = new Turns(record, list, unread).around(messages(list));
+    Turns fields = new Turns(record, list, unread);
+    List<Turn> all = fields.around(messages(list));
     Stream.of(SYSTEMS, QUESTIONS, INPUTS, ANSWERS)
         .flatMap(List::stream)
-        .filter(field -> !isIn(all, record.path(field).asText("")))
+        .filter(field -> fields.isLeftOut(field, all))
         .forEach(unread);
-    OPTIONS.stream().filter(field -> list.isEmpty() && record.hasNonNull(field)).forEach(unread);
+    if (list.isEmpty()) {
+      record.properties().stream()
+          .filter(one -> mayBelongToQuestion(one.getKey(), one.getValue()))
+          .map(Map.Entry::getKey)
+          .forEach(unread);
+    }
     return all;
+  }
+
+  /** Options and passages do, whereas an id or a label has at most two words. */
+  private static boolean mayBelongToQuestion(String field, JsonNode value) {
+    return OPTIONS.contains(field)
+        ? !value.isNull()
+        : !FIELDS.contains(field) && value.asText().strip().split("\\s+", 3).length > 2;
   }
 
   private List<Turn> around(List<Turn> listed) {
     List<Turn> all = new ArrayList<>(listed);
     List<Turn> question = question();
     List<Turn> answer = first(ASSISTANT, ANSWERS);
-    int start = (int) listed.stream().takeWhile(one -> one.role().equals(SYSTEM)).count();
     if (listed.stream().allMatch(one -> List.of(SYSTEM, ASSISTANT).contains(one.role()))) {
-      all.addAll(start, question);
+      all.addAll(systemMessages(listed), question);
     }
     if (listed.isEmpty() || !listed.get(listed.size() - 1).role().equals(ASSISTANT)) {
       all.addAll(answer);
-    } else if (isNew(question, all)
-        && Collections.indexOfSubList(stripped(all), stripped(answer)) < 0) {
+    } else if (isNew(question, all) && lacks(all, answer)) {
       all.addAll(question);
       all.addAll(answer);
     }
-    for (List<Turn> earlier : List.of(orUnread(HISTORY, this::history), first(SYSTEM, SYSTEMS))) {
-      if (Collections.indexOfSubList(stripped(listed), stripped(earlier)) < 0) {
-        all.addAll(start, earlier);
-      }
+    int afterSystem = systemMessages(all);
+    List<Turn> history = orUnread(HISTORY, this::history);
+    if (lacks(listed, history)) {
+      all.addAll(afterSystem, history);
+    }
+    List<Turn> system = first(SYSTEM, SYSTEMS);
+    if (lacks(all, system)) {
+      all.addAll(afterSystem, system);
     }
     return all;
+  }
+
+  /** Counts those at the beginning. */
+  private static int systemMessages(List<Turn> turns) {
+    return (int) turns.stream().takeWhile(one -> one.role().equals(SYSTEM)).count();
+  }
+
+  private static boolean lacks(List<Turn> turns, List<Turn> part) {
+    return Collections.indexOfSubList(stripped(turns), stripped(part)) < 0;
+  }
+
+  private boolean isLeftOut(String field, List<Turn> all) {
+    try {
+      return isNew(strictlyIn(USER, field), all);
+    } catch (IllegalArgumentException e) {
+      return true;
+    }
   }
 
   private static List<Turn> stripped(List<Turn> turns) {
@@ -137,12 +174,7 @@ public final class Turns {
   private List<Turn> history() {
     String wrong =
         "the field 'history' must be a list of messages or pairs, as in [[\"Hello\", \"Hi\"]].";
-    JsonNode given = record.path(HISTORY);
-    try {
-      given = given.isTextual() ? CELL.readTree(given.asText()) : given;
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(wrong, e);
-    }
+    JsonNode given = parsed(record.path(HISTORY), wrong);
     if (given.path(0).isObject()) {
       return messages(given);
     }
@@ -155,6 +187,15 @@ public final class Turns {
       turns.addAll(said(ASSISTANT, pair.get(1).asText()));
     }
     return turns;
+  }
+
+  /** A table has a list as the text of a cell. */
+  private static JsonNode parsed(JsonNode cell, String wrong) {
+    try {
+      return cell.isTextual() ? CELL.readTree(cell.asText()) : cell;
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(wrong, e);
+    }
   }
 
   private List<Turn> first(String role, List<String> fields) {
@@ -192,6 +233,8 @@ public final class Turns {
     } else if (value.isObject()) {
       throw new IllegalArgumentException(
           "the JSON field '%s' is an object. It must be a string.".formatted(field));
+    } else if (MESSAGES_IN_CELL.matcher(value.asText()).lookingAt()) {
+      return messages(parsed(value, "the field '%s' is no valid list.".formatted(field)));
     } else if (!value.isArray()) {
       return said(role, value.isNull() ? "" : value.asText());
     }

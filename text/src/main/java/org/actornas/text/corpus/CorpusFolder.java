@@ -39,7 +39,7 @@ public final class CorpusFolder {
         .tokenize(
             reading,
             known,
-            doubts.stream().findFirst(),
+            Misreadings.joined(doubts),
             notes.stream().findFirst(),
             new TextFiles(path, files(path)));
   }
@@ -66,7 +66,7 @@ public final class CorpusFolder {
     try {
       return texts.size() == 1 ? Splitter.split(texts.get(0)) : texts;
     } catch (CorpusException e) {
-      throw e.with(doubts.stream().findFirst());
+      throw e.with(Misreadings.joined(doubts));
     }
   }
 

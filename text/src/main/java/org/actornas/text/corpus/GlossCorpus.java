@@ -69,8 +69,7 @@ public final class GlossCorpus {
 
   /** Reads the glosses as WordNet has them: one on each line, in their order, with punctuation. */
   public static RawText raw() {
-    return RawText.of(
-        NAME, List.of(resource(RAW_FILE)), "", Optional.empty(), TextFiles.NONE, false);
+    return RawText.of(NAME, List.of(resource(RAW_FILE)), "", List.of(), TextFiles.NONE, false);
   }
 
   private static NumberedText characters(NumberedText words) {

@@ -203,6 +203,8 @@ final class JsonRecords implements Records {
         throw noString(line, value(json));
       } else if (readsMessages && Turns.FIELDS.contains(key)) {
         conversation.set(key, isNull(json) ? JSON.nullNode() : JSON.readTree(json));
+      } else if (isString && text == null && reading.isComplete()) {
+        conversation.put(key, json.getText()); // for a warning that it is left out
       }
       if (isString && others.size() < SHOWN_FIELDS) {
         others.add(key);

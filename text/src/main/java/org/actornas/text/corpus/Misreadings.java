@@ -29,6 +29,8 @@ final class Misreadings {
   /** The mean length of words, in letters, from which they must be phrases. */
   private static final int PHRASE = 20;
 
+  private static final int SHOWN_WARNINGS = 4;
+
   private static final String TABLE_ADVICE =
       "looks like a table (CSV or TSV), but all its columns are read as text. To read one, let the name end in .csv, and give ";
 
@@ -43,6 +45,16 @@ final class Misreadings {
   private static final double OFTEN = 0.05;
 
   private Misreadings() {}
+
+  /** Joins the warnings about one text, so that none hides another. */
+  static Optional<String> joined(List<String> warnings) {
+    List<String> all = warnings.stream().distinct().toList();
+    int more = all.size() - SHOWN_WARNINGS;
+    return all.stream()
+        .limit(SHOWN_WARNINGS)
+        .reduce((earlier, later) -> earlier + " " + later)
+        .map(shown -> more > 0 ? "%s Further warnings: %d.".formatted(shown, more) : shown);
+  }
 
   /** Judges the first characters of a file that is read as plain text. */
   static Optional<String> ofStart(String name, String start, Reading reading, String option) {

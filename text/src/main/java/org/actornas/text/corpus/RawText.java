@@ -19,7 +19,7 @@ public final class RawText {
   private final String name;
   private final List<byte[]> splits;
   private final String description;
-  private final Optional<String> doubt;
+  private final List<String> doubts;
   private final TextFiles files;
   private final boolean hasConversations;
 
@@ -31,7 +31,7 @@ public final class RawText {
       String name,
       List<byte[]> splits,
       String description,
-      Optional<String> doubt,
+      List<String> doubts,
       TextFiles files,
       boolean hasConversations) {
     this.hasConversations = hasConversations;
@@ -39,7 +39,7 @@ public final class RawText {
     this.name = name;
     this.splits = splits;
     this.description = description;
-    this.doubt = doubt;
+    this.doubts = doubts;
   }
 
   /**
@@ -58,7 +58,7 @@ public final class RawText {
           name,
           List.of(text.bytes()),
           "",
-          Misreadings.ofRawFile(path, text.bytes(), reading).or(() -> repairs.stream().findFirst()),
+          before(Misreadings.ofRawFile(path, text.bytes(), reading), repairs),
           new TextFiles(path, List.of(path)),
           text.hasConversations());
     }
@@ -70,7 +70,7 @@ public final class RawText {
         name,
         folder.texts(),
         folder.omissions(),
-        SplitFiles.joinedSplits(path).or(folder::doubt),
+        before(SplitFiles.joinedSplits(path), folder.doubts()),
         new TextFiles(path, folder.files().stream().map(path::resolve).toList()),
         folder.hasConversations());
   }
@@ -100,7 +100,7 @@ public final class RawText {
       String name,
       List<byte[]> files,
       String omissions,
-      Optional<String> doubt,
+      List<String> doubts,
       TextFiles paths,
       boolean hasConversations) {
     long bytes = files.stream().mapToLong(file -> file.length).sum();
@@ -112,7 +112,7 @@ public final class RawText {
                   name,
                   bytes,
                   omissions))
-          .with(doubt);
+          .with(Misreadings.joined(doubts));
     }
     List<byte[]> splits = Passages.split(files);
     String from =
@@ -121,7 +121,7 @@ public final class RawText {
         name,
         splits,
         "Read %s%s.%s".formatted(sizes(splits), from, omissions),
-        doubt,
+        doubts,
         paths,
         hasConversations);
   }
@@ -138,15 +138,22 @@ public final class RawText {
         CorpusFolder.nameOf(folder),
         splits,
         "Read %s of %s, and no other file.".formatted(sizes(splits), String.join(" / ", names)),
-        Optional.of(
-                "Two of %s are the same text, so the scores are too good."
-                    .formatted(String.join(", ", names)))
-            .filter(any -> repeats)
-            .or(() -> SplitFiles.unreadParts(folder, files))
-            .or(() -> Misreadings.ofRawFile(files.get(0), splits.get(0), reading))
-            .or(() -> repairs.stream().findFirst()),
+        Stream.of(
+                Stream.of(
+                        "Two of %s are the same text, so the scores are too good."
+                            .formatted(String.join(", ", names)))
+                    .filter(any -> repeats),
+                SplitFiles.unreadParts(folder, files).stream(),
+                Misreadings.ofRawFile(files.get(0), splits.get(0), reading).stream(),
+                repairs.stream())
+            .flatMap(some -> some)
+            .toList(),
         new TextFiles(folder, files),
         contents.get(0).hasConversations());
+  }
+
+  private static List<String> before(Optional<String> doubt, List<String> others) {
+    return Stream.concat(doubt.stream(), others.stream()).toList();
   }
 
   private static String sizes(List<byte[]> splits) {
@@ -195,6 +202,11 @@ public final class RawText {
     String ends =
         documents > 1 ? String.format(Locale.ROOT, " The text has %,d documents.", documents) : "";
     return new Corpus(
-        name, lexicon, parts, doubt.or(() -> unanswered), Optional.of(description + ends), files);
+        name,
+        lexicon,
+        parts,
+        Misreadings.joined(before(unanswered, doubts)),
+        Optional.of(description + ends),
+        files);
   }
 }

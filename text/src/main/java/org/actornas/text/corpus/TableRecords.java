@@ -53,10 +53,12 @@ record TableRecords(Source source, Table table, int column) implements Records {
       if (!reading.isComplete() || JsonRecords.beginsLikeJson(start)) {
         return Optional.empty();
       }
-      return reading.hasOwnField()
-          ? withColumn(one -> one.isRegular() || one.columns().size() == 1)
-              .or(() -> withConversations(Table::isRegular))
-          : withColumn(one -> one.isRegular() && one.hasTabs()); // as Excel saves a .txt
+      if (reading.hasOwnField()) {
+        return withColumn(one -> one.isRegular() || one.hasTabs() || one.columns().size() == 1)
+            .or(() -> withConversations(Table::isRegular));
+      }
+      Predicate<Table> isOfExcel = one -> one.isRegular() && one.hasTabs();
+      return withColumn(isOfExcel).or(() -> withConversations(isOfExcel));
     }
 
     /**
@@ -87,10 +89,15 @@ record TableRecords(Source source, Table table, int column) implements Records {
       }
       Optional<Records> rows = recognize();
       rows.ifPresent(
-          any ->
+          found ->
               doubts.accept(
-                  "%s is read as a table, so only its column '%s' counts. %s= reads it as plain text."
-                      .formatted(name, reading.textField(), option)));
+                  "%s is read as a table%s. %s= reads it as plain text."
+                      .formatted(
+                          name,
+                          found.hasConversations()
+                              ? " of conversations"
+                              : ", so only its column '%s' counts".formatted(reading.textField()),
+                          option)));
       return rows;
     }
 

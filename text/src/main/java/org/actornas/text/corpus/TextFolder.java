@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.GitIgnores;
 import org.actornas.checkpoint.GitView;
@@ -125,14 +126,16 @@ final class TextFolder {
   }
 
   /**
-   * Warns if most of the text seems misread, or else if a file that is not binary was left out or
+   * Warns if most of the text seems misread, and if a file that is not binary was left out or
    * repaired.
    */
-  Optional<String> doubt() {
-    return misreading
-        .filter(any -> misreadBytes > bytes / 2)
-        .or(() -> doubt)
-        .or(() -> repairs.stream().findFirst());
+  List<String> doubts() {
+    return Stream.of(
+            misreading.filter(any -> misreadBytes > bytes / 2).stream(),
+            doubt.stream(),
+            repairs.stream())
+        .flatMap(some -> some)
+        .toList();
   }
 
   /** A sentence on what was left out, after a space; empty if nothing was. */

@@ -254,7 +254,7 @@ class RecordsTest {
 
     assertThatThrownBy(() -> RawFile.named(table, REVIEW, doubts::add))
         .hasMessageContainingAll("'review'", "[id, body]");
-    assertThat(TextFolder.read(folder, REVIEW).doubt().orElseThrow()).contains("a.txt", "'review'");
+    assertThat(TextFolder.read(folder, REVIEW).doubts().get(0)).contains("a.txt", "'review'");
     assertThat(RawFile.named(prose, REVIEW, doubts::add).bytes())
         .isEqualTo(Files.readAllBytes(prose));
     assertThat(doubts).singleElement().asString().contains("b.txt", "'review'");
@@ -332,6 +332,10 @@ class RecordsTest {
         "'prompt': 'History', 'response': 'A'|*|",
         "'answer': '1:2'|*|answer",
         "'context': 'C'|*|context",
+        "'context': ['C', 'D']|*|context",
+        "'context': [{'text': 'C'}]|*|context",
+        "'answer': [{'role': 'assistant', 'content': 'B'}]|*|answer",
+        "'prompt': [{'role': 'user', 'content': 'History'}]|*|",
         "'history': [{'event': 'edited'}]|*|history"
       })
   void a_field_beside_messages_joins_them_or_is_named(
@@ -359,6 +363,68 @@ class RecordsTest {
   void a_cell_with_a_line_break_is_not_taken_for_two_short_rows() throws IOException {
     assertThat(text("a.tsv", "id\ttext\tstars\n1\t'a\nb'\t5\n2\t27'\t4\n"))
         .isEqualTo("a\nb\n27\"\n");
+    assertThat(doubts).isEmpty();
+  }
+
+  @Test
+  void no_warning_hides_another() throws IOException {
+    Path records =
+        file(
+            "a.jsonl",
+            "{'context': 'C', 'messages': [{'role': 'agent', 'content': 'a'}]}".repeat(400));
+    assertThat(RawText.read(records, READING).tokenize(READING).doubt().orElseThrow())
+        .contains("'assistant'", "'context'");
+
+    for (int i = 0; i < 5; i++) {
+      file(i + ".tsv", "text\tid\nshort\n'a\t1\nb'\t2\n".replace("short", "short" + i));
+    }
+    assertThat(RawText.read(folder, READING).tokenize(READING).doubt().orElseThrow())
+        .contains("'assistant'", "0.tsv", "2.tsv")
+        .endsWith(" 3.");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "a.csv|question,A,B,answer/Q,x,y,R|a",
+        "a.csv|article,question,answer/It was late.,Q,R|article",
+        "a.jsonl|{'passage': 'It was late.', 'question': 'Q', 'answer': 'R'}|passage",
+        "a.jsonl|{'id': 'x-1', 'topic': 'world history', 'question': 'Q', 'answer': 'R'}|"
+      })
+  void the_options_or_the_passage_of_a_question_are_named(
+      String name, String content, @Nullable String unread) throws IOException {
+    assertThat(text(name, content.replace('/', '\n'))).isEqualTo("User: Q\nAssistant: R\n");
+    assertThat(doubts)
+        .hasSize(unread == null ? 0 : 1)
+        .allMatch(one -> one.contains("the field '" + unread + "'"));
+  }
+
+  @Test
+  void a_named_column_is_read_from_a_ragged_table_in_a_folder() throws IOException {
+    file("a.txt", "id\treview\tstars\n1\ta\n2\tb\t5\n3\tc\t5\n");
+    assertThat(folderTexts(REVIEW)).containsExactly("a\nb\nc\n");
+  }
+
+  @Test
+  void a_txt_file_with_tabs_may_have_conversations() throws IOException {
+    assertThat(text("a.txt", "question\tanswer\n" + "Q\tA\n".repeat(3)))
+        .isEqualTo("User: Q\nAssistant: A\n".repeat(3));
+    assertThat(doubts).singleElement().asString().contains("a.txt", "conversations");
+  }
+
+  @Test
+  void a_prompt_of_messages_means_the_same_in_a_record_and_in_a_cell() throws IOException {
+    String prompt = "[{'role': 'system', 'content': 'S'}, {'role': 'user', 'content': 'Q'}]";
+    String record = "{'system': 'S', 'history': [['q', 'a']], 'prompt': %s, 'completion': 'A'}";
+    String table = "system,history,prompt,completion\nS,\"[['q', 'a']]\",\"%s\",A\n";
+    Path ofPandas = Files.writeString(folder.resolve("a.csv"), table.formatted(prompt));
+
+    assertThat(RawFile.named(ofPandas, READING, doubts::add).bytes())
+        .asString(UTF_8)
+        .isEqualTo(text("a.jsonl", record.formatted(prompt)))
+        .isEqualTo("System: S\nUser: q\nAssistant: a\nUser: Q\nAssistant: A\n");
     assertThat(doubts).isEmpty();
   }
 }
