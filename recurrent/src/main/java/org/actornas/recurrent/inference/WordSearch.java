@@ -62,6 +62,7 @@ public final class WordSearch {
   private record Spelling(Opening last, String bytes, double logProbability) {}
 
   private final Lexicon lexicon;
+  private final String prefix;
   private final String begun;
   private final Optional<KnownWords> trained;
   private final KnownWords typed;
@@ -75,6 +76,7 @@ public final class WordSearch {
     this.lexicon = model.lexicon();
     this.trained = model.words();
     this.typed = KnownWords.of(prefix.substring(0, prefix.length() - begun.length()));
+    this.prefix = prefix;
     this.begun = begun;
   }
 
@@ -151,12 +153,13 @@ public final class WordSearch {
     return trained.isEmpty()
         || trained.get().has(letters, areWhole)
         || typed.has(letters, areWhole)
-        || isUnspaced(begun, letters);
+        || isUnspaced(prefix, begun, letters);
   }
 
-  /** A drawn letter of such a script must not excuse a word that has begun in another one. */
-  static boolean isUnspaced(String begun, String letters) {
-    return UNSPACED.matcher(begun).find() || UNSPACED.matcher(letters).lookingAt();
+  /** A drawn letter of such a script excuses no word after a prefix in another one. */
+  static boolean isUnspaced(String prefix, String begun, String letters) {
+    return UNSPACED.matcher(begun).find()
+        || (UNSPACED.matcher(letters).lookingAt() && UNSPACED.matcher(prefix).find());
   }
 
   private String bytes(Opening one) {

@@ -260,8 +260,9 @@ class SubwordModelTest {
 
   @Test
   void only_a_word_that_has_begun_in_a_script_without_spaces_may_be_new() {
-    assertThat(WordSearch.isUnspaced("", "你好")).isTrue();
-    assertThat(WordSearch.isUnspaced("3月", "3月份")).isTrue();
-    assertThat(WordSearch.isUnspaced("Wor", "World好")).isFalse();
+    assertThat(WordSearch.isUnspaced("他说：", "", "你好")).isTrue();
+    assertThat(WordSearch.isUnspaced("He said ", "", "你好")).isFalse();
+    assertThat(WordSearch.isUnspaced("3月", "3月", "3月份")).isTrue();
+    assertThat(WordSearch.isUnspaced("你好 Wor", "Wor", "World好")).isFalse();
   }
 }
