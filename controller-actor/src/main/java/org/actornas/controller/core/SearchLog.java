@@ -241,7 +241,9 @@ public final class SearchLog {
   }
 
   void policyCollapsed(int epoch, double entropy) {
-    log(LogEvent.POLICY_COLLAPSED, epoch, entropy, Remedy.COLLAPSED_POLICY.text());
+    if (names.filter(all -> all.space().hasFewArchitectures()).isEmpty()) {
+      log(LogEvent.POLICY_COLLAPSED, epoch, entropy, Remedy.COLLAPSED_POLICY.text());
+    }
   }
 
   void epochFinished(EpochSummary epoch, Duration took) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.status.Remedy;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
@@ -97,6 +98,20 @@ class SearchHealthTest {
         .first()
         .asString()
         .endsWith("remedy=raise nas.policy.entropy-weight or lower nas.policy.learning-rate}");
+  }
+
+  @Test
+  void a_policy_may_settle_on_one_of_a_few_architectures() {
+    for (List<Object> widths :
+        List.<List<Object>>of(List.of(1, 2), List.of(1, 2, 3, 4, 5, 6, 7, 8, 9))) {
+      SearchSpace space = new SearchSpace(List.of(new SearchSpace.Decision("width", widths)));
+      SearchLog log =
+          new SearchLog(() -> logger, Optional.of(new ModelNames(space, Optional.empty())));
+      new SearchHealth(log, OptionalDouble.empty(), Remedy.DIVERGED_SUPERNET)
+          .sampled(widths.size(), 0.01);
+    }
+
+    assertThat(lines()).singleElement().asString().startsWith("policy-collapsed {epoch=9");
   }
 
   private List<String> lines() {
