@@ -147,11 +147,14 @@ function Search({ overview, children }) {
   const row = overview.searches.find(one => one.run === overview.run);
   const { answer } = useAnswer(`api/runs?run=${encodeURIComponent(overview.run)}`, { run: overview.run });
   const failed = answer?.runs.find(one => one.run === overview.run)?.trials_failed;
+  // While models train, done and total add up all of them. The run's page counts the steps of one.
+  const [done, total] = search?.training_planned_minibatches
+    ? [search.training_minibatches, search.training_planned_minibatches] : [search?.done, search?.total];
   const values = search ? [
     ...'budget_trials' in search ? [['trials', count(search.budget_trials)], ['budget used', percent(search.budget_share)]] : [
       ['epoch', `${search.epoch}/${search.epochs}`],
       ['phase', html`${search.phase === 'finals' ? html`<${FinalPhase} run=${overview.run} />` : stageName({}, search.phase)} ${
-        search.total > 0 ? `${count(search.done)}/${count(search.total)}` : ''}`]],
+        total > 0 ? `${count(done)}/${count(total)}` : ''}`]],
     ...objectiveValues(search),
     ['time', duration(search.elapsed_seconds)], ['time left', duration(search.remaining_seconds)],
     ['checkpoint', html`<${Checkpoint} search=${search} />`]

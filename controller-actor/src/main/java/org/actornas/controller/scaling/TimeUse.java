@@ -16,7 +16,7 @@ final class TimeUse {
   /** Workers that compute this share of their time wait for nothing in particular. */
   private static final double BUSY = 2.0 / 3;
 
-  /** The factor by which the estimate must pass the present workers to change the advice. */
+  /** The factor by which the estimate must differ from the advice to change it. */
   private static final double HYSTERESIS = 1.25;
 
   private Map<Limit.Cause, Double> previous = Map.of();
@@ -101,7 +101,8 @@ final class TimeUse {
     }
     double computing = spent(Limit.Cause.COMPUTING) / all;
     double estimate = workers * computing / (1 - computing);
-    if (paying > workers || estimate >= HYSTERESIS * (workers + 1)) {
+    if (HYSTERESIS * estimate < paying
+        || estimate >= HYSTERESIS * (Math.max(workers, paying) + 1)) {
       paying = (int) Math.min(PhasePlan.MOST, estimate);
     }
     int useful = Math.min(most, Math.max(workers, paying));

@@ -25,4 +25,20 @@ class TimeUseTest {
 
     assertThat(helps).containsExactly(false, false, false, false, true);
   }
+
+  @Test
+  void the_number_of_useful_workers_changes_only_with_a_clear_change_of_the_share() {
+    TimeUse time = new TimeUse();
+    TimeUse.Moment busy = new TimeUse.Moment(2, 2, Limit.Cause.POLICY);
+    time.enter(busy, 0);
+    List<Integer> useful = new ArrayList<>();
+    // the estimates are 10.5, 9.4, 11.3, 9.8 and 4.8
+    for (int waited : List.of(32, 38, 20, 46, 160)) {
+      time.enter(busy, 100L * (useful.size() + 1));
+      time.waited(Duration.ofNanos(waited), Limit.Cause.TRANSFER);
+      useful.add(time.advice(16, Limit.Cause.FEW_TASKS).usefulWorkers());
+    }
+
+    assertThat(useful).containsExactly(10, 10, 10, 10, 4);
+  }
 }

@@ -172,11 +172,13 @@ class StatusViewTest {
         json(
             """
             {'stage':'running','run':'r1','search':{'epoch':2,'epochs':2,'phase':'finals',
+             'done':2300,'total':10000,
              'training_minibatches':1200,'training_planned_minibatches':5000,'training_loss':4.25,
              'training_learning_rate':0.003,'training_tokens_per_second':8100}}
             """);
 
     assertThat(StatusView.lines(status))
-        .contains("training    step 1,200/5,000  loss 4.250  rate 0.00300  tokens/s 8.1k");
+        .contains("training    step 1,200/5,000  loss 4.250  rate 0.00300  tokens/s 8.1k")
+        .noneMatch(line -> line.contains("10,000"));
   }
 }
