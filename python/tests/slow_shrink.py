@@ -86,6 +86,8 @@ class SlowShrinkTest(SearchCase):
 
         self.assertEqual(rates[0], rates[1])
 
+    # On some processors, the last bits of a remembered output depend on the batch in which the teacher first saw its row.
+    @mock.patch("actornas._shrink.distillation._CACHED_BYTES", 0)
     def test_the_same_call_continues_after_an_interruption(self):
         def interrupt():
             self.wait_until(
@@ -104,7 +106,7 @@ class SlowShrinkTest(SearchCase):
 
         self.assertEqual(len(list(self.folder.glob("runs/shrink-*"))), 1)
         self.assertEqual(continued[0].widths, undisturbed[0].widths)
-        torch.testing.assert_close(continued[0].load()(X), undisturbed[0].load()(X), rtol=0, atol=0.05)
+        torch.testing.assert_close(continued[0].load()(X), undisturbed[0].load()(X), rtol=0, atol=0)
 
 
 class EncoderDecoderTest(ModuleCase):
