@@ -155,7 +155,9 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored, Opti
     logLoaded(corpus);
     Logger log = LoggerFactory.getLogger(ConfiguredCorpus.class);
     corpus.note().ifPresent(note -> LogEvent.TEXT_READ.log(log, corpus.name(), note));
-    corpus.doubt().ifPresent(doubt -> LogEvent.TEXT_DOUBTFUL.log(log, corpus.name(), doubt));
+    corpus.doubt().stream()
+        .flatMap(String::lines)
+        .forEach(doubt -> LogEvent.TEXT_DOUBTFUL.log(log, corpus.name(), doubt));
     corpus
         .repetition()
         .warning()

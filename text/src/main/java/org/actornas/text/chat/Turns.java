@@ -35,7 +35,12 @@ public final class Turns {
   private static final List<String> INPUTS = List.of("question", "input", "context");
   private static final List<String> ANSWERS = List.of("output", "completion", "response", "answer");
 
-  private static final List<String> OPTIONS = List.of("choices", "options", "a", "A");
+  private static final List<String> OPTIONS = List.of("choices", "options");
+  private static final Pattern FIRST_OPTION =
+      Pattern.compile("(?i)(op|option|choice)?[ _-]?a|(option|choice)[ _-]?[01]");
+
+  private static final Pattern SPACE = Pattern.compile("\\s++");
+  private static final Pattern UNSPACED_PHRASE = Pattern.compile("\\p{Lo}{8}");
 
   /** The fields of a record that may belong to a conversation. */
   public static final Set<String> FIELDS =
@@ -63,6 +68,11 @@ public final class Turns {
     this.record = record;
   }
 
+  /** Whether the text of a cell is a list of messages, as JSON or pandas writes it. */
+  public static boolean beginsLikeMessages(String cell) {
+    return MESSAGES_IN_CELL.matcher(cell).lookingAt();
+  }
+
   /** Whether a record has fields for a question and its answer. */
   public static boolean isPair(JsonNode record) {
     return Stream.concat(QUESTIONS.stream(), INPUTS.stream()).anyMatch(record::has)
@@ -83,20 +93,27 @@ public final class Turns {
         .flatMap(List::stream)
         .filter(field -> fields.isLeftOut(field, all))
         .forEach(unread);
-    if (list.isEmpty()) {
-      record.properties().stream()
-          .filter(one -> mayBelongToQuestion(one.getKey(), one.getValue()))
-          .map(Map.Entry::getKey)
-          .forEach(unread);
-    }
+    record.properties().stream()
+        .filter(
+            one ->
+                isOption(one.getKey())
+                    ? list.isEmpty() && !one.getValue().isNull()
+                    : !FIELDS.contains(one.getKey()) && isPassage(one.getValue().asText(), all))
+        .map(Map.Entry::getKey)
+        .forEach(unread);
     return all;
   }
 
-  /** Options and passages do, whereas an id or a label has at most two words. */
-  private static boolean mayBelongToQuestion(String field, JsonNode value) {
-    return OPTIONS.contains(field)
-        ? !value.isNull()
-        : !FIELDS.contains(field) && value.asText().strip().split("\\s+", 3).length > 2;
+  private static boolean isOption(String field) {
+    return OPTIONS.contains(field) || FIRST_OPTION.matcher(field).matches();
+  }
+
+  /** An id, a label or a date has at most two words. */
+  private static boolean isPassage(String text, List<Turn> known) {
+    Stream<String> words =
+        SPACE.splitAsStream(text).filter(one -> one.codePoints().anyMatch(Character::isLetter));
+    return (words.skip(2).findAny().isPresent() || UNSPACED_PHRASE.matcher(text).find())
+        && !isIn(known, text);
   }
 
   private List<Turn> around(List<Turn> listed) {
@@ -233,7 +250,7 @@ public final class Turns {
     } else if (value.isObject()) {
       throw new IllegalArgumentException(
           "the JSON field '%s' is an object. It must be a string.".formatted(field));
-    } else if (MESSAGES_IN_CELL.matcher(value.asText()).lookingAt()) {
+    } else if (beginsLikeMessages(value.asText())) {
       return messages(parsed(value, "the field '%s' is no valid list.".formatted(field)));
     } else if (!value.isArray()) {
       return said(role, value.isNull() ? "" : value.asText());

@@ -126,7 +126,7 @@ public final class Conversation {
     return field -> {
       if (!hasWarned.getAndSet(true)) {
         doubts.accept(
-            "%s: the field '%s' has no place in the conversation, and is left out. To keep it, put it into a message."
+            "%s: the field '%s' has no place in the conversation, and is left out. To keep it, add its text to a question or a message."
                 .formatted(place.get(), field));
       }
     };

@@ -120,7 +120,7 @@ public final class Corpus {
     return name;
   }
 
-  /** A warning with advice, if the text is probably not read as the user intends. */
+  /** Warnings with advice, one on each line, if the text is probably not read as intended. */
   public Optional<String> doubt() {
     return doubt;
   }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.actornas.text.chat.Turns;
 import org.actornas.text.corpus.Reading.Tokens;
 import org.actornas.text.file.Table;
 import org.actornas.text.file.TextFile;
@@ -29,7 +30,7 @@ final class Misreadings {
   /** The mean length of words, in letters, from which they must be phrases. */
   private static final int PHRASE = 20;
 
-  private static final int SHOWN_WARNINGS = 4;
+  private static final int SHOWN_WARNINGS = 10;
 
   private static final String TABLE_ADVICE =
       "looks like a table (CSV or TSV), but all its columns are read as text. To read one, let the name end in .csv, and give ";
@@ -46,14 +47,18 @@ final class Misreadings {
 
   private Misreadings() {}
 
-  /** Joins the warnings about one text, so that none hides another. */
+  /** Joins the warnings about one text, each on its own line. */
   static Optional<String> joined(List<String> warnings) {
     List<String> all = warnings.stream().distinct().toList();
     int more = all.size() - SHOWN_WARNINGS;
     return all.stream()
         .limit(SHOWN_WARNINGS)
-        .reduce((earlier, later) -> earlier + " " + later)
-        .map(shown -> more > 0 ? "%s Further warnings: %d.".formatted(shown, more) : shown);
+        .reduce((earlier, later) -> earlier + "\n" + later)
+        .map(
+            shown ->
+                more > 0
+                    ? "%s\nFurther warnings about the text: %d.".formatted(shown, more)
+                    : shown);
   }
 
   /** Judges the first characters of a file that is read as plain text. */
@@ -86,7 +91,8 @@ final class Misreadings {
   static Optional<String> ofRawFile(Path file, byte[] text, Reading reading) {
     String start = new String(text, 0, Math.min(text.length, Utf8.START), StandardCharsets.UTF_8);
     String doubt = null;
-    if (JsonRecords.beginsLikeJson(start)) {
+    if (JsonRecords.beginsLikeJson(start)
+        || (Turns.beginsLikeMessages(start) && RawFile.hasTextColumn(file, reading))) {
       doubt =
           RawFile.hasTextColumn(file, reading)
               ? "has JSON in its column, which is read as plain text. To read records or conversations, save them as JSON Lines."

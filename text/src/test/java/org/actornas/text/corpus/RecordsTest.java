@@ -332,6 +332,7 @@ class RecordsTest {
         "'prompt': 'History', 'response': 'A'|*|",
         "'answer': '1:2'|*|answer",
         "'context': 'C'|*|context",
+        "'passage': 'It was late.'|*|passage",
         "'context': ['C', 'D']|*|context",
         "'context': [{'text': 'C'}]|*|context",
         "'answer': [{'role': 'assistant', 'content': 'B'}]|*|answer",
@@ -375,11 +376,12 @@ class RecordsTest {
     assertThat(RawText.read(records, READING).tokenize(READING).doubt().orElseThrow())
         .contains("'assistant'", "'context'");
 
-    for (int i = 0; i < 5; i++) {
+    for (int i = 0; i < 11; i++) {
       file(i + ".tsv", "text\tid\nshort\n'a\t1\nb'\t2\n".replace("short", "short" + i));
     }
     assertThat(RawText.read(folder, READING).tokenize(READING).doubt().orElseThrow())
-        .contains("'assistant'", "0.tsv", "2.tsv")
+        .hasLineCount(11)
+        .contains("'assistant'", "0.tsv", "8.tsv")
         .endsWith(" 3.");
   }
 
@@ -389,6 +391,10 @@ class RecordsTest {
       quoteCharacter = '`',
       value = {
         "a.csv|question,A,B,answer/Q,x,y,R|a",
+        "a.csv|Question,Option 1,Option 2,Answer/Q,x,y,R|option 1",
+        "a.jsonl|{'question': 'Q', 'option_a': 'x', 'answer': 'R'}|option_a",
+        "a.jsonl|{'question': 'Q', 'passage': '国王住在河边的城堡里。', 'answer': 'R'}|passage",
+        "a.csv|created,question,answer/2024-01-05 10:22:01 UTC,Q,R|",
         "a.csv|article,question,answer/It was late.,Q,R|article",
         "a.jsonl|{'passage': 'It was late.', 'question': 'Q', 'answer': 'R'}|passage",
         "a.jsonl|{'id': 'x-1', 'topic': 'world history', 'question': 'Q', 'answer': 'R'}|"
@@ -426,5 +432,15 @@ class RecordsTest {
         .isEqualTo(text("a.jsonl", record.formatted(prompt)))
         .isEqualTo("System: S\nUser: q\nAssistant: a\nUser: Q\nAssistant: A\n");
     assertThat(doubts).isEmpty();
+  }
+
+  @Test
+  void a_column_with_lists_of_pandas_is_no_plain_text() throws IOException {
+    Path table =
+        Files.writeString(
+            folder.resolve("a.csv"),
+            "text\n" + "\"[{'role': 'user', 'content': 'Q'}]\"\n".repeat(99));
+    assertThat(RawText.read(table, READING).tokenize(READING).doubt().orElseThrow())
+        .contains("a.csv", "JSON Lines");
   }
 }
