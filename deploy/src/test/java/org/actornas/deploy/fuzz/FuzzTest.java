@@ -57,22 +57,15 @@ class FuzzTest {
 
   @ParameterizedTest
   @MethodSource("targets")
-  void valid_bytes_are_read(Target target) throws Exception {
-    for (Target.Sample sample : target.samples()) {
-      target.reader().read(sample.kind(), sample.bytes());
-    }
-  }
-
-  @ParameterizedTest
-  @MethodSource("targets")
-  void damaged_bytes_are_read_or_rejected_as_documented(Target target) {
+  void valid_bytes_are_read_and_damaged_ones_as_documented(Target target) throws Exception {
     assertThat(new Fuzzing(target).run(2_000)).as("rejected of 2,000").isGreaterThan(200);
   }
 
   @Tag("slow")
   @ParameterizedTest
   @MethodSource("targets")
-  void a_hundred_thousand_damaged_samples_are_read_or_rejected_as_documented(Target target) {
+  void a_hundred_thousand_damaged_samples_are_read_or_rejected_as_documented(Target target)
+      throws Exception {
     assertThat(new Fuzzing(target).run(100_000)).as("rejected of 100,000").isGreaterThan(10_000);
   }
 }

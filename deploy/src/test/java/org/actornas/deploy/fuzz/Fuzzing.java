@@ -26,8 +26,12 @@ final class Fuzzing {
     this.target = target;
   }
 
-  /** Runs the given number of cases and returns how many the target rejected. */
-  int run(int cases) {
+  /** Reads the valid samples and then so many damaged ones. Returns how many were rejected. */
+  int run(int cases) throws Exception {
+    // A reader's first use loads classes, whose memory must not count for a case.
+    for (Target.Sample sample : target.samples()) {
+      target.reader().read(sample.kind(), sample.bytes());
+    }
     int rejected = 0;
     for (int number = 0; number < cases; number++) {
       rejected += isRejected(number) ? 1 : 0;
