@@ -159,11 +159,11 @@ class KillAndResumeTest {
   @Test
   void a_search_continues_after_its_process_was_suspended() throws Exception {
     Path run = folder.resolve("suspended");
-    Process process = run("suspended", "workers.lease-timeout=1s", "workers.stall-timeouts=2");
+    Process process = run("suspended", "workers.lease-timeout=4s", "workers.stall-timeouts=2");
     assertThat(waitFor(run, process, "checkpoint-written", 1)).isTrue();
 
     signal("STOP", process);
-    Thread.sleep(4_000); // longer than the stall timeout
+    Thread.sleep(10_000); // longer than the stall timeout
     signal("CONT", process);
 
     assertThatItEnds(process);
