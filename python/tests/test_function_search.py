@@ -90,6 +90,15 @@ class FunctionSearchTest(SearchCase):
         self.assertEqual(found.choices["weight_decay"], 0)
         self.assertLess(found.baseline.load()[0].weight.norm(), found.load()[0].weight.norm() / 10)
 
+    def test_a_time_that_is_too_short_goes_to_the_users_design(self):
+        for baseline, origin, width in (True, "your design", 8), (False, "your design, scaled", 16):
+            with self.subTest(baseline=baseline):
+                with self.assertWarnsRegex(UserWarning, "too short for a search"):
+                    found = search(time="5s", minibatches=None, parameters=700, baseline=baseline)
+
+                self.assertEqual((found.origin, found.load().width), (origin, width))
+                self.assertIn("No other architecture has competed", repr(found))
+
     def test_two_workers_call_a_cost_once_for_an_architecture_and_give_a_model_for_each_bound(self):
         models = search(cost=self.cost, max_cost=[0.1, 0.8], workers=2)
 

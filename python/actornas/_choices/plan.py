@@ -22,7 +22,7 @@ ONLY_FIRST = {
     **_SHORT_TRAININGS,
     "search.trial-minibatches": 1,
     "search.controller-steps": 1,
-    "search.final-samples": 1,
+    "search.final-samples": 3,
     "finals.candidates": 1,
 }
 """The keys with which only the first design of a function trains."""
