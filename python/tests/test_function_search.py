@@ -94,7 +94,7 @@ class FunctionSearchTest(SearchCase):
         for baseline, origin, width in (True, "your design", 8), (False, "your design, scaled", 16):
             with self.subTest(baseline=baseline):
                 with self.assertWarnsRegex(UserWarning, "too short for a search"):
-                    found = search(time="5s", minibatches=None, parameters=700, baseline=baseline)
+                    found = search(time="5s", parameters=700, baseline=baseline)
 
                 self.assertEqual((found.origin, found.load().width), (origin, width))
                 self.assertIn("No other architecture has competed", repr(found))
