@@ -152,6 +152,8 @@ class MistakesTest(SearchCase):
             "loss fails with .*indices": {"space": {"width": [32, 8]}, "parameters": 700, "loss": lambda model, batch: batch["x"]},
             "needs its bound": {"cost": size},
             "smallest one has 30 parameters": {"parameters": 20},
+            "batch_size is None. It must be an integer": {"batch_size": None},
+            "minibatches is None. Without time": {"minibatches": None},
             "Only one bound": {"parameters": [100, 200], "flops": [100, 200]},
             "different numbers": {"parameters": [100, 100]},
             "'big' has 1.28k parameters": {"parameters": 700, "designs": {"big": {"width": 32}}},

@@ -28,7 +28,7 @@ def check(loss: Any, evaluate: Any, counts: Mapping[str, int | None], learning_r
                 f"as in {key}=lambda model, batch: {_EXAMPLES[key]}"
             )
     for key, count in counts.items():
-        if count is not None and not (isinstance(count, int) and count > 0):
+        if (count is not None or key == "batch_size") and not (isinstance(count, int) and count > 0):
             raise ConfigurationError(f"{key} is {count!r}. It must be an integer of at least 1.")
     if learning_rate is not None and not learning_rate > 0:
         raise ConfigurationError(f"learning_rate is {learning_rate!r}. It must be above 0, or None.")
