@@ -99,6 +99,13 @@ class FunctionSearchTest(SearchCase):
                 self.assertEqual((found.origin, found.load().width), (origin, width))
                 self.assertIn("No other architecture has competed", repr(found))
 
+    def test_a_step_may_have_more_digits_than_a_float(self):
+        space = {"width": [8, 16], "ratio": {"min": 0, "max": 14 / 3, "step": 1 / 3}}
+
+        found = search(lambda choices: Mlp(choices["width"]), space=space, parameters=700)
+
+        self.assertAlmostEqual(found.baseline.choices["ratio"], 7 / 3, places=14)
+
     def test_two_workers_call_a_cost_once_for_an_architecture_and_give_a_model_for_each_bound(self):
         models = search(cost=self.cost, max_cost=[0.1, 0.8], workers=2)
 

@@ -8,6 +8,7 @@ import math
 import random
 import tempfile
 from collections.abc import Callable, Mapping
+from fractions import Fraction
 from pathlib import Path
 from typing import Any
 
@@ -126,8 +127,9 @@ def _nearest(entry: Entry, value: Any) -> Any:
     is_whole = all(isinstance(entry.get(key, 1), int) for key in ("min", "max", "step"))
     if not (step := entry.get("step", int(is_whole))):
         return float(min(high, max(low, float(f"{value:.6g}"))))
-    found = low + step * min(int((high - low) / step + 1e-9), max(0, round((value - low) / step)))
-    return found if is_whole else float(f"{found:.12g}")
+    first, last, distance = (Fraction(str(one)) for one in (low, high, step))  # nas steps in exact decimals
+    found = first + distance * min((last - first) // distance, max(0, round((value - low) / step)))
+    return int(found) if is_whole else float(found)
 
 
 def _distance(one: float, other: float) -> float:

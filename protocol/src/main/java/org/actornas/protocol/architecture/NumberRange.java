@@ -171,9 +171,14 @@ public final class NumberRange implements Levels {
     BigDecimal meant = bounds.integer ? value : value.round(new MathContext(MOST_DIGITS));
     return Stream.of(value, meant)
         .filter(x -> x.compareTo(bounds.min) >= 0 && x.compareTo(bounds.max) <= 0)
-        .filter(x -> !hasStep() || number(nearest(x)).compareTo(x) == 0)
+        .filter(x -> !hasStep() || isSame(number(nearest(x)), x))
         .map(this::nearest)
         .findFirst();
+  }
+
+  /** The multiples of a step such as 1/3 have more digits than a program's double can return. */
+  private boolean isSame(BigDecimal own, BigDecimal given) {
+    return bounds.integer ? own.compareTo(given) == 0 : own.doubleValue() == given.doubleValue();
   }
 
   /** The number of levels below a value. If {@code inclusive}, its own level counts too. */

@@ -72,6 +72,18 @@ class NumberRangeTest {
   }
 
   @Test
+  void a_value_is_found_again_after_a_program_has_read_it_as_a_double() {
+    NumberRange thirds = range("0", "100", Double.toString(1.0 / 3), false);
+
+    assertThat(thirds.count()).isEqualTo(301);
+    for (int level = 0; level < thirds.count(); level++) {
+      double read = Double.parseDouble(thirds.value(level).text());
+      assertThat(thirds.levelOf(BigDecimal.valueOf(read))).contains(level);
+    }
+    assertThat(thirds.levelOf(new BigDecimal("0.667"))).isEmpty();
+  }
+
+  @Test
   void a_draw_in_bins_falls_into_these_bins() {
     SearchSpace space =
         new SearchSpace(
