@@ -81,6 +81,8 @@ class ArgumentsTest(unittest.TestCase):
             "function of the model and a batch": {"flops": 0.5, "loss": torch.nn.CrossEntropyLoss()},
             "no module of the model.*'1.3'": {"flops": 0.5, "keep": ["1.33"]},
             "multiple_of is 0": {"flops": 0.5, "multiple_of": 0},
+            "batch_size is None.* leave it out": {"flops": 0.5, "batch_size": None},
+            "minibatches is None. Without time": {"flops": 0.5, "minibatches": None},
             "mode is 'training'": {"flops": 0.5, "mode": "training"},
             "cannot be met.* of the parameters": {"parameters": 0.001},
             "cannot be met.* of the latency": {"latency": 0.001},

@@ -137,8 +137,7 @@ def search_model(  # type: ignore[misc]
     keys: dict[str, Any] = {} if deadline else {"finals.minibatches": minibatches}
     keys["objectives"] = configuration.goals({objective: goal})
     keys |= arguments.keys(workers, strategy, seed, name, settings)
-    if not deadline and keys["finals.minibatches"] is None:
-        raise ConfigurationError("minibatches is None. Without time, it must be an integer of at least 1.")
+    arguments.require_length(keys, has_time=bool(deadline))
     find()
     arguments.require_pytorch("search_model")
 

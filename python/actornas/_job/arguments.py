@@ -28,8 +28,10 @@ def check(loss: Any, evaluate: Any, counts: Mapping[str, int | None], learning_r
                 f"as in {key}=lambda model, batch: {_EXAMPLES[key]}"
             )
     for key, count in counts.items():
-        if (count is not None or key == "batch_size") and not (isinstance(count, int) and count > 0):
+        if count is not None and not (isinstance(count, int) and count > 0):
             raise ConfigurationError(f"{key} is {count!r}. It must be an integer of at least 1.")
+    if counts["batch_size"] is None:
+        raise ConfigurationError("batch_size is None. It must be an integer of at least 1. With a DataLoader, leave it out.")
     if learning_rate is not None and not learning_rate > 0:
         raise ConfigurationError(f"learning_rate is {learning_rate!r}. It must be above 0, or None.")
 
@@ -55,6 +57,11 @@ def keys(
         raise ConfigurationError(f'strategy is {strategy!r:.80}. It must be a text, such as "my_method.py:propose".')
     given = {"workers.count": workers, **strategy_keys(strategy), "run.seed": seed, "run.id": name}
     return configuration.flat(settings or {}) | {key: value for key, value in given.items() if value is not None}
+
+
+def require_length(keys: Mapping[str, Any], has_time: bool) -> None:
+    if not has_time and keys["finals.minibatches"] is None:
+        raise ConfigurationError("minibatches is None. Without time, it must be an integer of at least 1.")
 
 
 def require_pytorch(function: str) -> None:

@@ -90,6 +90,7 @@ def shrink(
         raise ConfigurationError(f'mode is {mode!r}. It must be "train", "eval" or None.')
     keys: dict[str, Any] = {} if deadline else {"finals.minibatches": minibatches}
     keys |= arguments.keys(workers, strategy, seed, name, settings)
+    arguments.require_length(keys, has_time=bool(deadline))
     find()
     arguments.require_pytorch("shrink")
 
