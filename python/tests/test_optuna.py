@@ -131,6 +131,16 @@ class OptunaTest(SearchCase):
         self.assertEqual(len(search(lambda _: 1, target=0.6)), 12)
         self.assertRaisesRegex(actornas.SearchError, "each of the first 10 ", search, lambda _: 1 / 0, evaluations=30)
 
+    def test_the_trials_of_a_step_with_many_digits_return_as_results(self):
+        space = {"a": {"min": 0.0, "max": 1.0, "step": 1 / 11}}
+        earlier = actornas.search(lambda choices: choices["a"], space, evaluations=6, quiet=True)
+        rows = [*earlier, {"a": 1.0, "loss": 0}]
+
+        with self.assertWarnsRegex(UserWarning, "a is outside the space"):
+            trials = actornas.search(lambda _: 3, space, results=rows, evaluations=1, quiet=True)
+
+        self.assertEqual([one["a"] for one in trials][:6], [one["a"] for one in earlier])
+
     def test_optunas_exception_stops_a_trial_and_a_distribution_has_a_condition(self):
         def objective(choices):
             if choices["kind"] == "invalid":

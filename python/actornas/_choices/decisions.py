@@ -8,12 +8,12 @@ import math
 import random
 import tempfile
 from collections.abc import Callable, Mapping
-from fractions import Fraction
 from pathlib import Path
 from typing import Any
 
 from .._client import configuration
 from .._client.launcher import ConfigurationError, call, checked, wrong_argument
+from .._client.ranges import nearest_step
 from .._supernet.recipe import Choices
 
 Entry = Mapping[str, Any]
@@ -127,8 +127,7 @@ def _nearest(entry: Entry, value: Any) -> Any:
     is_whole = all(isinstance(entry.get(key, 1), int) for key in ("min", "max", "step"))
     if not (step := entry.get("step", int(is_whole))):
         return float(min(high, max(low, float(f"{value:.6g}"))))
-    first, last, distance = (Fraction(str(one)) for one in (low, high, step))  # nas steps in exact decimals
-    found = first + distance * min((last - first) // distance, max(0, round((value - low) / step)))
+    found = nearest_step(low, high, step, value)
     return int(found) if is_whole else float(found)
 
 

@@ -15,6 +15,7 @@ from typing import Any
 from . import tables
 from .diagnostics import warn
 from .launcher import ConfigurationError
+from .ranges import nearest_step
 
 Row = Mapping[str, Any]
 
@@ -282,10 +283,9 @@ def _choice(decision: Row, value: Any) -> Any:
     elif number is not None and decision["min"] <= number <= decision["max"]:
         is_integer = all(isinstance(decision.get(key, 1), numbers.Integral) for key in ("min", "max", "step"))
         step = decision.get("step", int(is_integer))
-        steps = (number - decision["min"]) / step if step else 0
-        if math.isclose(steps, round(steps), rel_tol=0, abs_tol=1e-6):
-            exact = decision["min"] + round(steps) * step if step else number
-            return int(exact) if is_integer else float(f"{exact:.12g}") if step else exact
+        exact = nearest_step(decision["min"], decision["max"], step, number) if step else number
+        if not step or abs(exact - number) <= 1e-6 * abs(step):
+            return int(exact) if is_integer else float(exact)
         if is_integer and number % 1:
             raise _Misfit(f"{decision['name']} takes only integers, because its min and max are integers", value)
     if _is_empty(value):
