@@ -272,8 +272,7 @@ public final class FinalStage {
       if (task.until() < planned.until() && mayEndRoundAt(after.done())) {
         boolean isLate = isPastDeadline(after, after.done());
         teamHasChanged = !isLate && terms.followsTeam() && models() == 1;
-        isCut |=
-            teamHasChanged || (isLate && round.goal() - after.done() > FinalsPlan.SHORTEST_ROUND);
+        isCut |= teamHasChanged || (isLate && round.goal() - after.done() > shortestRound());
       }
     }
     if (round.index() >= round.plan().halvings() && after.done() == 0) {
@@ -376,9 +375,13 @@ public final class FinalStage {
   /** Whether a lease that has come so far should end now, because the time would not suffice. */
   public boolean isOverdue(Task.ModelTraining task, long minibatches) {
     return mayEndRoundAt(minibatches)
-        && task.until() - minibatches > FinalsPlan.SHORTEST_ROUND
+        && task.until() - minibatches > shortestRound()
         && minibatches >= round.furthest()
         && (isCut || isPastDeadline(task.finalist(), minibatches));
+  }
+
+  private long shortestRound() {
+    return budget.shortestRound(budget.pace(subject.finalsRules().stage().cost()));
   }
 
   private boolean isPastDeadline(Finalist model, long minibatches) {

@@ -131,7 +131,8 @@ record FinalsPace(
                 done / 10,
                 Math.round(budget.grace() / pace / steps(plan, last, 0, 1, workers, slowness)))
             : done / 10;
-    long total = done + Math.max(Math.max(cooling, FinalsPlan.SHORTEST_ROUND), Math.round(further));
+    long total =
+        done + Math.max(Math.max(cooling, budget.shortestRound(pace)), Math.round(further));
     long goal;
     if (round < plan.halvings()) {
       goal =
@@ -143,7 +144,8 @@ record FinalsPace(
     } else {
       // a fast yardstick that has just caught up makes all steps look short
       boolean isUnsure = hasOwnYardstick && plan.halvings() > 0 && round == plan.halvings() + 1;
-      goal = budget.isLate(left) ? total : done + (total - done) / (round == 0 || isUnsure ? 8 : 2);
+      long part = (total - done) / (round == 0 || isUnsure ? 8 : 2);
+      goal = budget.isLate(left) ? total : done + Math.max(1, part);
     }
     return plan.plus(new FinalsPlan.Stretch(goal, total), budget.spent());
   }

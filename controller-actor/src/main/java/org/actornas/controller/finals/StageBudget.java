@@ -190,6 +190,13 @@ public final class StageBudget {
     return GRACE * time();
   }
 
+  /** The fewest minibatches that are worth a round. Slow steps must still fit into the grace. */
+  long shortestRound(double pace) {
+    return hasTime()
+        ? (long) Math.min(FinalsPlan.SHORTEST_ROUND, Math.ceil(grace() / pace))
+        : FinalsPlan.SHORTEST_ROUND;
+  }
+
   private double time() {
     return settings.budget().time().toMillis() / 1e3;
   }
