@@ -105,6 +105,7 @@ final class ProgramModel {
 
   private final SupernetChannel program;
   private final long seed;
+  private final boolean extracts;
 
   /**
    * The last array that went to or came from the program, for each block since its reset. Weak,
@@ -126,7 +127,8 @@ final class ProgramModel {
 
   private boolean isOtherModel;
 
-  ProgramModel(SupernetChannel program, long seed) {
+  ProgramModel(SupernetChannel program, long seed, boolean extracts) {
+    this.extracts = extracts;
     this.program = program;
     this.seed = seed;
   }
@@ -167,6 +169,12 @@ final class ProgramModel {
     chosen = Optional.of(choices);
   }
 
+  /** Makes the next requests concern the supernet. */
+  void chooseSupernet() {
+    isOtherModel |= chosen.isPresent();
+    chosen = Optional.empty();
+  }
+
   /**
    * Lets the program build an untrained model for a trial. Returns the report if it rejects the
    * choices.
@@ -188,6 +196,9 @@ final class ProgramModel {
     keepsChanges = false;
     isOtherModel = true;
     ObjectNode request = SupernetChannel.message("reset").put("seed", seed);
+    if (extracts) {
+      request.put("extract", true);
+    }
     chosen.ifPresent(choices -> with(request, choices).put("trial", isTrial));
     return ask(request);
   }

@@ -78,7 +78,9 @@ public final class SupernetEngine implements Engine {
    */
   public SupernetEngine(SupernetChannel program, Settings settings, Path copies) {
     this.program = program;
-    this.model = new ProgramModel(program, settings.training().seed());
+    this.model =
+        new ProgramModel(
+            program, settings.training().seed(), settings.training().rules().extracts());
     this.settings = settings;
     this.validated =
         new ValidatedModel(
@@ -99,6 +101,10 @@ public final class SupernetEngine implements Engine {
   }
 
   private boolean hasSeparateModels() {
+    return trainsTrials() || settings.training().rules().extracts();
+  }
+
+  private boolean trainsTrials() {
     return settings.training().trialMinibatches() > 0;
   }
 
@@ -192,9 +198,10 @@ public final class SupernetEngine implements Engine {
   }
 
   private Outcome.Evaluated measure(Work work, Optional<Long> batch, long weightsVersion) {
-    if (hasSeparateModels()) {
+    if (trainsTrials()) {
       program.sendOutput();
     } else {
+      model.chooseSupernet();
       model.hold(optimizer.among(shared));
     }
     Map<Architecture, Report> known = new HashMap<>();
@@ -207,7 +214,7 @@ public final class SupernetEngine implements Engine {
   }
 
   private Report report(String choices, Optional<Long> batch) {
-    return hasSeparateModels()
+    return trainsTrials()
         ? ShortTraining.run(model, choices, settings)
         : model.evaluate(choices, batch, Optional.empty(), Optional.empty(), settings::report);
   }

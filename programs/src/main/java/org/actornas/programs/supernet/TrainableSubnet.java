@@ -131,6 +131,9 @@ final class TrainableSubnet implements Trainable {
     long dropped = 0;
     long taken = 0;
     double loss = Double.NaN;
+    if (from == 0 && rules.extracts() && best.isPresent()) {
+      validate(0, loss);
+    }
     worker.stepsBegin();
     while (taken < steps() && untrained == 0) {
       long due = best.isEmpty() ? work.until() : model.validations().after(minibatchesAfter(taken));

@@ -10,6 +10,8 @@ package org.actornas.programs.supernet;
  * @param designs whether simple designs and their mixtures enter the finals
  * @param soapSize the longest side of a matrix that search_model rotates in a model's own training
  * @param teamMomentum Nesterov's, on the mean changes of workers that train one model together
+ * @param extracts whether the program builds each finalist as a model of its own, whose untrained
+ *     weights compete too
  */
 public record TrainingRules(
     boolean keepsBest,
@@ -18,7 +20,8 @@ public record TrainingRules(
     float uniformShare,
     boolean designs,
     int soapSize,
-    float teamMomentum) {
+    float teamMomentum,
+    boolean extracts) {
   // The moving average of the weights covers one of so many parts of a training, in about so many
   // samples.
   private static final int AVERAGED_PART = 10;

@@ -419,7 +419,8 @@ final class SearchKeys {
               real("supernet.uniform-share", Range.BELOW_ONE),
               flag("supernet.designs"),
               whole("supernet.soap-size", 0, 4096),
-              real("supernet.team-momentum", Range.BELOW_ONE)),
+              real("supernet.team-momentum", Range.BELOW_ONE),
+              flag("supernet.extract")),
           choice("run.caller", List.of(Caller.values()), Caller::function),
           ClusterKeys.ALL,
           reader -> Optional.of(reader.texts())); // must be last: it collects the keys read above

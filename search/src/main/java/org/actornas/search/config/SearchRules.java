@@ -278,6 +278,7 @@ final class SearchRules {
     unlessRead(keys, Keys.SUPERNET, "supernet.rate-factor", (Float one) -> one == 1, onlySupernet);
     unlessRead(
         keys, Keys.SUPERNET, "supernet.uniform-share", (Float one) -> one == 0, onlySupernet);
+    unlessRead(keys, Keys.SUPERNET, "supernet.extract", (Boolean one) -> !one, onlySupernet);
     unlessRead(keys, Keys.SUPERNET, "supernet.designs", (Boolean one) -> !one, onlySupernet);
     unlessRead(keys, Keys.SUPERNET, "supernet.soap-size", (Integer one) -> one == 0, onlySupernet);
     unlessRead(
@@ -302,6 +303,11 @@ final class SearchRules {
         trials,
         (Integer shared, Integer own) -> shared == 0 || own == 0,
         "expected 0 with nas.search.trial-minibatches = %s, because such trials share no weights");
+    keys.compare(
+        "supernet.extract",
+        "search.shared-minibatches",
+        (Boolean extracts, Integer shared) -> !extracts || shared == 0,
+        "expected false with nas.search.shared-minibatches = %s, because the trained weights must stay as they are");
     if (keys.has(trials, 0)) {
       keys.compare(
           "search.shared-minibatches",
