@@ -46,7 +46,7 @@ ALIASES = {
     "actornas.shrink_results": "actornas._shrink.results",
     "actornas.shrink_rules": "actornas._shrink.channel_rules",
     "actornas.shrink_search": "actornas._shrink.search",
-    "actornas.shrink_sorting": "actornas._shrink.channel_sorting",
+    "actornas.shrink_sorting": "actornas._shrink.equivalence",
     "actornas.shrink_space": "actornas._shrink.search_space",
     "actornas.shrink_trace": "actornas._shrink.tracing",
     "actornas.shrinking": "actornas._shrink.api",

@@ -4,8 +4,11 @@ import warnings
 
 import actornas
 import torch
-from actornas._job.task import Data, Task
-from actornas._shrink.preparation import Preparation, Wishes
+from actornas._shrink import preparation, steps
+from actornas._shrink.network import Network
+from actornas._shrink.original import Original
+from actornas._shrink.plan import Plan
+from actornas._shrink.request import Request
 from torch import nn
 from torch.nn import functional as F
 
@@ -45,9 +48,26 @@ def shrink(model, **arguments):
         return actornas.shrink(model, **usual | arguments)
 
 
-def prepare(model, loss, data, test=None, **wishes):
+def prepare(model, loss, data, test=None, bounds=(0.5,), measure="flops", **arguments):
+    """Does all that precedes the designs."""
     parts = {"train": data, "valid": data} | ({} if test is None else {"test": test})
-    return Preparation(model, Task(loss, None, "logits"), Data(parts, 8, None), "flops", None, 1, Wishes(**wishes))
+    arguments = {"batch_size": 8, "keys": {"finals.minibatches": 1000}} | arguments
+    original = Original(Request(model, parts, measure, bounds, loss, **arguments))
+    original.check()
+    prepared = preparation.prepare(original)
+    steps.calibrate(prepared, Plan(original))
+    return prepared
+
+
+def student(prepared, shape):
+    job = prepared.job
+    return job.student(Network.sharing(job.space.elastic.program), shape)
+
+
+def write(prepared, choices, folder):
+    """Writes the files of a repaired model, and returns its network."""
+    small = student(prepared, prepared.job.space.shape(choices))
+    return prepared.job.write(small.part(small.whole), choices, folder)
 
 
 class Custom(nn.Module):

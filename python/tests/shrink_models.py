@@ -1,12 +1,15 @@
 """Small models of the kinds that people shrink, each with its data and its loss."""
 
 import warnings
+from pathlib import Path
 
 import torch
 from torch import nn
 from torch.nn import functional as F
 from torchvision import models
 from torchvision.models.mobilenetv3 import InvertedResidualConfig
+
+DOCS = Path(__file__).resolve().parents[2] / "docs"
 
 
 def classify(model, batch):

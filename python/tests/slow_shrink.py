@@ -11,7 +11,7 @@ import shrink_models
 import torch
 from actornas._job.launch import Launch
 from actornas._shrink import export
-from actornas._shrink.preparation import Preparation
+from actornas._shrink.designs import Designs
 from actornas._supernet.flop_counter import flops
 from cluster_case import ClusterCase
 from search_case import SearchCase
@@ -79,7 +79,7 @@ class SlowShrinkTest(SearchCase):
 
         for slowness in (1, 4):
             with (
-                mock.patch.object(Preparation, "_share", lambda own, shape, by=slowness: by * own._space.share(shape)),
+                mock.patch.object(Designs, "_share", lambda own, shape, by=slowness: by * own._space.share(shape)),
                 mock.patch.object(Launch, "search", stop),
             ):
                 self.assertRaises(InterruptedError, shrink, trained(), latency=0.6)

@@ -13,10 +13,8 @@ from actornas._choices import files
 from actornas._choices.space import ModelSpace
 from actornas._job import launch
 from actornas._job.copies import own_generators
-from actornas._job.task import Data, Task
 from actornas._shrink import export
-from actornas._shrink.job import latency_share
-from actornas._shrink.preparation import Preparation
+from actornas._shrink.setup import latency_share
 from actornas._supernet.flop_counter import counted
 from actornas.nn import LayerChoice
 from test_choices import prepared
@@ -60,17 +58,17 @@ class AutocastTest(unittest.TestCase):
         worker = ready.job.server(mock.Mock())
 
         with Products() as products:
-            export.latencies([ready.original], ready.timed, 1)
-            worker._share(ready.job.space.uniform(0.5))
+            export.latencies([ready.original.module], ready.timed, 1)
+            worker._share(ready.job.space.shape(ready.job.space.uniform(0.5)))
 
         self.assertEqual(products.types, {torch.bfloat16})
 
 
 class LatencyTest(unittest.TestCase):
     def test_shrink_times_modules_that_have_real_tensors(self):
-        data = Data(dict.fromkeys(["train", "valid"], (shrink_case.X[:32], shrink_case.Y[:32])), 8, None)
+        data = shrink_case.X[:32], shrink_case.Y[:32]
         with mock.patch.object(export, "latencies", wraps=export.latencies) as latencies:
-            Preparation(shrink_case.trained(), Task(choices_case.loss, None, None), data, "latency", None, 1)
+            shrink_case.prepare(shrink_case.trained(), choices_case.loss, data, measure="latency")
 
         timed = [model for call in latencies.call_args_list for model in call.args[0]]
         self.assertEqual({type(one) for model in timed for one in model.parameters()}, {nn.Parameter})

@@ -105,9 +105,10 @@ class MovableGraphTest(unittest.TestCase):
         layers = nn.Linear(8, 8), nn.Linear(8, 8), nn.LSTM(8, 8, batch_first=True), nn.Linear(8, 3)
         prepared = custom(forward, *layers, shape=(5, 8))
 
-        export.save(prepared._network, prepared.job.space.elastic.program, prepared.job.example, str(self.path))
+        program = prepared.job.space.elastic.program
+        export.save(export.Network(program).eval(), program, prepared.job.example, str(self.path))
 
-        self.assert_moves(X, prepared.original(X))
+        self.assert_moves(X, prepared.original.module(X))
 
     def test_a_movable_graph_exports_to_onnx(self):
         for name in "factories", "conversions":

@@ -22,10 +22,8 @@ import actornas
 import torch
 from actornas._aliases import MOVED
 from actornas._function.pickling import dump_for_cluster
-from actornas._job.task import Data, Task
 from actornas._shrink.job import Job
-from actornas._shrink.preparation import Preparation
-from shrink_case import X, Y, trained
+from shrink_case import X, Y, prepare, trained
 
 PACKAGE = Path(actornas.__file__).parent
 RELEASED = Path(__file__).parent / "released"
@@ -131,12 +129,13 @@ class AliasTest(unittest.TestCase):
         self.assertIs(type(models[0]), actornas.SmallerModel)
         self.assertIn("searched", repr(models))
 
-    def test_a_job_for_a_cluster_names_only_modules_that_older_nodes_have(self):
+    def test_a_job_for_a_cluster_has_its_repair_and_the_released_name(self):
         def loss(model, batch, flops=actornas.flops):
             return torch.nn.functional.cross_entropy(model(batch[0]), batch[1])
 
-        data = Data({"train": (X, Y), "valid": (X, Y)}, 8, None)
-        pickled = dumps_for_cluster(Preparation(trained(), Task(loss, None, "logits"), data, "flops", None, 1).job)
+        job = prepare(trained(), loss, (X, Y)).job
+        pickled = dumps_for_cluster(job)
 
-        self.assertNotIn(b"actornas._", pickled)
+        self.assertIn(b"actornas.shrink_job:Job", pickled)
         self.assertIs(type(pickle.loads(pickled)), Job)
+        self.assertEqual(pickle.loads(pickled).repair.orders, job.repair.orders)

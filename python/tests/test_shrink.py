@@ -83,6 +83,14 @@ class ArgumentsTest(unittest.TestCase):
             "multiple_of is 0": {"flops": 0.5, "multiple_of": 0},
             "batch_size is None.* leave it out": {"flops": 0.5, "batch_size": None},
             "minibatches is None. Without time": {"flops": 0.5, "minibatches": None},
+            "distill is None": {"flops": 0.5, "loss": None, "distill": None},
+            "distill is 'vectors'": {"flops": 0.5, "distill": "vectors"},
+            "no output 'logits'": {"flops": 0.5, "outputs": "logits"},
+            r"mask returned the shape \[4\]": {"flops": 0.5, "mask": lambda batch: batch[1]},
+            "train is empty": {"flops": 0.5, "train": X[:0]},
+            "fails on a batch of train.*outputs=lambda": {"flops": 0.5, "loss": None},
+            "batch of valid, the output of the model has NaN": {"flops": 0.5, "valid": (X[:9] / 0 * 0, Y[:9])},
+            'too short.*time="\\d+s"': {"flops": 0.5, "loss": None, "train": X, "valid": None, "time": 1},
             "mode is 'training'": {"flops": 0.5, "mode": "training"},
             "cannot be met.* of the parameters": {"parameters": 0.001},
             "cannot be met.* of the latency": {"latency": 0.001},
@@ -91,4 +99,3 @@ class ArgumentsTest(unittest.TestCase):
                 shrink(model, **arguments)
         with mock.patch("torch.__version__", type(torch.__version__)("2.6.0")):
             self.assertRaisesRegex(actornas.ConfigurationError, "2.6.0.* or newer", shrink, model, flops=0.5)
-        self.assertRaisesRegex(actornas.ConfigurationError, r"model.float\(\)", shrink, model.half(), flops=0.5)

@@ -8,13 +8,14 @@ import shrink_models
 import torch
 from actornas._job.calls import Call
 from actornas._shrink import export
-from actornas._shrink.distillation import Teacher, main_output
+from actornas._shrink.designs import Designs
+from actornas._shrink.distance import floats_in
+from actornas._shrink.distillation import Teacher
 from actornas._shrink.elastic import Shape
 from actornas._shrink.network import Network
-from shrink_case import Custom, custom, prepare
+from shrink_case import Custom, custom, prepare, student
 from shrink_models import classify
 from torch import nn
-from torch.utils._pytree import tree_leaves
 
 
 class LibraryModelsTest(unittest.TestCase):
@@ -32,12 +33,12 @@ class LibraryModelsTest(unittest.TestCase):
 
         shape = space.shape(space.uniform(0.3, blocks[:1]))
         small = Network(program).extract(elastic.variant(shape))
-        expected = main_output(tree_leaves(small(*call.args, **call.kwargs)))
+        expected = next(iter(floats_in(small(*call.args, **call.kwargs)).values()))
         with tempfile.TemporaryDirectory() as folder:
             export.save(small, program, call, folder + "/model.pt2")
             loaded = export.load(folder + "/model.pt2", program.output_form, program.attributes, "cpu").eval()
         share = actornas.flops(loaded, *call.args, **call.kwargs) / actornas.flops(
-            prepared.original, *call.args, **call.kwargs
+            prepared.original.module, *call.args, **call.kwargs
         )
         self.assertAlmostEqual(share, space.share(shape))
         self.assertTrue(least < share <= 0.3, share)
@@ -79,18 +80,18 @@ class GroupsTest(unittest.TestCase):
         prepared = custom(
             lambda x, a, b, norm, last: last(norm(torch.cat([a(x), b(x)], 1)).flatten(1)), *layers, shape=(2, 4, 4)
         )
-        elastic, x = prepared.job.space.elastic, torch.randn(4, 2, 4, 4)
+        x = torch.randn(4, 2, 4, 4)
 
-        small = Network(elastic.program).extract(elastic.variant(Shape({"layers.0": 5, "layers.1": 3})))
+        small = student(prepared, Shape({"layers.0": 5, "layers.1": 3}))
 
         self.assertEqual(small.tensor("layers.3.weight").shape, (3, 32))
-        torch.testing.assert_close(small(x), prepared.original(x))
+        torch.testing.assert_close(small(x), prepared.original.module(x))
 
     def test_a_strided_convolution_of_few_channels_trains_without_corrupting_memory(self):
         layers = nn.Conv2d(2, 4, 3, padding=1), nn.Conv2d(4, 12, 1, 2), nn.Linear(12, 3)
         prepared = custom(lambda x, a, b, last: last(b(a(x)).mean((2, 3))), *layers, shape=(2, 32, 32))
 
-        self.assertGreater(prepared.learning_rate(prepared.job.space.uniform(1.0)), 0)
+        self.assertGreater(Designs(prepared).best_rate(prepared.job.space.uniform(1.0)), 0)
 
     def test_loaders_of_single_rows_give_a_model_for_any_batch(self):
         model = nn.Sequential(nn.Linear(8, 16), nn.BatchNorm1d(16), nn.Linear(16, 3))
@@ -98,11 +99,11 @@ class GroupsTest(unittest.TestCase):
         prepared = prepare(model, classify, torch.utils.data.DataLoader(rows))
         program = prepared.job.space.elastic.program
 
-        self.assertGreater(prepared.learning_rate(prepared.job.space.uniform(0.5)), 0)
+        self.assertGreater(Designs(prepared).best_rate(prepared.job.space.uniform(0.5)), 0)
         with tempfile.TemporaryDirectory() as folder:
             export.save(Network(program).eval(), program, prepared.job.example, folder + "/model.pt2")
             loaded = export.load(folder + "/model.pt2", program.output_form, {}, "cpu")
-        torch.testing.assert_close(loaded(rows.tensors[0]), prepared.original(rows.tensors[0]))
+        torch.testing.assert_close(loaded(rows.tensors[0]), prepared.original.module(rows.tensors[0]))
 
     def test_a_layer_that_is_a_further_output_is_listed(self):
         model = Custom(lambda x, a, b: (b(hidden := a(x)), hidden), nn.Linear(8, 16), nn.Linear(16, 3))
@@ -125,7 +126,7 @@ class GroupsTest(unittest.TestCase):
         self.assertEqual(prepared.job.space.elastic.groups, {"layers.1": 12})
         self.assertEqual(prepared.whole(), "Because of sort, channels stay whole in layers.0.")
         with self.assertRaisesRegex(actornas.ConfigurationError, r"0.1 cannot be met.* 0.413 of the flops.*sort"):
-            prepared.yardsticks(0.1)
+            Designs(prepared).within(0.1)
 
     def test_a_model_that_cannot_be_traced_gets_the_reason(self):
         for reason, forward in {
@@ -155,6 +156,6 @@ class GroupsTest(unittest.TestCase):
             lambda x, layer: layer(x) - layer(x).mean(0),
         ):
             prepared = custom(forward, nn.Linear(8, 3))
-            teacher = Teacher(prepared.job.space.elastic.program, prepared.job.task, "cpu")
+            teacher = Teacher(prepared.job.space.elastic.program, prepared.job.goal, "cpu")
             for rows in x, x[4:].flip(0):
-                torch.testing.assert_close(teacher._output(Call((rows,), {})), main_output([prepared.original(rows)]))
+                torch.testing.assert_close(teacher.leaves(Call((rows,), {}), None), [prepared.original.module(rows)])

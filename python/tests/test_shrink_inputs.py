@@ -12,11 +12,10 @@ import test_shrink_modules
 import torch
 from actornas._job.calls import Call
 from actornas._shrink import export
+from actornas._shrink.designs import Designs
 from actornas._shrink.distillation import Teacher
-from actornas._shrink.network import Network
-from actornas._shrink.preparation import Wishes
 from search_case import SearchCase
-from shrink_case import Custom, X, custom, prepare, shrink
+from shrink_case import Custom, X, custom, prepare, shrink, write
 from torch import nn
 from torch.nn.utils import prune
 from torch.nn.utils.rnn import pack_padded_sequence, pad_packed_sequence
@@ -61,7 +60,7 @@ class LayersTest(test_shrink_modules.ModuleCase):
         small = self.smaller(tagger)
         job, path = self.prepared.job, self.folder + "/model.pt2"
         program = job.space.elastic.program
-        export.save(job.write(Network(program), job.space.uniform(0.4), self.folder), program, job.example, path)
+        export.save(write(self.prepared, job.space.uniform(0.4), self.folder), program, job.example, path)
         graph = export.load(path, program.output_form, {}, "cpu")
 
         self.assertLess(small.layers[1].hidden_size, 16)
@@ -71,10 +70,10 @@ class LayersTest(test_shrink_modules.ModuleCase):
             batch = torch.randint(20, (len(lengths), 14)), torch.tensor(lengths)
             torch.testing.assert_close(graph(batch), small(batch))
 
-        teacher = Teacher(program, job.task, "cpu")
+        teacher = Teacher(program, job.goal, "cpu")
         for rows in slice(0, 8), slice(0, 2):
             batch = WORDS[0][rows], torch.arange(1, 9)[rows]
-            torch.testing.assert_close(teacher._output(Call((batch,), {})), self.prepared.original(batch))
+            torch.testing.assert_close(teacher.leaves(Call((batch,), {}), None), [self.prepared.original.module(batch)])
 
     def test_packing_that_cannot_be_traced_gets_a_remedy(self) -> None:
         for forward, loss in (
@@ -84,12 +83,11 @@ class LayersTest(test_shrink_modules.ModuleCase):
             with self.assertRaisesRegex(actornas.ConfigurationError, "With packed sequences, pass"):
                 prepare(Custom(forward, nn.GRU(4, 8)), loss, (torch.randn(33, 9, 4), WORDS[1]))
 
-    def test_bags_lose_channels_and_train_but_stay_whole_in_a_stored_run(self) -> None:
+    def test_bags_lose_channels_and_train(self) -> None:
         small = self.smaller(bags, 0.5)
 
         self.assertEqual([(one.embedding_dim, one.sparse) for one in small.layers[:2]], [(8, True), (8, False)])
-        self.assertGreater(self.prepared.learning_rate(self.prepared.job.space.uniform(0.5)), 0)
-        self.assertEqual(prepare(*bags(), **vars(Wishes().earlier()[0])).job.space.elastic.groups, {})
+        self.assertGreater(Designs(self.prepared).best_rate(self.prepared.job.space.uniform(0.5)), 0)
 
     def test_a_masked_layer_under_group_norm_states_its_channels(self) -> None:
         def build() -> Any:
@@ -104,7 +102,7 @@ class LayersTest(test_shrink_modules.ModuleCase):
     def test_a_layer_that_keeps_only_its_inputs_is_not_listed_as_whole(self) -> None:
         prepared = custom(lambda x, a, b: b(a(x.sort().values)), nn.Linear(8, 16), nn.Linear(16, 3))
 
-        self.assertEqual(prepared.whole_layers(prepared.job.space.elastic), {})
+        self.assertEqual(prepared.whole_layers(), {})
         self.assertEqual(prepared.whole(), "Because of sort, channels stay whole in a part of layers.0.")
 
 
@@ -144,5 +142,5 @@ class NoiseTest(SearchCase):
             with warnings.catch_warnings(record=True, action="always", category=UserWarning) as raised:
                 prepared = prepare(Doubling(8, 3), lambda m, x, draw=draw: energy(m, x) + draw(), X[:32], mode="train")
 
-            self.assertTrue(prepared.original.training)
+            self.assertTrue(prepared.original.module.training)
             self.assertRegex("".join(str(one.message) for one in raised if one.category is UserWarning), expected)

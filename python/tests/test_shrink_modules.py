@@ -11,7 +11,7 @@ import torch
 import transformers
 from actornas._job.outputs import outputs
 from actornas._shrink.network import Network
-from shrink_case import Custom, custom, prepare
+from shrink_case import Custom, custom, prepare, write
 from shrink_models import classify
 from torch import nn
 from torch.nn import functional as F
@@ -32,7 +32,7 @@ class ModuleCase(unittest.TestCase):
         self.assertIsNone(prepared.obstacle)
         space, call = prepared.job.space, prepared.timed
         choices = space.uniform(size, space.elastic.blocks[len(space.elastic.blocks) - skips :])
-        graph = prepared.job.write(Network(space.elastic.program), choices, self.folder)
+        graph = write(prepared, choices, self.folder)
         fresh = build()[0]
         for tensor in fresh.state_dict().values():
             tensor.zero_()
@@ -41,7 +41,7 @@ class ModuleCase(unittest.TestCase):
 
         self.assertIs(type(small), type(model))
         self.assertFalse(small.training)
-        torch.testing.assert_close(outputs(prepared.as_traced(small), call), outputs(graph, call), rtol=1e-4, atol=1e-5)
+        torch.testing.assert_close(outputs(prepared.original.as_traced(small), call), outputs(graph, call), rtol=1e-4, atol=1e-5)
         share = actornas.flops(small, *call.args, **call.kwargs) / actornas.flops(model, *call.args, **call.kwargs)
         self.assertAlmostEqual(share, space.share(space.shape(choices)))
         self.assertLessEqual(share, size)
@@ -140,7 +140,7 @@ class OwnClassTest(ModuleCase):
 
         model = Centred(nn.Linear(8, 16), nn.Linear(16, 3))
 
-        torch.testing.assert_close(prepare(model, *TASK).pristine.state_dict(), model.state_dict(), rtol=0, atol=0)
+        torch.testing.assert_close(prepare(model, *TASK).original.pristine.state_dict(), model.state_dict(), rtol=0, atol=0)
 
     def test_the_weights_of_an_unused_layer_are_missed_aloud(self):
         def build():
@@ -195,7 +195,7 @@ class TransformersTest(ModuleCase):
                 model, loss, data = build()
                 prepared = prepare(model, loss, data, bounds=[0.6])
                 space = prepared.job.space
-                prepared.job.write(Network(space.elastic.program), space.uniform(0.6), self.folder)
+                write(prepared, space.uniform(0.6), self.folder)
                 small = actornas.restore(self.folder, model)
 
                 small.save_pretrained(self.folder + "/saved")
@@ -212,7 +212,7 @@ class TransformersTest(ModuleCase):
 
     def test_a_translator_without_cross_attention_has_lost_an_input(self):
         model, loss, data = marian()
-        elastic = prepare(model, loss, data | {"labels": data["labels"].flip(0)}, basic=True).job.space.elastic
+        elastic = prepare(model, loss, data | {"labels": data["labels"].flip(0)}).free.elastic
 
         lost = [name for name in elastic.blocks if elastic.loses_input(frozenset([name]))]
 

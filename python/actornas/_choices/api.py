@@ -121,7 +121,7 @@ def search_model(  # type: ignore[misc]
     if (cost is None) != (max_cost is None) or not (cost is None or callable(cost)):
         raise ConfigurationError("cost must be a function of a module, and needs its bound, as in cost=milliseconds, max_cost=2.5")
     counts = {"batch_size": batch_size, "latency_batch_size": latency_batch_size, "minibatches": minibatches}
-    arguments.check(loss, evaluate, counts, learning_rate)
+    arguments.check({"loss": loss, "evaluate": evaluate or loss}, counts, learning_rate)
     if optimizer is not None and (learning_rate is not None or not callable(optimizer)):
         raise ConfigurationError(
             "optimizer must be a function that sets its own rate, without learning_rate, "

@@ -16,12 +16,13 @@ _LEAST_PYTORCH = "2.7"
 _SECONDS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600, "d": 86400}
 _EXAMPLES = {
     "loss": "F.cross_entropy(model(batch[0]), batch[1])",
+    "outputs": "model(batch[0])",
     "evaluate": '{"accuracy": (model(batch[0]).argmax(1) == batch[1]).float().mean()}',
 }
 
 
-def check(loss: Any, evaluate: Any, counts: Mapping[str, int | None], learning_rate: float | None) -> None:
-    for key, function in {"loss": loss, "evaluate": evaluate or loss}.items():
+def check(functions: Mapping[str, Any], counts: Mapping[str, int | None], learning_rate: float | None) -> None:
+    for key, function in functions.items():
         if not _takes_model_and_batch(function):
             raise ConfigurationError(
                 f"{key} is {function!r:.80}. It must be a function of the model and a batch, "

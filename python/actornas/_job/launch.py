@@ -39,10 +39,12 @@ class Launch:
 
     Attributes:
         fitted: the keys that follow from measured times. Only a new search gets them, so a continued one keeps its own.
+        folder: the run, once a search on this machine has begun.
     """
 
     def __init__(self, kind: Kind, job: Job, device: Any, quiet: bool) -> None:
         self.fitted: dict[str, Any] = {}
+        self.folder: Path | None = None
         self._kind, self._job, self._device, self._quiet = kind, job, device, quiet
         self._raised = NasWarnings()
 
@@ -76,7 +78,7 @@ class Launch:
         job.device = None if "workers.devices" in keys else self._device
         runs = Path(keys.get("run.directory", "runs")).absolute()
         is_named = bool(keys.get("run.id"))
-        folder = runs / str(keys.pop("run.id", None) or _search.next_name(stem, runs))
+        self.folder = folder = runs / str(keys.pop("run.id", None) or _search.next_name(stem, runs))
         self.say(f"Searching in {relative(folder)}, {recipe}.")
         calls = functools.partial(JobCalls, job)
         if not (folder / "config.conf").exists():

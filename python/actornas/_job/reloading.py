@@ -31,12 +31,19 @@ def unsaved(model: Any) -> set[str]:
     }
 
 
-def difference(module: Any, call: Call, as_traced: Callable[[Any], Any]) -> str | None:
-    """Saves and loads a module on the CPU. Returns what has changed, if anything."""
+def difference(
+    module: Any, call: Call, as_traced: Callable[[Any], Any], load: Callable[[Any, str], Any] | None = None
+) -> str | None:
+    """Saves and loads a module on the CPU. Returns what has changed, if anything.
+
+    Args:
+        load: (module, folder) -> the loaded module, if its class cannot load it.
+    """
     try:
         with tempfile.TemporaryDirectory(prefix="actornas-") as folder, silence():
             copy_of(module).save_pretrained(folder)  # it changes the config
-            loaded = type(module).from_pretrained(folder, attn_implementation=module.config._attn_implementation)
+            attention = module.config._attn_implementation
+            loaded = load(module, folder) if load else type(module).from_pretrained(folder, attn_implementation=attention)
             if agree(outputs(as_traced(loaded), call), outputs(as_traced(module), call)):
                 return None
             ours, theirs = _tensors(module), _tensors(loaded)

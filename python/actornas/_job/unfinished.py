@@ -12,6 +12,18 @@ from .folder import FETCHED
 from .front import bounds_in
 
 _FILE = "unfinished.json"
+UNTRAINED = "repaired"
+"""Has the models of a call that was interrupted before nas had saved a trained one."""
+
+
+def untrained_folder(run: Path, bracket: int) -> Path:
+    folder = run / UNTRAINED / (f"front-{bracket + 1}" if bracket else "")
+    folder.mkdir(parents=True, exist_ok=True)
+    return folder
+
+
+def mark_untrained(folder: Path, bracket: int) -> None:
+    (folder / _FILE).write_text(json.dumps({"minibatches": 0, "total": 0, "bracket": bracket}) + "\n", encoding="utf-8")
 
 
 def newest_copy(given: Path) -> Path:
@@ -30,9 +42,9 @@ def folder_of(given: Path, bound: float | None) -> Path | None:
         return None
     if (start / "config.conf").exists():
         shown = call("show", "--model", "--", str(start.absolute()))
-        if shown.returncode:
+        if shown.returncode and not (start / UNTRAINED / _FILE).exists():
             raise ConfigurationError(shown.stderr.strip().removeprefix("nas: "))
-        start = Path(shown.stdout.rstrip("\n"))
+        start = start / UNTRAINED if shown.returncode else Path(shown.stdout.rstrip("\n"))
     places = [start.parent] if start.is_file() else [start, start / "best", *start.glob("latest*")]
     if not (files := [one / _FILE for one in places if (one / _FILE).exists()]):
         return None
@@ -40,7 +52,8 @@ def folder_of(given: Path, bound: float | None) -> Path | None:
     if bounds_in(folder) and (bound is not None or folder not in (given, given.parent)):
         folder = _within(folder, bound, given)
     facts = _read(folder / _FILE)
-    warn(f"The training is unfinished: the model in {folder} has had {facts['minibatches']:,} of {facts['total']:,} minibatches.")
+    done = f"has had {facts['minibatches']:,} of {facts['total']:,} minibatches" if facts["total"] else "is only repaired"
+    warn(f"The training is unfinished: the model in {folder} {done}.")
     return folder
 
 

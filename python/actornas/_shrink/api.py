@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import functools
 import numbers
 from collections.abc import Callable, Mapping, Sequence
 from datetime import timedelta
@@ -10,17 +9,17 @@ from time import monotonic
 from typing import Any
 
 from .._client.launcher import ConfigurationError, find
-from .._client.status_line import step
 from .._job import arguments
+from .request import Request
 from .results import SmallerModels
 
 
 def shrink(
     model: Any,
     *,
-    loss: Callable[[Any, Any], Any],
     train: Any,
-    valid: Any,
+    valid: Any = None,
+    loss: Callable[[Any, Any], Any] | None = None,
     flops: float | Sequence[float] | None = None,
     parameters: float | Sequence[float] | None = None,
     latency: float | Sequence[float] | None = None,
@@ -33,7 +32,10 @@ def shrink(
     keep: Any = (),
     multiple_of: int | None = None,
     mode: str | None = None,
-    distill: str | None = "logits",
+    outputs: str | int | Sequence[str | int] | Callable[[Any, Any], Any] | None = None,
+    distill: str | Mapping[str, str] | None = "auto",
+    mask: Callable[[Any], Any] | None = None,
+    equal_layers: bool | None = None,
     learning_rate: float | None = None,
     minibatches: int = 1000,
     workers: int | None = None,
@@ -48,9 +50,10 @@ def shrink(
 
     Args:
         model: A trained torch.nn.Module. It stays unchanged.
-        loss: (model, batch) -> the tensor to minimize. It also ranks the architectures.
-        train: A DataLoader, a Dataset, a tensor, or a tuple, dict or dataclass of tensors.
-        valid: The data that ranks architectures.
+        train: A DataLoader, a Dataset, a tensor, or a tuple, dict or dataclass of tensors. It needs no labels.
+        valid: The data that ranks architectures. The default is a part of `train`.
+        loss: (model, batch) -> a tensor to minimize beside the distance from the original. It then ranks the
+            architectures. Without it, a dict is passed to the model as keyword arguments, and a tuple as positional ones.
         flops: The bounds, as shares of the model's FLOPs, as in `[0.5, 0.25]`.
         parameters: The bounds as shares of its parameters instead.
         latency: The bounds as shares of its measured latency instead.
@@ -63,9 +66,15 @@ def shrink(
         keep: The modules that stay whole, or their names, as in `["head"]`.
         multiple_of: The number of which each narrowed width is a multiple.
         mode: The mode in which `loss` is meant: `"train"` or `"eval"`. The default is `"eval"` if `loss` works in it.
-        distill: What the first output of the model is: `"logits"`, or `"values"` such as those of a regression.
-            With None, the smaller models learn from `loss` alone.
-        learning_rate: The rate of AdamW. By default, short trainings choose it.
+        outputs: The outputs that matter, by their names or places. Or a function (model, batch) -> outputs, which
+            calls the model and may pool its result. The default is all that are named logits, or else all.
+        distill: What these outputs are: `"logits"`, `"values"` such as those of a regression, or `"directions"` such
+            as embeddings. A dict says it for each name. `"auto"` means logits, except that without `loss`, an output
+            with another name has values. With None, the smaller models learn from `loss` alone.
+        mask: (batch) -> a tensor [rows, tokens] that is 0 for padding. The default is `attention_mask`.
+        equal_layers: Whether all layers of a model of transformers get the same sizes, so that it loads without
+            `trust_remote_code`. The default is True with `loss`, and False without it.
+        learning_rate: The rate of AdamW. By default, the call chooses it.
         minibatches: The training of each model, unless `time` is given.
         workers: How many processes work at once. The default is only this one.
         strategy: How architectures are chosen, such as `"evolution"`.
@@ -76,43 +85,78 @@ def shrink(
         cluster: The address of a core node that runs the search, as in `"http://lab:8558"`.
 
     Raises:
-        ConfigurationError: An argument is wrong, the model cannot be traced, or a bound cannot be met.
+        ConfigurationError: An argument is wrong, the model cannot be traced, or a bound or the time cannot be met.
         SearchError: The search has failed.
     """
     began = monotonic()
     measure, bounds = _bounds({"flops": flops, "parameters": parameters, "latency": latency})
-    deadline = None if time is None else began + arguments.seconds(time)
+    seconds = None if time is None else arguments.seconds(time)
     positive = {"batch_size": batch_size, "latency_batch_size": latency_batch_size, "minibatches": minibatches}
-    arguments.check(loss, evaluate, positive | {"multiple_of": multiple_of}, learning_rate)
-    if distill not in ("logits", "values", None):
-        raise ConfigurationError(f'distill is {distill!r}. It must be "logits", "values" or None.')
-    if mode not in ("train", "eval", None):
-        raise ConfigurationError(f'mode is {mode!r}. It must be "train", "eval" or None.')
-    keys: dict[str, Any] = {} if deadline else {"finals.minibatches": minibatches}
+    functions = {"loss": loss, "evaluate": evaluate, "outputs": outputs if callable(outputs) else None}
+    given = {name: one for name, one in functions.items() if one is not None}
+    arguments.check(given, positive | {"multiple_of": multiple_of}, learning_rate)
+    _check_comparison(loss, outputs, distill, mask)
+    if mode not in ("eval", None) and (mode != "train" or loss is None):
+        raise ConfigurationError(f'mode is {mode!r}. It must be "eval" or None, or with loss also "train".')
+    if not isinstance(equal_layers, (bool, type(None))):
+        raise ConfigurationError(f"equal_layers is {equal_layers!r:.80}. It must be True, False or None.")
+    keys: dict[str, Any] = {} if seconds else {"finals.minibatches": minibatches}
     keys |= arguments.keys(workers, strategy, seed, name, settings)
-    arguments.require_length(keys, has_time=bool(deadline))
+    arguments.require_length(keys, has_time=bool(seconds))
     find()
     arguments.require_pytorch("shrink")
 
     from .._job.copies import own_generators
-    from .._job.task import Data, Task
-    from .preparation import Preparation, Wishes
-    from .search import Shrinking, stored_decisions
+    from . import steps
 
-    data = Data({"train": train, "valid": valid, **({} if test is None else {"test": test})}, batch_size, collate)
-    wishes = Wishes(bounds, list(keep) if isinstance(keep, (list, tuple, set)) else [keep], multiple_of, mode)
-    prepare = functools.partial(
-        Preparation, model, Task(loss, evaluate, distill), data, measure, latency_batch_size, seed
+    request = Request(
+        model=model,
+        data={"train": train} | {name: rows for name, rows in {"valid": valid, "test": test}.items() if rows is not None},
+        measure=measure,
+        bounds=bounds,
+        loss=loss,
+        evaluate=evaluate,
+        outputs=outputs,
+        distill=distill,
+        mask=mask,
+        equal_layers=equal_layers,
+        batch_size=batch_size,
+        collate=collate,
+        latency_batch_size=latency_batch_size,
+        keep=list(keep) if isinstance(keep, (list, tuple, set)) else [keep],
+        multiple_of=multiple_of,
+        mode=mode,
+        learning_rate=learning_rate,
+        seed=seed,
+        keys=keys,
+        began=began,
+        seconds=seconds,
+        quiet=quiet,
+        cluster=cluster,
     )
-    stored = stored_decisions(keys, cluster)
     with own_generators():
-        with step("tracing and measuring the model", quiet):
-            prepared = prepare(wishes)
-            if stored and stored != set(prepared.job.space.decisions(bounds)):
-                earlier = map(prepare, wishes.earlier())
-                prepared = next((one for one in earlier if stored == set(one.job.space.decisions(bounds))), prepared)
-            shrinking = Shrinking(prepared, bounds, learning_rate, quiet)
-        return shrinking.run(keys, deadline, cluster)
+        return steps.shrink(request)
+
+
+def _check_comparison(loss: Any, outputs: Any, distill: Any, mask: Any) -> None:
+    kinds = ("logits", "values", "directions")
+    if isinstance(distill, Mapping):
+        is_right = bool(distill) and all(isinstance(name, str) and kind in kinds for name, kind in distill.items())
+    else:
+        is_right = distill in (*kinds, "auto") or (distill is None and loss is not None)
+    if not is_right:
+        raise ConfigurationError(
+            f'distill is {distill!r:.80}. It must be "logits", "values", "directions" or "auto", or a dict of these by '
+            "the names of outputs. With loss, it may be None."
+        )
+    names = outputs if isinstance(outputs, (list, tuple)) else [outputs]
+    if not (outputs is None or callable(outputs) or (names and all(isinstance(one, (str, int)) for one in names))):
+        raise ConfigurationError(
+            f"outputs is {outputs!r:.80}. It must be names or places of outputs, as in "
+            '["logits"], or a function, as in outputs=lambda model, batch: model(batch[0]).'
+        )
+    if mask is not None and not callable(mask):
+        raise ConfigurationError(f"mask is {mask!r:.80}. It must be a function, as in mask=lambda batch: batch[0] != 0.")
 
 
 def _bounds(given: Mapping[str, Any]) -> tuple[str, list[float]]:

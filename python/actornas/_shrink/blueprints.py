@@ -5,6 +5,7 @@ A blueprint travels to workers that lack the model's code, so it has only plain 
     slots       the attributes that name a size
     removals    for each block, what becomes of its modules
     by_config   whether the class builds the model from its config
+    own_code    whether a model of transformers has sizes that its config lacks, and is saved with code for them
 """
 
 from __future__ import annotations
@@ -35,4 +36,4 @@ def recipe(blueprint: Blueprint, shape: Shape) -> dict[str, Any]:
             sizes.setdefault(path, list(original))[place] = size
     removals = (blueprint["removals"].get(block, {}) for block in sorted(shape.skipped))
     replaced = {path: how for one in removals for path, how in one.items()}
-    return {"sizes": sizes, "replaced": replaced, "by_config": blueprint["by_config"]}
+    return {"sizes": sizes, "replaced": replaced, "by_config": blueprint["by_config"], "own_code": blueprint.get("own_code", False)}

@@ -66,14 +66,9 @@ def _operation(step: Step) -> Any:
     return getattr(getattr(getattr(torch.ops, space), name), overload)
 
 
-def apply(step: Step, args: list[Any], kwargs: dict[str, Any], result: Any, basic: bool, indexing: bool) -> Effects:
-    """Unifies the dimensions of a step. Its tensors are given as Traced. What it does not understand stays whole.
-
-    Args:
-        basic: whether to apply only the rules of the first search space, which stored runs may have.
-        indexing: whether to apply the rules of the third one too.
-    """
-    rule = (_Rule if basic else _IndexingRule if indexing else _FullRule)(step, args, kwargs, result)
+def apply(step: Step, args: list[Any], kwargs: dict[str, Any], result: Any) -> Effects:
+    """Unifies the dimensions of a step. Its tensors are given as Traced. What it does not understand stays whole."""
+    rule = _Rule(step, args, kwargs, result)
     try:
         rule.find()()
     except _Unknown:
@@ -107,6 +102,11 @@ def _without(dims: Dims, places: Iterable[int]) -> Dims:
     return [dim for place, dim in enumerate(dims) if place not in left_out]
 
 
+def _repeated(dim: Dim, count: int) -> Dim:
+    """Returns a dimension that has some copies of another one, one after the other."""
+    return Dim(count * dim.size, [(dim, 1)] * count)
+
+
 class _Rule:
     """One step. `x` and `y` are the dimensions of its first tensor and of its result."""
 
@@ -129,6 +129,21 @@ class _Rule:
         step, kind = self._step, self._step.kind
         if not isinstance(step.target, str) or not (step.target.startswith("aten.") or step.target == BATCH_NORM):
             raise _Unknown
+        by_target = {
+            **dict.fromkeys(RECURRENT | PACKED_RECURRENT, self._recurrent),
+            "aten._pack_padded_sequence.default": lambda: self._trailing(len(self.x) - 2),
+            "aten._pad_packed_sequence.default": lambda: self._trailing(len(self.x) - 1),
+            "aten.embedding_bag.default": lambda: self._trailing(1),
+            "aten.embedding_bag.padding_idx": lambda: self._trailing(1),
+            "aten.max.dim": self._along_one,
+            "aten.min.dim": self._along_one,
+        }
+        if step.target in by_target:
+            return by_target[step.target]
+        if kind in _CELLS:
+            return self._cell
+        if kind in _FILLED:
+            return lambda: self.effects.sizes.update(size=self.y)
         if kind in _SPLITS or kind in _ALONG_ONE:
             return self._along_one
         if kind == "sym_size":
@@ -236,6 +251,18 @@ class _Rule:
             _broadcast(mask.dims, [*query[:-1], key[-2]])
         self.lock([query[-1], *key[-2:], *value[-2:]])
 
+    def _rule_pixel_shuffle(self) -> None:
+        many, few = sorted((self.x[-3], self.y[-3]), key=lambda dim: -dim.size)
+        many.unify(Dim(many.size, [(few, many.size // few.size)]))
+        _unify(self.x[:-3], self.y)
+        for dim in *self.x[-2:], *self.y[-2:]:
+            dim.lock()
+
+    _rule_pixel_unshuffle = _rule_pixel_shuffle
+
+    def _rule__weight_norm(self) -> None:
+        self._pointwise()
+
     # ---- shapes
 
     def _reshape(self) -> None:
@@ -263,6 +290,13 @@ class _Rule:
             self.effects.sizes = {"sizes": self.y[start : start + len(self._named["sizes"])]}
 
     def _outermost(self, before: Dims, after: Dims) -> tuple[Dim, Dim]:
+        """Queries, keys and values of one layer, as in view(rows, places, 3, heads, -1), lose the same heads."""
+        if len(before) == 1 and len(after) == 3 and after[0].size <= 3:
+            count = after.pop(0)
+            self.lock([count])
+            part = Dim(before[0].size // count.size)
+            before.pop().unify(_repeated(part, count.size))
+            return part, after.pop(0)
         return before.pop(0), after.pop(0)
 
     def _rule_expand(self) -> None:
@@ -344,24 +378,7 @@ class _Rule:
             self.lock(pieces)
         self.x[place].unify(Dim(self.x[place].size, [(piece, 1) for piece in pieces if piece.size]))
 
-
-def _repeated(dim: Dim, count: int) -> Dim:
-    """Returns a dimension that has some copies of another one, one after the other."""
-    return Dim(count * dim.size, [(dim, 1)] * count)
-
-
-class _FullRule(_Rule):
-    """Adds the rules that the first search space lacks."""
-
-    def find(self) -> Callable[[], None]:
-        if self._step.target in RECURRENT:
-            return self._recurrent
-        if isinstance(self._step.target, str) and self._step.target.startswith("aten."):
-            if self._step.kind in _CELLS:
-                return self._cell
-            if self._step.kind in _FILLED:
-                return lambda: self.effects.sizes.update(size=self.y)
-        return super().find()
+    # ---- recurrent layers
 
     def _recurrent(self) -> None:
         named, (output, *states) = self._named, _tensors(self._result)
@@ -392,43 +409,7 @@ class _FullRule(_Rule):
             dims[0].unify(_repeated(units, dims[0].size // units.size))
         self.effects.matrices += weights[:2]
 
-    def _rule_pixel_shuffle(self) -> None:
-        many, few = sorted((self.x[-3], self.y[-3]), key=lambda dim: -dim.size)
-        many.unify(Dim(many.size, [(few, many.size // few.size)]))
-        _unify(self.x[:-3], self.y)
-        for dim in *self.x[-2:], *self.y[-2:]:
-            dim.lock()
-
-    _rule_pixel_unshuffle = _rule_pixel_shuffle
-
-    def _rule__weight_norm(self) -> None:
-        self._pointwise()
-
-    def _outermost(self, before: Dims, after: Dims) -> tuple[Dim, Dim]:
-        """Queries, keys and values of one layer, as in view(rows, places, 3, heads, -1), lose the same heads."""
-        if len(before) == 1 and len(after) == 3 and after[0].size <= 3:
-            count = after.pop(0)
-            self.lock([count])
-            part = Dim(before[0].size // count.size)
-            before.pop().unify(_repeated(part, count.size))
-            return part, after.pop(0)
-        return super()._outermost(before, after)
-
-
-class _IndexingRule(_FullRule):
-    """Adds the rules that the second search space lacks, for operations that pick rows and leave their channels."""
-
-    def find(self) -> Callable[[], None]:
-        rules = {
-            **dict.fromkeys(PACKED_RECURRENT, self._recurrent),
-            "aten._pack_padded_sequence.default": lambda: self._trailing(len(self.x) - 2),
-            "aten._pad_packed_sequence.default": lambda: self._trailing(len(self.x) - 1),
-            "aten.embedding_bag.default": lambda: self._trailing(1),
-            "aten.embedding_bag.padding_idx": lambda: self._trailing(1),
-            "aten.max.dim": self._along_one,
-            "aten.min.dim": self._along_one,
-        }
-        return rules.get(self._step.target) or super().find()
+    # ---- operations that pick rows, and leave their channels
 
     def _trailing(self, count: int) -> None:
         """The first tensor and the first result share their last dimensions. All others stay whole."""

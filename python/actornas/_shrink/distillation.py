@@ -1,110 +1,246 @@
-"""Trains a part of a network to do what the whole one did."""
+"""Trains a smaller model to do what the original does, and measures how well it does so."""
 
 from __future__ import annotations
 
+import dataclasses
 import hashlib
+import math
+import statistics
+from collections.abc import Callable, Collection, Mapping
 from typing import Any
 
 import torch
-from torch.nn import functional as F
 
 from .._job.calls import Call
+from .._job.scoring import Scorer
 from .._job.task import Task
 from .._job.task import (
     optimizer as optimizer,  # noqa: PLC0414 - stored pickles look for it here
 )
+from .._supernet import split
 from .._supernet.torch_tensors import bytes_of
+from .._supernet.totals import Numbers
+from .data import widened
+from .distance import DISTANCE, Comparison
 from .network import Network, Variant
-from .tracing import Program
+from .padding import Masks, Padding
+from .tracing import Program, Step
 
-_TEMPERATURE = 2.0
 _WARM_UP = 10
 _CACHED_BYTES = 1 << 28
+# With a loss, the streams guide only the first steps. Later ones can use the outputs that the teacher remembers.
+_STEPS_WITH_STREAMS = 300
+# A few rows make up most of the distance of logits. The streams keep the gradient steady.
+_STREAMS_BESIDE_LOGITS = 10
 
 
-class Part(torch.nn.Module):
-    """A variant of a network, as the user's functions see it. It remembers its calls."""
+@dataclasses.dataclass(frozen=True)
+class Goal:
+    """What a smaller model should do.
 
-    def __init__(self, network: Network, variant: Variant) -> None:
+    Attributes:
+        task: without a loss of the user's, its `loss` only calls the model.
+    """
+
+    task: Task
+    comparison: Comparison
+    padding: Padding = dataclasses.field(default_factory=Padding)
+    has_loss: bool = True
+
+    def weight_of_streams(self, done: int) -> float:
+        if self.has_loss:
+            return max(0, 1 - done / _STEPS_WITH_STREAMS)
+        return _STREAMS_BESIDE_LOGITS if self.comparison.has_logits else 1
+
+
+@dataclasses.dataclass(frozen=True)
+class Pass:
+    """One call of a network.
+
+    Attributes:
+        streams: the residual sums that were asked for, as [positions, channels].
+    """
+
+    call: Call
+    masks: Masks
+    leaves: list[Any]
+    streams: dict[str, Any]
+
+
+def run(network: Network, variant: Variant, call: Call, masks: Masks, sums: Collection[str] = ()) -> Pass:
+    streams = {}
+
+    def watch(step: Step, values: Mapping[str, Any]) -> None:
+        if step.name in sums:
+            streams[step.name] = masks.positions(step.name, values[step.name])
+
+    return Pass(call, masks, network.run(variant, call, True, masks, watch if sums else None), streams)
+
+
+class _StandIn(torch.nn.Module):
+    """Has the attributes of a network, so that the user's functions take it for the model."""
+
+    def __init__(self, network: Network) -> None:
         super().__init__()
-        self._network, self._variant = network, variant
+        self.network = network
         self.training = network.training
-        self.calls: list[tuple[Call, list[Any]]] = []
 
     def __getattr__(self, name: str) -> Any:
-        network = self._modules["_network"]
-        return network if name == "_network" else getattr(network, name)
+        network = self._modules["network"]
+        return network if name == "network" else getattr(network, name)
 
-    def train(self, mode: bool = True) -> Part:
+    def train(self, mode: bool = True) -> _StandIn:
         return self
+
+
+class Part(_StandIn):
+    """Runs a network or a variant of it on one batch, and remembers its passes."""
+
+    def __init__(
+        self, network: Network, padding: Padding, batch: Any, variant: Variant | None = None, sums: Collection[str] = ()
+    ) -> None:
+        super().__init__(network)
+        self._padding, self._batch, self._variant, self._sums = padding, batch, variant or network.whole, sums
+        self.passes: list[Pass] = []
 
     def forward(self, *args: Any, **kwargs: Any) -> Any:
         call = Call(args, kwargs)
-        for earlier, leaves in self.calls:  # loss and evaluate need only one pass
-            if earlier.form() == call.form() and all(a is b for a, b in zip(earlier.tensors(), call.tensors())):
-                return self._network.result(leaves)
-        self.calls.append((call, self._network.run(self._variant, call, fast=True)))
-        return self._network.result(self.calls[-1][1])
+        for earlier in self.passes:  # loss and evaluate need only one pass
+            if earlier.call.form() == call.form() and all(a is b for a, b in zip(earlier.call.tensors(), call.tensors())):
+                return self.network.result(earlier.leaves)
+        masks = self._padding.masks(call, self._batch)
+        if self.passes:  # a further call may have other inputs than the batch's masks describe
+            masks.are_skipped = False
+        made = run(self.network, self._variant, _for(self.network, call), masks, () if self.passes else self._sums)
+        self.passes.append(dataclasses.replace(made, call=call))
+        return self.network.result(made.leaves)
+
+
+def _for(network: Network, call: Call) -> Call:
+    """The user's functions may give the inputs the 16 bits that the original has had."""
+    return call.each(widened) if network.widens else call
+
+
+class _Answer(_StandIn):
+    """Answers any call with a known result."""
+
+    def __init__(self, network: Network, leaves: list[Any]) -> None:
+        super().__init__(network)
+        self._leaves = leaves
+
+    def forward(self, *args: Any, **kwargs: Any) -> Any:
+        return self.network.result(self._leaves)
 
 
 class Teacher:
-    """The whole program. On a CPU it remembers its output for each row, because it is slower than its students."""
+    """The whole program. On a CPU it can remember its output for each row, because it is slower than its students."""
 
-    def __init__(self, program: Program, task: Task, device: Any) -> None:
-        self.network = Network(program).eval().requires_grad_(False).to(device)
-        self._task = task
-        self._rows: dict[bytes, Any] = {}
+    def __init__(self, program: Program, goal: Goal, device: Any) -> None:
+        self.network = Network.sharing(program, device)
+        self.goal = goal
+        self._rows: dict[bytes, list[Any]] = {}
+        self._latest: list[Any] = []
         self._bytes = 0
         # Unpacking pads a row to the longest one of its batch.
         self._may_remember = not any(step.kind == "_pad_packed_sequence" for step in program.steps)
 
     def step(self, student: Part, batch: Any, optimizer: Any) -> Any:
         """Trains on a batch. The learning rate rises over the first steps, while Adam's moments are still rough."""
-        loss = self._task.loss(student, batch)
-        for call, leaves in student.calls[:1] if self._task.distill else []:
-            if (output := main_output(leaves)) is not None:
-                loss = (loss + _distance(self._task.distill, output, self._output(call))) / 2
+        goal, done = self.goal, steps_of(optimizer)
+        loss = goal.task.loss(student, batch)
+        if goal.task.distill and goal.comparison.outputs:
+            own = student.passes[0]
+            with torch.no_grad():
+                if own.streams or not goal.has_loss:
+                    original = run(self.network, self.network.whole, _for(self.network, own.call), own.masks, own.streams)
+                else:
+                    original = dataclasses.replace(own, leaves=self.leaves(own.call, own.masks))
+                target = self.outputs(original.leaves, batch)
+            distance = goal.comparison.distance(self.outputs(own.leaves, batch), target, own.masks)
+            if distance is not None:
+                distance = distance + goal.weight_of_streams(done) * _stream_error(own.streams, original.streams)
+                loss = (loss + distance) / 2 if goal.has_loss else distance
+            elif not goal.has_loss:  # the batch has only padding
+                return 0.0
         loss.backward()
-        done = next((int(state["step"]) for state in optimizer.state.values() if "step" in state), 0)
         for group in optimizer.param_groups:
             group["lr"] *= min(1, (done + 1) / _WARM_UP)
         optimizer.step()
         return loss.detach()
 
-    def _output(self, call: Call) -> Any:
+    def outputs(self, leaves: list[Any], batch: Any) -> Any:
+        """Returns what the comparison reads of a result."""
+        read = self.goal.comparison.read
+        return read(_Answer(self.network, leaves), batch) if read else self.network.result(leaves)
+
+    def probe(self, batch: Any, masks: Masks, leaves: list[Any]) -> Any:
+        """Returns a number whose gradient shows what affects the outputs that matter, or else the user's loss."""
+        if self.goal.comparison.outputs:
+            return self.goal.comparison.probe(self.outputs(leaves, batch), masks)
+        return self.goal.task.loss(_Answer(self.network, leaves), batch)
+
+    @torch.no_grad()
+    def leaves(self, call: Call, masks: Masks) -> list[Any]:
+        """Returns the original's result. If it is remembered, a single number such as a loss is that of another batch."""
+        call = _for(self.network, call)
         inputs = call.tensors()
         has_rows = all(one.is_cpu and one.dim() and len(one) == len(inputs[0]) for one in inputs)
         keys = _keys(inputs) if has_rows and self._may_remember else []
         if keys and all(key in self._rows for key in keys):
-            return torch.stack([self._rows[key] for key in keys])
-        with torch.no_grad():
-            output = main_output(self.network.run_whole(call))
-        if keys and self._bytes == 0 and not self._has_own_rows(call, output):
-            self._may_remember = False
-        elif keys and self._bytes < _CACHED_BYTES:
-            self._rows.update(zip(keys, output))
-            self._bytes += output.nbytes + 1000 * len(keys)
-        return output
+            columns = map(torch.stack, zip(*(self._rows[key] for key in keys)))
+            return [next(columns) if leaf is ... else leaf for leaf in self._latest]
+        leaves = self.network.run(self.network.whole, call, True, masks)
+        if len(keys) > 1 and self._bytes == 0:
+            self._may_remember = self._has_own_rows(call)
+        if keys and self._may_remember and self._bytes + (len(keys) > 1) and self._bytes < _CACHED_BYTES:
+            columns = _columns(leaves)
+            self._latest = [... if any(leaf is one for one in columns) else leaf for leaf in leaves]
+            self._rows.update(zip(keys, map(list, zip(*columns))))
+            self._bytes += sum(one.nbytes + 1000 * len(keys) for one in columns)
+        return leaves
 
-    def _has_own_rows(self, call: Call, output: Any) -> bool:
-        """Whether each row of the output depends only on that row of the inputs, and not on its place."""
-        rows = len(call.tensors()[0])
-        order = list(range(rows - 1, max(0, rows // 2 - 1), -1))
-        if len(output) != rows or len(order) < 2:
-            return False
+    def _has_own_rows(self, call: Call) -> bool:
+        """Whether each row of the result depends only on that row of the inputs, and not on its place."""
+        rows = min(4, len(call.tensors()[0]))
+        order = list(range(rows - 1, rows // 2 - 1, -1))
         try:
-            with torch.no_grad():
-                shuffled = main_output(self.network.run_whole(call.each(lambda one: one[order])))
+            some, shuffled = (
+                _columns(self.network.run(self.network.whole, call.each(lambda one, own=own: one[own]), True))
+                for own in (list(range(rows)), order)
+            )
         except RuntimeError:  # the first dimension has a fixed size, so it has no rows
             return False
-        return output[order].shape == shuffled.shape and bool(
-            torch.allclose(output[order], shuffled, rtol=1e-3, atol=1e-4)
+        return bool(some) and all(
+            len(one) == rows and one[order].shape == other.shape and torch.allclose(one[order], other, 1e-3, 1e-3)
+            for one, other in zip(some, shuffled)
         )
 
 
-def main_output(leaves: list[Any]) -> Any:
-    """Returns the first output that has floats and is no single number, such as a loss."""
-    return next((one for one in leaves if torch.is_tensor(one) and one.is_floating_point() and one.dim()), None)
+def typical_size(program: Program) -> float:
+    """Returns the median over the matrices and kernels of their root mean square."""
+    weights = (one for name, one in program.tensors.items() if name in program.parameters and one.dim() > 1)
+    return statistics.median([float(one.norm()) / math.sqrt(one.numel() or 1) for one in weights] or [1]) or 1.0
+
+
+def steps_of(optimizer: Any) -> int:
+    return next((int(state["step"]) for state in optimizer.state.values() if "step" in state), 0)
+
+
+def _columns(leaves: list[Any]) -> list[Any]:
+    return [one for one in leaves if torch.is_tensor(one) and one.dim()]
+
+
+def _stream_error(own: Mapping[str, Any], original: Mapping[str, Any]) -> Any:
+    """Returns the squared error of the streams, relative to each position's variance. A few are far larger than all."""
+    errors = [
+        ((own[name] - target).square().mean(1) / _spread(target)).mean() for name, target in original.items() if len(target)
+    ]
+    return sum(errors) / len(errors) if errors else 0
+
+
+def _spread(stream: Any) -> Any:
+    spread = (stream - stream[:: len(stream) // 32 + 1].median(0).values if len(stream) > 1 else stream).square().mean(1)
+    return torch.maximum(spread, spread.median()) + 1e-12
 
 
 def _keys(inputs: list[Any]) -> list[bytes]:
@@ -118,13 +254,37 @@ def _keys(inputs: list[Any]) -> list[bytes]:
     return [digest.digest() for digest in digests]
 
 
-def _distance(kind: str | None, student: Any, teacher: Any) -> Any:
-    if kind == "values":
-        return F.mse_loss(student, teacher)
-    classes = 1 if student.dim() > 3 else -1
-    if student.dim() == 1 or student.shape[classes] == 1:
-        soft = F.binary_cross_entropy_with_logits(student / _TEMPERATURE, (teacher / _TEMPERATURE).sigmoid())
-    else:
-        logs = (student / _TEMPERATURE).log_softmax(classes)
-        soft = -((teacher / _TEMPERATURE).softmax(classes) * logs).sum(classes).mean()
-    return _TEMPERATURE**2 * soft
+class Judge(Scorer):
+    """Adds to the user's numbers how close a Part is to the original. Without a loss, the distance is the loss."""
+
+    def __init__(self, teacher: Teacher, progress: Callable[[], Any] = lambda: None) -> None:
+        super().__init__(dataclasses.replace(teacher.goal.task, loss=self._loss), progress)
+        self._teacher = teacher
+        self._batches: list[dict[str, tuple[float, int]]] | None = None
+
+    def _loss(self, student: Part, batch: Any) -> Any:
+        teacher, goal = self._teacher, self._teacher.goal
+        loss = goal.task.loss(student, batch)
+        if self._batches is not None and goal.comparison.outputs:  # or else the batch only gives statistics
+            own = student.passes[0]
+            pair = (teacher.outputs(leaves, batch) for leaves in (own.leaves, teacher.leaves(own.call, own.masks)))
+            self._batches.append(goal.comparison.numbers(next(pair), next(pair), own.masks))
+        return loss if goal.has_loss else 0.0
+
+    def numbers(
+        self, score: Callable[[Any], Any], data: split.Split, jobs: list[split.Job], only_loss: bool = False
+    ) -> Numbers:
+        self._batches = batches = []
+        try:
+            numbers = super().numbers(score, data, jobs, only_loss)
+        finally:
+            self._batches = None
+        batches = batches[-len(jobs) :]  # a replay that fails reads them twice
+        own: Numbers = {}
+        for name in dict.fromkeys(name for batch in batches for name in batch):
+            each = [batch[name] for batch in batches if name in batch]
+            mean = sum(value * count for value, count in each) / sum(count for _, count in each)
+            own[name] = mean if math.isfinite(mean) else None
+        if not self._teacher.goal.has_loss:
+            numbers["loss"] = own.get(DISTANCE)
+        return numbers | {name: value for name, value in own.items() if name not in numbers}

@@ -49,16 +49,19 @@ class Elastic:
         groups: the full width of each group, by the name of the first layer that has it.
         whole: the layers that have channels which cannot shrink, by the reason.
         kept: the tensors that the user wants as they are.
+        sums: the steps that add a branch to a residual stream.
+        streams: the groups of those steps.
     """
 
     kept: frozenset[str] = frozenset()
+    sums: Sequence[str] = ()
+    streams: frozenset[str] = frozenset()
 
-    def __init__(self, program: Program, call: Call, basic: bool = False, indexing: bool = True) -> None:
-        """With `basic` or without `indexing`, the search space is an earlier one, which stored runs may have."""
+    def __init__(self, program: Program, call: Call) -> None:
         self.program = program
         self.whole: dict[str, list[str]] = {}
-        dims, effects, flops = self._follow(call, basic, indexing)
-        names = self._name_groups(dims, basic)
+        dims, effects, flops = self._follow(call)
+        names = self._name_groups(dims)
         self.groups = {name: group.size for group, name in names.items()}
 
         def layout(dim: Dim) -> Layout:
@@ -86,11 +89,13 @@ class Elastic:
         self._blocks: dict[str, _Block] = {}
         self._used: dict[frozenset[str], set[str]] = {}
         self._find_blocks(dims)
-        if not basic:
-            skippable: list[str] = []
-            for block in reversed(self._blocks):  # a model such as x + net(x) must keep a layer
-                skippable += [block] if self.has_weights(frozenset([*skippable, block])) else []
-            self.skip_only(skippable[::-1])
+        self.sums = [block.step for block in self._blocks.values()]
+        summed = (group for step in self.sums for dim in dims[step].dims for group, _ in dim.parts())
+        self.streams = frozenset(names[group] for group in summed if group in names)
+        skippable: list[str] = []
+        for block in reversed(self._blocks):  # a model such as x + net(x) must keep a layer
+            skippable += [block] if self.has_weights(frozenset([*skippable, block])) else []
+        self.skip_only(skippable[::-1])
 
     def copy(self) -> Elastic:
         """Returns a copy whose groups and blocks may change."""
@@ -109,12 +114,10 @@ class Elastic:
     def _parameters(self) -> list[str]:
         return [name for name in self.program.tensors if name in self.program.parameters]
 
-    def _follow(
-        self, call: Call, basic: bool, indexing: bool
-    ) -> tuple[dict[str, Any], dict[str, channel_rules.Effects], dict[str, int]]:
+    def _follow(self, call: Call) -> tuple[dict[str, Any], dict[str, channel_rules.Effects], dict[str, int]]:
         """Runs the program once, and applies the rule of each step."""
         program = self.program
-        network = Network(program).eval().to(call.tensors()[0].device)
+        network = Network.sharing(program, call.tensors()[0].device)
         values = {**dict(zip(program.inputs, call.tensors())), **{one: network.tensor(one) for one in program.tensors}}
         dims = {name: _traced(value) for name, value in values.items()}
         effects, flops = {}, {}
@@ -129,7 +132,7 @@ class Elastic:
                 else:
                     kwargs = {key: substitute(one, dims.__getitem__) for key, one in step.kwargs.items()}
                     dims[step.name] = _traced(values[step.name])
-                    effects[step.name] = channel_rules.apply(step, args, kwargs, dims[step.name], basic, indexing)
+                    effects[step.name] = channel_rules.apply(step, args, kwargs, dims[step.name])
                 for name in dead:
                     del values[name]
         outputs = [name for name in names_in(program.outputs) if getattr(dims[name], "dims", ())]
@@ -138,12 +141,12 @@ class Elastic:
                 dim.lock("a further output" if name in outputs[1:] else "")
         return dims, effects, flops
 
-    def _name_groups(self, dims: Mapping[str, Any], basic: bool) -> dict[Dim, str]:
+    def _name_groups(self, dims: Mapping[str, Any]) -> dict[Dim, str]:
         read = (name for step in self.program.steps for name in step.reads())
         weights = [name for name in dict.fromkeys(read) if name in self.program.parameters and len(dims[name].dims) > 1]
         names: dict[Dim, str] = {}
         for name in weights:
-            layer = _layer(name if basic else re.sub(r"\.parametrizations(\.\w+)\.original\d*$", r"\1", name))
+            layer = _layer(re.sub(r"\.parametrizations(\.\w+)\.original\d*$", r"\1", name))
             for group in (group for dim in dims[name].dims for group, _ in dim.parts() if group.size > 1):
                 if group.reason and not any(layer in layers for layers in self.whole.values()):
                     self.whole.setdefault(group.reason, []).append(layer)
@@ -289,15 +292,22 @@ class Elastic:
             each * math.prod(map(cached, dims)) for name, each, dims in self._terms[measure] if name in used
         )
 
-    def variant(self, shape: Shape) -> Variant:
+    def variant(self, shape: Shape, orders: Mapping[str, list[int]] | None = None) -> Variant:
+        """Each narrower group keeps its first channels, or the first of its order."""
         steps, outputs = self._without(self._blocks[name] for name in shape.skipped)
         steps, used = needed(steps, outputs)
+        widths = shape.widths
+        chosen = {group: sorted(order[: widths[group]]) for group, order in (orders or {}).items() if group in widths}
+        kept = functools.cache(lambda dim: _kept(dim, widths, chosen))
         cuts = {
-            name: [(place, _kept(dim, shape.widths)) for place, dim in enumerate(dims) if _is_cut(dim, shape.widths)]
+            name: [(place, kept(dim)) for place, dim in enumerate(dims) if _is_cut(dim, widths)]
             for name, dims in self._layouts.items()
             if name in used
         }
-        return Variant([self._resized(step, shape.widths) for step in steps], outputs, cuts)
+        return Variant([self._resized(step, widths) for step in steps], outputs, cuts)
+
+    def layout(self, tensor: str, dim: int) -> Layout:
+        return self._layouts[tensor][dim]
 
     def _resized(self, step: Step, widths: Mapping[str, int]) -> Step:
         """Corrects the arguments that name sizes."""
@@ -377,10 +387,10 @@ def _is_cut(dim: Layout, widths: Mapping[str, int]) -> bool:
     return any(widths.get(group, size) < size for group, size, _ in dim)
 
 
-def _kept(dim: Layout, widths: Mapping[str, int]) -> int | list[int]:
-    if not _is_cut(dim[:-1], widths):
+def _kept(dim: Layout, widths: Mapping[str, int], chosen: Mapping[str, list[int]]) -> int | list[int]:
+    if not _is_cut(dim[:-1], widths) and dim[-1][0] not in chosen:
         return length(dim, widths)
-    return _elements(dim, {group: range(widths[group]) for group, _, _ in dim if group in widths})
+    return _elements(dim, {group: chosen.get(group, range(widths[group])) for group, _, _ in dim if group in widths})
 
 
 def _elements(dim: Layout, channels: Mapping[str, Iterable[int]]) -> list[int]:

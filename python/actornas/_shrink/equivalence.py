@@ -1,8 +1,8 @@
-"""Sorts the channels of a traced model by importance, and checks that it still computes the same."""
+"""Checks that a traced model computes the same as the user's, also with its channels in another order."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping
 from typing import Any
 
 import torch
@@ -10,7 +10,6 @@ import torch
 from .._client.launcher import ConfigurationError
 from .._job.calls import Call
 from .._job.outputs import agree, outputs
-from .distillation import Part
 from .elastic import Elastic, Shape
 from .network import Network
 from .tracing import Program
@@ -48,13 +47,10 @@ def require_same_sizes(elastic: Elastic, model: Any, samples: Mapping[str, Call]
             ) from error
 
 
-def orders(
-    elastic: Elastic, loss: Callable[[Any, Any], Any], batches: Iterable[Any], example: tuple[Call, list[Any]]
-) -> dict[str, list[int]]:
-    """Returns the channels of each group by importance. A group whose order or width matters stays whole."""
-    call, expected = example
-    scores = _importance(elastic, loss, batches, call.tensors()[0].device)
-    found = {group: score.argsort(descending=True, stable=True).tolist() for group, score in scores.items()}
+def drop_fragile_groups(elastic: Elastic, call: Call, expected: list[Any]) -> None:
+    """Leaves a group whole if the order or the number of its channels matters."""
+    generator = torch.Generator().manual_seed(0)
+    found = {group: torch.randperm(size, generator=generator).tolist() for group, size in elastic.groups.items()}
 
     def works(groups: list[str]) -> bool:
         program = elastic.reordered({group: found[group] for group in groups})
@@ -69,7 +65,6 @@ def orders(
 
     for group in failing(list(elastic.groups), works):
         elastic.leave_whole(group, "a failed check of their order or width")
-    return found
 
 
 def failing(groups: list[str], works: Callable[[list[str]], bool]) -> list[str]:
@@ -79,29 +74,7 @@ def failing(groups: list[str], works: Callable[[list[str]], bool]) -> list[str]:
     return groups if len(groups) == 1 else failing(groups[::2], works) + failing(groups[1::2], works)
 
 
-def _importance(
-    elastic: Elastic, loss: Callable[[Any, Any], Any], batches: Iterable[Any], device: Any
-) -> dict[str, Any]:
-    """Estimates to first order how the loss changes without each channel (Molchanov et al., 2019)."""
-    network = Network(elastic.program).eval().to(device)
-    variant = elastic.variant(elastic.full())
-    weights = {name: network.tensor(name) for name in variant.cuts if network.tensor(name).requires_grad}
-    scores = {group: torch.zeros(size, device=device) for group, size in elastic.groups.items()}
-    for batch in batches:
-        value = loss(Part(network, variant), batch)
-        if not getattr(value, "requires_grad", False) or value.numel() != 1:
-            raise ConfigurationError(
-                f"loss returned {value!r:.80}. It must return a tensor of one number, without .item() or .detach()."
-            )
-        gradients = torch.autograd.grad(value, list(weights.values()), allow_unused=True)
-        for (name, weight), gradient in zip(weights.items(), gradients):
-            if gradient is not None:
-                for group, change in elastic.by_channel(name, weight.detach() * gradient.to_dense()):
-                    scores[group] += change.square().nan_to_num(0, 0)
-    return scores
-
-
 @torch.no_grad()
 def _run(elastic: Elastic, program: Program, shape: Shape, call: Call) -> list[Any]:
-    network = Network(program).eval().to(call.tensors()[0].device)
+    network = Network.sharing(program, call.tensors()[0].device)
     return [leaf for leaf in network.run(elastic.variant(shape), call) if torch.is_tensor(leaf)]

@@ -20,6 +20,8 @@ from .._job.timing import seconds_of
 from .network import Network
 from .tracing import Program
 
+_TIMED_SECONDS = 2
+
 
 def save(network: Network, program: Program, call: Call, path: str) -> None:
     """Writes a file for the CPU. Its result has plain dicts and tuples, so it loads with PyTorch alone."""
@@ -84,4 +86,4 @@ def latencies(models: Sequence[Callable[..., Any]], call: Call, rounds: int) -> 
     """Returns the median seconds of a call for each model."""
     runs = [functools.partial(call.repeat, model) for model in models]
     with torch.no_grad():
-        return seconds_of(runs, call.tensors()[0].device, rounds)
+        return seconds_of(runs, call.tensors()[0].device, rounds, _TIMED_SECONDS)

@@ -26,10 +26,10 @@ from .._job.calls import Call
 from .._job.copies import copy_of
 from .._job.outputs import agree, outputs
 from .._supernet.flop_counter import flops
-from . import blueprints
+from . import blueprints, unequal_layers
 from .blueprints import Blueprint, Slot
-from .channel_sorting import failing
 from .elastic import Shape
+from .equivalence import failing
 from .layers import untraced
 from .network import Network
 from .rebuilding import (
@@ -51,6 +51,8 @@ _MOST_GUESSES = 60
 _MIXTURES = 3
 # A module with more residual blocks is a whole stack of layers.
 _BLOCKS_OF_A_LAYER = 4
+# A training pass may change small parameters. The gradients of large ones would only take time.
+_LARGE = 100_000
 
 T = TypeVar("T")
 
@@ -62,12 +64,14 @@ class Subject:
     Attributes:
         as_traced: returns a copy of a module that runs as the traced one did.
         as_used: returns a copy that runs as in the user's code.
+        has_equal_layers: whether the config of a model of transformers must describe each smaller one.
     """
 
     model: Any
     call: Call
     as_traced: Callable[[Any], Any]
     as_used: Callable[[Any], Any]
+    has_equal_layers: bool
 
 
 def restrict(space: Space, subject: Subject, reloads: bool = False) -> tuple[Space, Blueprint, str | None] | str:
@@ -87,6 +91,11 @@ def restrict(space: Space, subject: Subject, reloads: bool = False) -> tuple[Spa
         experiments.fit_widths()
         experiments.fit_blocks()
         return experiments.space, experiments.blueprint, experiments.change_on_reload()
+
+
+def reloaded(module: Any, call: Call, as_traced: Callable[[Any], Any], recipe: Mapping[str, Any]) -> str | None:
+    """Saves and loads a model of transformers. Returns what has changed, if anything."""
+    return reloading.difference(module, call, as_traced, unequal_layers.load if recipe.get("own_code") else None)
 
 
 class _Experiments:
@@ -116,7 +125,9 @@ class _Experiments:
 
     def _train(self, module: Any) -> None:
         call = self._subject.call
-        copy = self._subject.as_used(copy_of(module, torch.clone)).train()  # training may change parameters
+        copy = self._subject.as_used(copy_of(module, lambda one: one.clone() if one.numel() < _LARGE else one)).train()
+        for parameter in (one for one in copy.parameters() if one.numel() >= _LARGE):
+            parameter.requires_grad_(False)
         with torch.enable_grad():
             leaves = pytree.tree_leaves(copy(*call.args, **call.kwargs))
             if sums := [one.sum() for one in leaves if getattr(one, "requires_grad", False)]:
@@ -141,15 +152,19 @@ class _Experiments:
                 return "still computes a skipped block"
         except Exception as error:  # noqa: BLE001 - a wrong size may raise anything
             return f"fails with {error!r:.200}"
-        return reloading.difference(module, subject.call, subject.as_traced) if self.reloads else None
+        return reloaded(module, subject.call, subject.as_traced, self.blueprint) if self.reloads else None
 
     def _build(self, shape: Shape, **changes: Any) -> Any:
         tensors = {name: tensor.contiguous() for name, tensor in self._network.cut(self._elastic.variant(shape))}
-        return rebuild(self._subject.model, tensors, blueprints.recipe({**self.blueprint, **changes}, shape))
+        recipe = blueprints.recipe({**self.blueprint, **changes}, shape)
+        module = rebuild(self._subject.model, tensors, recipe)
+        if recipe["own_code"] and (shape.skipped or shape == self._elastic.full()):
+            unequal_layers.sizes_of(module)  # the config must build the same layers
+        return module
 
     def change_on_reload(self) -> str | None:
         """Saves and loads a model that is narrower everywhere, and lacks its last block."""
-        if not self.blueprint["by_config"]:
+        if not self._is_pretrained:
             return None
         shape = Shape(self._narrowed(self.space.units().values()).widths, frozenset(self._elastic.blocks[-1:]))
         self.reloads = True
@@ -168,10 +183,15 @@ class _Experiments:
 
     def choose_way(self) -> str | None:
         """Prefers a model that its config describes. Returns what is wrong if not even a plain copy works."""
-        if reloading.is_pretrained(self._subject.model) and not self._fault(self._elastic.full(), by_config=True):
-            self.blueprint["by_config"] = True
+        way = "by_config" if self._subject.has_equal_layers else "own_code"
+        if reloading.is_pretrained(self._subject.model) and not self._fault(self._elastic.full(), **{way: True}):
+            self.blueprint[way] = True
             return None
         return self._fault(self._elastic.full())
+
+    @property
+    def _is_pretrained(self) -> bool:
+        return bool(self.blueprint["by_config"] or self.blueprint.get("own_code"))
 
     # ---- widths
 
@@ -274,6 +294,7 @@ class _Experiments:
                     (f"{path}.{name}", value, owner)
                     for name, value in vars(module).items()
                     if hasattr(value, "__dict__") and not callable(value) and not torch.is_tensor(value)
+                    if not (name.endswith("config") and self._is_pretrained)
                 )
         return found
 
@@ -292,15 +313,22 @@ class _Experiments:
         elastic, blocks = self._elastic, dict(self._elastic.skips)
         narrow = self._narrowed(self.space.units().values()).widths
         removals: dict[str, Mapping[str, str]] = {}
+        known: dict[Any, int] = {}
 
         def works(skipped: Iterable[str], ways: Mapping[str, Mapping[str, str]], widths: dict[str, int]) -> bool:
             shape = Shape(widths, frozenset(skipped))
             return elastic.has_weights(shape.skipped) and not self._fault(shape, removals=ways)
 
         def is_removable(name: str) -> bool:
-            if way := next((one for one in self._ways(name) if works([name], {name: one}, narrow)), None):
-                removals[name] = way
-            return bool(way)
+            """A block is taken out like the last one of its kind. All of them are then checked together."""
+            kind = tuple(sorted({re.sub(r"\d+(?=\.)", "", tensor) for tensor in elastic.tensors_of(name)}))
+            ways = list(self._ways(name))
+            place = known.get((kind, len(ways)))
+            if place is None:
+                place = next((n for n, way in enumerate(ways) if works([name], {name: way}, narrow)), None)
+            if place is not None:
+                removals[name], known[kind, len(ways)] = ways[place], place
+            return place is not None
 
         gone = {name: elastic.tensors_of(name) for name in blocks}
         layers: dict[str, bool] = {}
@@ -314,7 +342,10 @@ class _Experiments:
                 if layers.get(layer, True):
                     break
         both = narrow, elastic.groups
-        kept = _most(list(removals)[::-1], lambda some: all(works(some, removals, one) for one in both))[::-1]
+        # Without its last layer, a model often fails.
+        *_, first = names = list(removals)[::-1] or [""]
+        kept = _most(names[:-1], lambda some: all(works(some, removals, one) for one in both))
+        kept = (kept + [first] * bool(first and all(works([*kept, first], removals, one) for one in both)))[::-1]
         elastic.skip_only(kept)
         self.blueprint["removals"] = {name: removals[name] for name in kept}
 
@@ -346,7 +377,7 @@ class _Experiments:
         last = max(outermost, key=lambda path: max(map(read.index, self._tensors(path))))
         nested = [path for path in inside if self._tensors(path) == self._tensors(last)]
         others = {path: IDENTITY for path in outermost if path != last}
-        for how in [DELETED] if self.blueprint["by_config"] else [ZERO] if others else [IDENTITY, DELETED, ZERO]:
+        for how in [DELETED] if self._is_pretrained else [ZERO] if others else [IDENTITY, DELETED, ZERO]:
             for path in reversed(nested):
                 if how != DELETED or isinstance(member(self._subject.model, path.rpartition(".")[0]), nn.ModuleList):
                     yield {**others, path: how}
@@ -366,7 +397,7 @@ def _most(items: list[T], works: Callable[[list[T]], bool]) -> list[T]:
     """Returns all items if they work together. Otherwise it leaves out each that fails with those before it."""
     if not items or works(items):
         return items
-    kept: list[T] = []
-    for item in items:
-        kept += [item] if works([*kept, item]) else []
-    return kept
+    if len(items) == 1:
+        return []
+    kept = _most(items[: len(items) // 2], works)
+    return kept + _most(items[len(items) // 2 :], lambda some: works([*kept, *some]))

@@ -63,7 +63,4 @@ def device_of(model: Any) -> Any:
         raise ConfigurationError(f"model is {model!r:.80}. It must be a trained torch.nn.Module.")
     if any(map(nn.parameter.is_lazy, model.parameters())):
         raise ConfigurationError("The model has lazy layers without a shape. It must be trained, or at least called.")
-    device = only_device(model)
-    if types := {str(one.dtype) for one in model.parameters()} & {"torch.float16", "torch.bfloat16"}:
-        raise ConfigurationError(f"The model has {min(types)}, which is too coarse for training. Pass model.float().")
-    return device
+    return only_device(model)

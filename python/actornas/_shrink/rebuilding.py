@@ -5,6 +5,7 @@ A recipe is JSON:
     sizes       new values of attributes, by their paths, as in {"blocks.0.attention.heads": 3}
     replaced    what becomes of the modules of skipped blocks, by their paths: identity, zero or deleted
     by_config   whether the class builds the model from its config, as in transformers
+    own_code    whether a model of transformers is saved with code for its sizes. A stored recipe may lack it
 """
 
 from __future__ import annotations
@@ -21,6 +22,7 @@ from torch.nn.utils.prune import BasePruningMethod
 from torch.nn.utils.weight_norm import WeightNorm
 
 from .._job.copies import copy_of, identity_of, like
+from . import unequal_layers
 
 IDENTITY, ZERO, DELETED = "identity", "zero", "deleted"
 
@@ -46,6 +48,9 @@ def rebuild(original: Any, tensors: Mapping[str, Any], recipe: Mapping[str, Any]
     for module in made.modules():
         if isinstance(module, nn.TransformerEncoder) and any(one.self_attn.num_heads % 2 for one in module.layers):
             module.use_nested_tensor = False  # as its constructor decides
+    if recipe.get("own_code"):
+        _set_depths(made.config, depths)
+        unequal_layers.save_with_code(made)
     return (_from_config(made, original.config, depths) if recipe["by_config"] else made).eval()
 
 
@@ -128,9 +133,7 @@ def _head_size(config: Any) -> float | None:
     return hidden / heads if hidden % heads else hidden // heads
 
 
-def _from_config(edited: Any, original: Any, depths: list[tuple[int, list[int]]]) -> Any:
-    """Builds a model as from_pretrained would, and gives it the tensors of the edited copy."""
-    config = edited.config
+def _set_depths(config: Any, depths: list[tuple[int, list[int]]]) -> None:
     for depth, remaining in depths:
         if not remaining:
             raise ValueError("A cache needs at least one layer.")
@@ -138,6 +141,12 @@ def _from_config(edited: Any, original: Any, depths: list[tuple[int, list[int]]]
         for name, value in vars(config).items():
             if "layer" in name and isinstance(value, list) and len(value) == depth:
                 setattr(config, name, [value[place] for place in remaining])
+
+
+def _from_config(edited: Any, original: Any, depths: list[tuple[int, list[int]]]) -> Any:
+    """Builds a model as from_pretrained would, and gives it the tensors of the edited copy."""
+    config = edited.config
+    _set_depths(config, depths)
     if "head_dim" in vars(config) and config.head_dim == _head_size(config) and not hasattr(original, "head_dim"):
         del config.head_dim
     if _head_size(config) != _head_size(original):

@@ -12,20 +12,28 @@ import torch
 
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
-from .._job.copies import copy_of, tensors_in, unwrapped
+from .._job.copies import copy_of, identity_of, tensors_in, unwrapped
 from .._job.folder import CONSTANTS, LAYERS
 from .._supernet.torch_saved import read_tensors
 from .._supernet.weights_file import FILE
+from .data import widened
 from .layers import digest
 from .rebuilding import member, rebuild
 from .results import folder_of
 
 
+def read_tensors_in(folder: Path) -> dict[str, Any]:
+    files = (folder / name for name in (FILE, CONSTANTS) if (folder / name).exists())
+    return {name: tensor for file in files for name, tensor in read_tensors(file).items()}
+
+
 def read_module(folder: Path, original: Any, recipe: Mapping[str, Any], device: Any) -> Any:
     """Returns a module that shares nothing with the original."""
-    tensors: dict[str, Any] = {}
-    for file in (folder / name for name in (FILE, CONSTANTS) if (folder / name).exists()):
-        tensors |= read_tensors(file)
+    tensors = read_tensors_in(folder)
+    types = json.loads((folder / LAYERS).read_text(encoding="utf-8")).get("types", {})
+    # The files have all tensors that are traced. The others need the type that they had in the original.
+    coarse = {identity_of(own): getattr(torch, one) for name, one in types.items() if (own := member(original, name)) is not None}
+    original = copy_of(original, lambda one: one.to(coarse[identity_of(one)]) if identity_of(one) in coarse else widened(one))
     return copy_of(rebuild(original, tensors, recipe), lambda tensor: tensor.to(device, copy=True))
 
 
@@ -58,10 +66,7 @@ def restore(run: Path, model: Any, bound: float | None, device: Any) -> Any:
         name for name, own, given in unused if own is None or not math.isclose(digest(own), given, rel_tol=1e-4)
     ]:
         warn(
-            f"loss did not use {', '.join(others[:4])}, so the run lacks these weights, and model has other values. "
+            f"The traced call did not use {', '.join(others[:4])}, so the run lacks these weights, and model has other values. "
             "If you need them, pass the trained original."
         )
-    # The files have all tensors that loss uses. The others must have the same type.
-    is_coarse = (torch.float16, torch.bfloat16).__contains__
-    original = copy_of(original, lambda tensor: tensor.float() if is_coarse(tensor.dtype) else tensor)
     return read_module(folder, original, layers["module"], device)

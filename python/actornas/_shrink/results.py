@@ -18,8 +18,9 @@ class SmallerModel:
 
     Attributes:
         bound: the share of the original that it may cost.
-        numbers: its `loss` and the numbers of `evaluate`, also as `test_*`, and its `flops` per row, `parameters` and
-            `latency_ms`, each with its share of the original's, as in `flops_share`.
+        numbers: its `distance` from the original, its `agreement` or `similarity`, its `loss` and the numbers of
+            `evaluate`, also as `test_*`. Without a loss of yours, `loss` is the distance. It also has its `flops` per
+            row, `parameters` and `latency_ms`, each with its share of the original's, as in `flops_share`.
         path: the file for `torch.export.load`.
         method: `searched`, or the name of the baseline model that was better, such as `uniform pruning`.
         widths: the channels or heads that each group has kept, by the name of its first layer.
@@ -67,6 +68,7 @@ class SmallerModels(list[SmallerModel]):
 
     _warnings: Sequence[str] = ()
     _cluster: str | None = None
+    _has_loss = True
 
     def __init__(
         self,
@@ -87,7 +89,12 @@ class SmallerModels(list[SmallerModel]):
 
     def _text(self, warnings: Sequence[str]) -> str:
         models = [([f"{one.bound:g}", one.method], one.numbers) for one in self]
-        lines = table.of_models(["bound", "model"], [(["", "original"], self.original), *models])
+        hidden = () if self._has_loss else ("loss", "test_loss")  # they repeat the distance
+        rows = [
+            (names, {name: value for name, value in numbers.items() if name not in hidden})
+            for names, numbers in [(["", "original"], self.original), *models]
+        ]
+        lines = table.of_models(["bound", "model"], rows, "loss" if self._has_loss else "distance")
         steps = [
             "",
             "Load a model:    result[0].load(), or torch.export.load(result[0].path)",

@@ -16,6 +16,8 @@ from .elastic import Elastic, Shape
 
 SIZE = "size"
 _FACTORS = [0.35, 0.5, 0.7, 1.0, 1.4, 2.0, 2.8]
+# The factor that leaves a residual stream whole, unless all other groups are at their narrowest.
+_WHOLE = 100.0
 _BISECTIONS = 16
 
 
@@ -59,43 +61,104 @@ class Space:
         count = math.gcd(*(sizes[group] for group in unit))
         return {group: sizes[group] // count * pieces for group in unit}
 
-    def decisions(self, sizes: Iterable[float]) -> dict[str, list[Any]]:
+    def decisions(self, sizes: Iterable[float], designs: Sequence[Choices] = ()) -> dict[str, list[Any]]:
+        """The factors include those of some designs. So a run's choices keep their meaning without its calibration."""
         return {
             SIZE: sorted({*sizes, 1.0}),
-            **{_width(group): _FACTORS for group in self.units()},
+            **{
+                _width(group): sorted({*_FACTORS, *[_WHOLE] * self._is_stream(unit), *(one[_width(group)] for one in designs)})
+                for group, unit in self.units().items()
+            },
             **{_block(block): ["keep", "skip"] for block in self.elastic.blocks},
         }
 
-    def uniform(self, size: float, skipped: Iterable[str] = ()) -> Choices:
-        """Returns the choices that narrow all groups by the same share."""
-        gone = set(skipped)
+    def _is_stream(self, unit: Sequence[str]) -> bool:
+        return not self.elastic.streams.isdisjoint(unit)
+
+    def uniform(self, size: float, skipped: Iterable[str] = (), whole_streams: bool = False) -> Choices:
+        """Returns the choices that narrow all groups by the same share, or all but the residual streams."""
+        gone, units = set(skipped), self.units()
         return {
             SIZE: size,
-            **{_width(group): 1.0 for group in self.units()},
+            **{_width(group): _WHOLE if whole_streams and self._is_stream(units[group]) else 1.0 for group in units},
             **{_block(block): "skip" if block in gone else "keep" for block in self.elastic.blocks},
         }
+
+    def by_harm(self, size: float, harms: Mapping[str, Sequence[float]]) -> Choices | None:
+        """Returns the choices with the least estimated error: a last step of each group gains as much for its cost.
+
+        The streams stay whole. Its factors are its own, and not among the usual ones. None if it cannot meet the size.
+        """
+        full, units = self.elastic.full(), self.units()
+        options: dict[str, list[tuple[int, float, float]]] = {}
+        for first, unit in units.items():
+            if not self._is_stream(unit) and all(group in harms for group in unit):
+                count, step = self.grid(unit)
+                cost = (self.share(full) - self.share(Shape(full.widths | self.widths(unit, 0)))) / count
+                options[first] = [
+                    (pieces, sum(harms[group][width] for group, width in self.widths(unit, pieces).items()), cost * pieces)
+                    for pieces in (*range(step, count, step), count)
+                ]
+        others = {
+            first: count if self._is_stream(units[first]) else max(1, round(size * count))
+            for first in units.keys() - options.keys()
+            for count in self.grid(units[first])[:1]
+        }
+
+        def counts_at(price: float) -> dict[str, int]:
+            return {first: min(own, key=lambda one: one[1] + math.exp(price) * one[2])[0] for first, own in options.items()}
+
+        def fits(price: float) -> bool:
+            parts = (self.widths(units[first], pieces) for first, pieces in (others | counts_at(price)).items())
+            return self.share(Shape({group: width for part in parts for group, width in part.items()})) <= size
+
+        low, high = -80.0, 80.0
+        if len(options) < 2 or not fits(high):
+            return None
+        for _ in range(_BISECTIONS):
+            low, high = (low, middle) if fits(middle := (low + high) / 2) else (middle, high)
+        shares = {first: (pieces + self.grid(units[first])[1] / 2) / self.grid(units[first])[0] for first, pieces in counts_at(high).items()}
+        factors = {_width(first): float(f"{share / size:.3g}") for first, share in shares.items()}
+        return self.uniform(size, whole_streams=True) | factors
+
+    def without_streams(self) -> Space:
+        """Returns the part of this space in which the residual streams stay whole."""
+        elastic = self.elastic.copy()
+        elastic.groups = {name: size for name, size in elastic.groups.items() if name not in elastic.streams}
+        return dataclasses.replace(self, elastic=elastic)
+
+    def cuts_stream(self, shape: Shape) -> bool:
+        groups = self.elastic.groups
+        return any(shape.widths[group] < groups[group] for group in self.elastic.streams if group in groups)
 
     def share(self, shape: Shape) -> float:
         return (self.elastic.cost(self.measure, shape) + self.fixed) / self.total
 
-    def narrowest(self, skipped: Iterable[str]) -> Shape:
-        parts = (self.widths(unit, self.grid(unit)[1]) for unit in self.units().values())
+    def narrowest(self, skipped: Iterable[str], whole_streams: bool = False) -> Shape:
+        parts = (
+            self.widths(unit, self.grid(unit)[0 if whole_streams and self._is_stream(unit) else 1])
+            for unit in self.units().values()
+        )
         return Shape({group: width for part in parts for group, width in part.items()}, frozenset(skipped))
 
     def shape(self, choices: Mapping[str, Any]) -> Shape:
-        """Returns the largest architecture within the size. It skips further blocks if it must."""
+        """Returns the largest architecture within the size. It skips further blocks if it must.
+
+        The choices of a stored run may lack some decisions.
+        """
         groups, size = self.elastic.groups, choices[SIZE]
-        skipped = frozenset(block for block in self.dispensable if choices[_block(block)] == "skip")
+        skipped = frozenset(block for block in self.dispensable if choices.get(_block(block)) == "skip")
         narrowest = self.narrowest(()).widths
         for block in self.dispensable:
-            if self.share(Shape(narrowest, skipped)) > size:
-                skipped |= {block}
+            if self.share(Shape(narrowest, skipped)) <= size:
+                break
+            skipped |= {block}
 
         units = self.units()
         grids = {first: self.grid(unit) for first, unit in units.items()}
 
         def exact(first: str, scale: float) -> float:
-            return float(grids[first][0] * scale * choices[_width(first)])
+            return float(grids[first][0] * scale * choices.get(_width(first), 1.0))
 
         def rounded(first: str, scale: float) -> int:
             count, step = grids[first]

@@ -1,46 +1,45 @@
-"""The supernet of shrink(). A cluster's worker runs it with `python -m actornas.shrink_job FILE`."""
+"""All that a worker needs to build, train and write the models of shrink()."""
 
 from __future__ import annotations
 
 import dataclasses
-import functools
+import hashlib
 import json
 import os
-import sys
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+import torch
+
 from .._job.calls import Call
-from .._job.folder import CONSTANTS, GRAPH, LAYERS
-from .._job.scoring import Scorer
-from .._job.server import JobServer
+from .._job.folder import CONSTANTS, LAYERS
 from .._job.task import Data, Task
-from .._job.worker import serve_file
-from .._runtime.channel import Channel
-from .._supernet.recipe import Choices, Recipe
-from .._supernet.server import Server
-from .._supernet.torch_tensors import bytes_of, to_device, worker_device
+from .._supernet.recipe import Choices
+from .._supernet.torch_tensors import bytes_of
 from .._supernet.weights_file import FILE, write_weights
 from . import blueprints, distillation, export
-from .distillation import Part, Teacher
+from .distance import Comparison, Output
+from .distillation import Goal
 from .elastic import Shape
 from .network import Network, Variant
+from .padding import Padding
+from .repair import Repair
 from .search_space import SIZE, Space
-from .tracing import call_of
+from .tracing import Program
 
 BOUND = "bound"
 """The second objective: the tightest bound that an architecture meets."""
-# Batches for the statistics of batch normalization: few in a trial, and more where the numbers are reported.
-_IN_TRIALS, _IN_RESULTS = 1, 16
+# A step changes few rows of a larger table of embeddings, but its optimizer would take the time for all.
+_MOST_TRAINED_TABLE = 1_000_000
 _LATENCY_ROUNDS = 7
 # The correction is measured too. On a busy machine, it could make a model seem to take no time.
 _LEAST_CORRECTED = 0.25
 
 
 @dataclasses.dataclass
-class Job:
-    """All that a worker needs. It has none of the model's code.
+class Setup:
+    """It has none of the model's code.
 
     Attributes:
         example: a call of the model, on the CPU.
@@ -51,6 +50,10 @@ class Job:
         original: the original's numbers and the shapes of its tensors, for layers.json.
         layers: the tensor and the dimension that have the width of each layer.
         rows: the rows of `example`.
+        comparison: None in a stored job, which compares the first output.
+        is_brief: whether the training has few steps.
+        is_rate_relative: whether Adafactor trains, whose rate is a share of each tensor's size. Otherwise AdamW does.
+        trial_batches: the batches of valid that a trial reads.
     """
 
     space: Space
@@ -67,23 +70,68 @@ class Job:
     original: Mapping[str, Any] | None = None
     layers: Mapping[str, tuple[str, int]] | None = None
     rows: int = 1
+    comparison: Comparison | None = None
+    padding: Padding = Padding()
+    has_loss: bool = True
+    repair: Repair = Repair()
+    is_brief: bool = False
+    is_rate_relative: bool = False
+    trial_batches: int = 1
+
+    @property
+    def goal(self) -> Goal:
+        first = Comparison([Output(None, self.task.distill)] if self.task.distill else [])
+        return Goal(self.task, self.comparison or first, self.padding, self.has_loss)
+
+    @property
+    def layout(self) -> str:
+        """Describes the original, so that a run does not continue with another one."""
+        shapes = sorted((name, list(one.shape)) for name, one in self.space.elastic.program.tensors.items())
+        return f"{len(shapes)} tensors, shapes {hashlib.sha256(repr(shapes).encode()).hexdigest()[:12]}"
 
     @property
     def share_name(self) -> str:
         return f"{'latency' if self.timed else self.space.measure}_share"
 
-    def write(self, network: Network, choices: Choices, folder: str) -> Network:
-        """Writes the files from which an architecture's module is built. Returns its own network."""
-        shape = self.space.shape(choices)
-        variant = self.space.elastic.variant(shape)
-        small = network.extract(variant)
-        tensors, state = {name: small.tensor(name) for name in variant.cuts}, small.state_dict()
-        write_weights(os.path.join(folder, FILE), state, bytes_of)
-        if constants := {name: tensor for name, tensor in tensors.items() if name not in state}:
+    def student(self, whole: Network, shape: Shape, space: Space | None = None) -> Network:
+        """Returns the repaired model of an architecture, ready to train."""
+        program = self.repair.program((space or self.space).elastic, whole, shape)
+        tables = {
+            name
+            for step in program.steps
+            if step.kind.startswith("embedding") and (name := step.reads()[0]) in program.tensors
+            if program.tensors[name].shape == whole.tensor(name).shape and whole.tensor(name).numel() > _MOST_TRAINED_TABLE
+        }
+        own = {name for name, one in program.tensors.items() if one.untyped_storage().data_ptr() != whole.tensor(name).untyped_storage().data_ptr()}
+        student = Network(dataclasses.replace(program, parameters=program.parameters - tables), tables | own).eval()
+        student.has_fixed_statistics = self.fixes_statistics(shape)
+        return student
+
+    def optimizer(self, parameters: Any, rate: float) -> Any:
+        return torch.optim.Adafactor(parameters, rate) if self.is_rate_relative else distillation.optimizer(parameters, rate)
+
+    def sums(self, shape: Shape, done: int) -> frozenset[str]:
+        """Returns the residual sums on which an architecture trains, after some steps."""
+        is_due = self.task.distill and self.goal.weight_of_streams(done) > 0 and not self.space.cuts_stream(shape)
+        return frozenset(self.space.elastic.sums if is_due else ())
+
+    def fixes_statistics(self, shape: Shape) -> bool:
+        """Whether batch normalization keeps its repaired statistics. Those of a few small batches would be worse."""
+        return self.is_brief and not shape.skipped and not self.space.cuts_stream(shape)
+
+    def write(self, part: Program, choices: Choices, folder: str) -> Network:
+        """Writes the files from which an architecture's module is built. Returns a network with their values."""
+        whole, shape = self.space.elastic.program, self.space.shape(choices)
+        types = whole.types or {}
+        tensors = {name: one.to(getattr(torch, types[name])) if name in types else one for name, one in part.tensors.items()}
+        stored = Network(dataclasses.replace(part, tensors=tensors, parameters=whole.parameters), tensors).state_dict()
+        write_weights(os.path.join(folder, FILE), stored, bytes_of)
+        if constants := {name: tensor for name, tensor in tensors.items() if name not in stored}:
             write_weights(os.path.join(folder, CONSTANTS), constants, bytes_of)
-        layers = {SIZE: choices[SIZE], **self._description(shape, tensors)}
+        layers = {SIZE: choices[SIZE], **self._description(shape, tensors)} | ({"types": types} if types else {})
         Path(folder, LAYERS).write_text(json.dumps(layers, indent=2) + "\n", encoding="utf-8")
-        return small
+        rounded = {name: one.to(part.tensors[name].dtype) for name, one in tensors.items()}
+        return Network(dataclasses.replace(part, tensors=rounded, parameters=whole.parameters), rounded).eval()
 
     def _description(self, shape: Shape, tensors: Mapping[str, Any]) -> dict[str, Any]:
         elastic = self.space.elastic
@@ -104,100 +152,8 @@ class Job:
             }
         return described | ({"module": blueprints.recipe(self.blueprint, shape)} if self.blueprint else {})
 
-    def server(self, channel: Channel) -> Server:
-        return _Server(channel, self)
-
-
-class _Server(JobServer):
-    """Adds the cost to each result. The weights are fixed, so all trials read the same batch and compare better."""
-
-    def __init__(self, channel: Channel, job: Job) -> None:
-        self._job = job
-        self._elastic = job.space.elastic
-        self._device = job.device or worker_device()
-        self._teacher = Teacher(self._elastic.program, job.task, self._device)
-        self._latest: tuple[Choices, Shape, Variant] | None = None
-        self._shares: dict[str, float] = {}
-        self._scorer, self._fingerprints = Scorer(job.task, self._progress), job.data.fingerprints
-        recipe = Recipe(
-            model=lambda: Network(self._elastic.program),
-            optimizer=lambda parameters: distillation.optimizer(parameters, job.learning_rate),
-            loss=None,
-            step=self._step,
-            evaluate=lambda model, choices, batch: self._scorer.of_batch(self._part(model, choices), batch),
-            extract=None,
-            batch_size=job.data.batch_size,
-            eval_batch_size=2 * job.data.batch_size,
-            calibration_batches=_IN_RESULTS,
-            max_gradient_norm=None,
-            evaluate_saved=self._scorer.of_batch,
-            save=self._save,
-            save_weights=job.write,
-            device=self._device,
-        )
-        super().__init__(channel, recipe, job.data.splits())
-
-    def _meaning(self, choices: Choices) -> tuple[Shape, Variant]:
-        if self._latest is None or self._latest[0] != choices:
-            shape = self._job.space.shape(choices)
-            self._latest = choices, shape, self._elastic.variant(shape)
-        return self._latest[1:]
-
-    def _part(self, network: Network, choices: Choices) -> Part:
-        return Part(network, self._meaning(choices)[1])
-
-    def _step(self, network: Network, choices: Choices, batch: Any, optimizer: Any) -> Any:
-        if self._job.rate_size:  # a smaller model has more to learn again
-            optimizer.param_groups[0]["lr"] *= (self._job.rate_size / choices[SIZE]) ** 0.5
-        return self._teacher.step(self._part(network, choices), batch, optimizer)
-
-    def _is_original(self, choices: Choices) -> bool:
-        return choices == self._job.space.uniform(1.0)
-
-    def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
-        return 0 if self._is_original(choices) else _IN_TRIALS if is_trial else _IN_RESULTS
-
-    def _evaluate(self, choices: Choices, batch: int | None) -> dict[str, Any]:
-        answer = super()._evaluate(choices, None if batch is None else 0)
-        share = 1.0 if self._is_original(choices) else self._share(choices)
-        # Models within one bound count as equally large, so that only their loss ranks them.
-        bound = min((one for one in self._job.bounds if share <= one), default=1.0)
-        answer["numbers"].update({BOUND: bound, self._job.share_name: share})
-        return answer
-
-    def _share(self, choices: Choices) -> float:
-        job = self._job
-        shape, variant = self._meaning(choices)
-        if job.timed is None:
-            return job.space.share(shape)
-        key = repr((shape.widths, sorted(shape.skipped)))
-        if key not in self._shares:
-            call = dataclasses.replace(job.timed.each(lambda one: one.to(self._device)), autocast=self._autocast)
-            self._shares[key] = latency_share(self._teacher.network, variant, call, job.latency_offset)
-        return self._shares[key]
-
-    @functools.cached_property
-    def _autocast(self) -> tuple[tuple[str, Any], ...]:
-        """The loss may choose its precision by the device, and the caller's may be of another kind."""
-        [batch] = self._splits["train"].minibatches(0, [0], self._job.data.batch_size)
-        return call_of(self._teacher.network, self._job.task.loss, to_device(batch, self._device)).autocast
-
-    def _save(self, network: Network, choices: Choices, folder: str) -> Any:
-        program, small = self._elastic.program, self._job.write(network, choices, folder)
-        path = os.path.join(folder, GRAPH)
-        export.save(small, program, self._job.example, path)
-        return export.load(path, program.output_form, program.attributes, self._device)
-
 
 def latency_share(whole: Network, variant: Variant, call: Call, offset: float) -> float:
     """Returns the measured time of a variant, as a share of the whole network's, with the job's correction."""
     part, original = export.latencies([whole.extract(variant), whole], call, _LATENCY_ROUNDS)
     return max(part / original + offset, _LEAST_CORRECTED * part / original)
-
-
-def main(file: str) -> None:
-    serve_file(file, "shrink")
-
-
-if __name__ == "__main__":
-    main(sys.argv[1])

@@ -9,7 +9,7 @@ import operator
 import os
 import traceback
 import warnings
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 import torch
@@ -65,6 +65,7 @@ class Program:
         dynamic: for each input, the dimensions whose size may vary.
         attributes: the model's plain attributes, such as `config`.
         frozen: the parameters that do not train.
+        types: the tensors that have 16 bits in the user's model, each with the name of that type. Here they have 32.
     """
 
     form: str
@@ -77,6 +78,7 @@ class Program:
     output_form: Any
     attributes: dict[str, Any]
     frozen: frozenset[str] = frozenset()
+    types: Mapping[str, str] | None = None
 
 
 def names_in(value: Any) -> Iterator[str]:
@@ -103,16 +105,24 @@ def needed(steps: Sequence[Step], outputs: list[Any]) -> tuple[list[Step], set[s
     return [step for step in steps if step.name in names], names
 
 
+class _Called(BaseException):
+    """Ends a user's function when it calls the model. It passes any `except Exception` there."""
+
+
+def _stop(*_: Any) -> None:
+    raise _Called
+
+
 def call_of(model: Any, function: Callable[[Any, Any], Any], batch: Any) -> Call:
-    """Returns the arguments with which a user's function calls the model."""
-    with calls_of(model) as calls, torch.no_grad():
+    """Returns the arguments with which a user's function calls the model. The model does not run."""
+    with calls_of(model) as calls, model.register_forward_pre_hook(_stop), torch.no_grad(), contextlib.suppress(_Called):
         function(model, batch)
     if not calls:
-        raise ConfigurationError("loss does not call model(...). Only that call is traced, and no other method.")
+        raise ConfigurationError("loss or outputs does not call model(...). Only that call is traced, and no other method.")
     for leaf in pytree.tree_leaves((calls[0].args, calls[0].kwargs), packing.is_sequence):
         if not torch.is_tensor(leaf) and not isinstance(leaf, _PLAIN):
             raise ConfigurationError(
-                f"loss passes a {type(leaf).__name__} to the model. "
+                f"The model is called with a {type(leaf).__name__}. "
                 "A traced model takes tensors, plain values, and tuples, lists or dicts of them."
             )
     return calls[0]
@@ -139,7 +149,7 @@ class _Flat(torch.nn.Module):
 
 
 def trace(model: Any, calls: list[Call]) -> Program:
-    """Traces a model on the CPU. The sizes that differ between the calls stay variable, and so do those of tokens."""
+    """Traces a model on the CPU. Rows and tokens stay variable, and so do the sizes that differ between the calls."""
     first = calls[0].each(torch.Tensor.cpu)
     packing.drop_checks(model)
     flat, example = _Flat(model, first), [one.clone() for one in first.tensors()]
@@ -155,7 +165,7 @@ def trace(model: Any, calls: list[Call]) -> Program:
         {dim for dim, sizes in enumerate(zip(*(one.shape for one in versions))) if len(set(sizes)) > 1}
         for versions in zip(*(call.tensors() for call in calls))
     ]
-    dynamic = [dims if one.is_floating_point() else set(range(one.dim())) for one, dims in zip(example, varying)]
+    dynamic = [dims | set(range(one.dim())[: 1 if one.is_floating_point() else None]) for one, dims in zip(example, varying)]
     try:
         exported = _export(flat, example, dynamic)
     except ConfigurationError:

@@ -1,0 +1,129 @@
+"""The user's data as shrink() reads it: in batches that suit the model, in 32 bits, and with rows for validation."""
+
+from __future__ import annotations
+
+import dataclasses
+import functools
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+import torch
+
+from .._job.task import Data
+from .._runtime.randomness import rows
+from .._supernet.split import Job, Split, like, parts_of
+
+COARSE = (torch.float16, torch.bfloat16)
+# No run has this seed. With its own, the held-out rows would be its first minibatches.
+_SEED = -(2**63) - 1
+
+
+def widened(value: Any) -> Any:
+    """Returns a tensor or a batch with 32 bits in the place of 16."""
+    if torch.is_tensor(value):
+        return value.float() if value.dtype in COARSE else value
+    if isinstance(value, (tuple, list)):
+        return getattr(value, "_make", type(value))([*map(widened, value)])
+    parts = parts_of(value) or []
+    changed = [*map(widened, parts)]
+    return value if all(one is other for one, other in zip(parts, changed)) else like(value, changed)
+
+
+@dataclasses.dataclass
+class Rows(Data):
+    """Data of which a part of `train` may validate.
+
+    Attributes:
+        held_out: the rows of `train` that form `valid`.
+        most: for some splits, the most rows that the model reads at once.
+        widens: whether floats of 16 bits get 32.
+    """
+
+    held_out: int = 0
+    most: Mapping[str, int] = dataclasses.field(default_factory=dict)
+    widens: bool = False
+
+    def splits(self) -> dict[str, Split]:
+        given = super().splits()
+        found: dict[str, Split] = {
+            name: _Reading(split, self.most.get(name), self.widens) for name, split in given.items()
+        }
+        if self.held_out:
+            train = given["train"]
+            numbers = list(dict.fromkeys(train.numbers()))
+            held = [numbers[place] for place in rows(_SEED, 0, len(numbers), self.held_out)]
+            found["train"] = _Reading(train, self.most.get("train"), self.widens, frozenset(held))
+            size = min(len(train.rows_of(0, 0, self.batch_size)), self.most.get("valid", len(numbers)))
+            found["valid"] = _HeldOut(train, size, self.widens, held)
+        return {name: found[name] for name in ("train", "valid", "test") if name in found}
+
+
+class _Reading(Split):
+    """Reads another split without some of its rows, and in smaller batches."""
+
+    def __init__(self, whole: Split, most: int | None, widens: bool, hidden: frozenset[Any] = frozenset()) -> None:
+        self.data, self.size = whole.data, whole.size - len(hidden)
+        self._whole, self._most, self._widens, self._hidden = whole, most, widens, hidden
+
+    @functools.cached_property
+    def _numbers(self) -> Sequence[Any]:
+        numbers = self._whole.numbers()
+        return [number for number in numbers if number not in self._hidden] if self._hidden else numbers
+
+    def numbers(self) -> Sequence[Any]:
+        return self._numbers
+
+    def take(self, chosen: list[int]) -> Any:
+        batch = self._whole.take(chosen)
+        return widened(batch) if self._widens else batch
+
+    def fingerprint(self) -> str:
+        return self._whole.fingerprint()
+
+    def _pieces(self, batch_size: int) -> int:
+        return -(-len(self._whole.rows_of(0, 0, batch_size)) // self._most) if self._most else 1
+
+    def batches_per_pass(self, batch_size: int) -> int:
+        return self._whole.batches_per_pass(batch_size) * self._cached_pieces(batch_size)
+
+    @functools.cached_property
+    def _cached_pieces(self) -> Any:
+        return functools.cache(self._pieces)  # a loader would sample its first pass again
+
+    def rows_of(self, seed: int, step: int, batch_size: int) -> list[Any]:
+        pieces = self._cached_pieces(batch_size)
+        batch = self._whole.rows_of(seed, step // pieces, batch_size)
+        batch = [number for number in batch if number not in self._hidden] if self._hidden else batch
+        return batch[step % pieces :: pieces] or [self._numbers[step % self.size]]
+
+    def _all_rows(self, batch_size: int) -> list[list[Any]]:
+        batches = ([one for one in batch if one not in self._hidden] for batch in self._whole._all_rows(batch_size))
+        return [piece for batch in batches for piece in _chunks(batch, self._most or len(batch) or 1)]
+
+    def _read(self, jobs: list[Job]) -> Iterator[Any]:
+        batches = self._whole._read(jobs)
+        return map(widened, batches) if self._widens else batches
+
+
+class _HeldOut(_Reading):
+    """Some rows of `train`, in batches of a fixed size."""
+
+    def __init__(self, train: Split, batch_size: int, widens: bool, held: list[Any]) -> None:
+        super().__init__(train, None, widens)
+        self.size, self._numbers, self._batches = len(held), held, _chunks(held, batch_size)
+
+    def fingerprint(self) -> str:
+        return "a part of train"
+
+    def batches_per_pass(self, batch_size: int) -> int:
+        return len(self._batches)
+
+    def rows_of(self, seed: int, step: int, batch_size: int) -> list[Any]:
+        return self._batches[step % len(self._batches)]
+
+    def _all_rows(self, batch_size: int) -> list[list[Any]]:
+        return self._batches
+
+
+def _chunks(numbers: list[Any], size: int) -> list[list[Any]]:
+    return [numbers[start : start + size] for start in range(0, len(numbers), size)]

@@ -1,0 +1,117 @@
+"""Divides the time of a call. Without `time`, no clock takes part, so a repeated call does the same."""
+
+from __future__ import annotations
+
+import dataclasses
+import itertools
+import math
+from collections.abc import Iterator
+from time import monotonic
+from typing import Any
+
+from .._client.diagnostics import warn
+from .._client.launcher import ConfigurationError
+from .original import Original
+from .preparation import Prepared
+
+# What starting, tracing, checking and delivering take on one core: at least, for each module, and for each weight.
+_FIXED_SECONDS, _SECONDS_PER_MODULE, _SECONDS_PER_WEIGHT = 8, 0.06, 2.5e-7
+# nas reserves time for its own start and end, but the files of a costly model take longer.
+_SECONDS_OF_NAS = 3
+# The rows that the checks read, and the passes over valid and over a batch that even the shortest call makes.
+_CHECKED_ROWS, _PASSES_OVER_VALID, _PASSES_OVER_A_BATCH = 60, 4, 10
+# The calibration takes this share of the time that is left, or of the minibatches.
+_CALIBRATION = 0.42
+_LEAST_CALIBRATED_BATCHES = 8
+# The trials take at most this share of nas's time. Fewer trials for each decision would find nothing.
+_SEARCH, _LEAST_TRIALS_PER_DECISION = 0.22, 3
+_TRIAL_ROWS, _TRIAL_FLOPS = 128, 4e11
+# A training of fewer steps has no time to try rates or to compare finalists.
+_STEPS_WITH_TIME, _STEPS_WITHOUT_TIME = 2000, 1000
+# Batches get smaller if the training would have fewer steps.
+_LEAST_STEPS = 50
+
+
+class Plan:
+    def __init__(self, original: Original) -> None:
+        self._original, self._request = original, original.request
+
+    def left(self) -> float:
+        request = self._request
+        return math.inf if request.seconds is None else request.began + request.seconds - monotonic()
+
+    def require_time(self) -> None:
+        """Says at once if the time is too short. A call with a loss goes on, and takes longer."""
+        original, request = self._original, self._request
+        each = _SECONDS_PER_MODULE * len([*original.pristine.modules()])
+        each += _SECONDS_PER_WEIGHT * sum(one.numel() for one in original.pristine.parameters())
+        rows = _CHECKED_ROWS + _PASSES_OVER_A_BATCH * original.batch_rows()
+        rows += sum(split.size * (_PASSES_OVER_VALID if name == "valid" else 3) for name, split in original.splits.items() if name != "train")
+        needed = _FIXED_SECONDS + (each + rows * original.row_seconds) * (1 + len(request.bounds)) / 2
+        if request.seconds is not None and needed > self.left():
+            # The next call measures again, and must not be rejected too.
+            least = 5 * math.ceil(1.15 * (needed + monotonic() - request.began) / 5)
+            text = (
+                f"time is {request.seconds:g} s, which is too short for this model and these data on this machine. "
+                f'Tracing, repairing and measuring alone need time="{least}s". More time gives a better model.'
+            )
+            if not original.has_loss:
+                raise ConfigurationError(text)
+            warn(f"{text} The call goes on, and ends late.")
+
+    def closing(self, prepared: Prepared) -> float:
+        """Returns the time for exporting and delivering the models, which nas does not foresee."""
+        original, count = self._original, len(self._request.bounds)
+        tested = original.splits["test"].size if "test" in original.splits else 0
+        weights = sum(one.numel() for one in original.pristine.parameters())
+        rows = (2 + 2 * count) * prepared.timed_rows + 2 * count * tested
+        each = 0.7 * prepared.tracing_seconds + _SECONDS_PER_WEIGHT / 6 * weights
+        return count * each + rows * original.row_seconds + _SECONDS_OF_NAS * (not original.is_cheap)
+
+    def calibration(self, prepared: Prepared) -> Iterator[tuple[Any, int]]:
+        """Yields the batches for which there is time, at most one pass. Each comes with its rows."""
+        original = self._original
+        split, size = original.splits["train"], original.data.batch_size
+        count, end = split.batches_per_pass(size), -math.inf
+        if self._request.seconds is None:
+            count = min(count, max(_LEAST_CALIBRATED_BATCHES, int(_CALIBRATION * self._request.keys["finals.minibatches"])))
+        else:
+            end = self.left() - _CALIBRATION * (self.left() - self.closing(prepared))
+        for step in itertools.takewhile(lambda step: not step or self.left() > end, range(count)):
+            [batch] = original.batches("train", [step], original.most_rows)
+            yield batch, len(split.rows_of(original.seed, step, size)[: original.most_rows])
+
+    def trial_batches(self) -> int:
+        original = self._original
+        rows = min(_TRIAL_ROWS, _TRIAL_FLOPS / max(1, original.row_flops))
+        return max(1, int(rows / original.batch_rows("valid")))
+
+    def _step_seconds(self) -> float:
+        """The original's pass, and three of the student."""
+        bounds = self._request.bounds
+        return self._original.row_seconds * self._original.batch_rows() * (1 + 3 * sum(bounds) / len(bounds))
+
+    def is_brief(self) -> bool:
+        """Whether each model gets so few steps that they must all go to the one that begins best."""
+        if self._original.is_cheap:
+            return False
+        if self._request.seconds is None:
+            return bool(self._request.keys["finals.minibatches"] < _STEPS_WITHOUT_TIME)
+        return self.left() / self._step_seconds() / len(self._request.bounds) < _STEPS_WITH_TIME
+
+    def size_steps(self, prepared: Prepared) -> None:
+        """Gives a step fewer rows if there is time for only a few steps."""
+        original, rows = self._original, self._original.batch_rows()
+        steps = (self.left() - self.closing(prepared)) / self._step_seconds() / len(self._request.bounds)
+        if steps < _LEAST_STEPS and not original.is_cheap:
+            most = {**original.data.most, "train": max(min(2, rows), int(rows * steps / _LEAST_STEPS))}
+            original.use(dataclasses.replace(original.data, most=most))
+            prepared.job.data = original.data
+
+    def trials(self, prepared: Prepared, trial_seconds: float, decisions: int) -> float:
+        """Returns how many trials the search may have. 0 leaves only the simple designs."""
+        if self._request.seconds is None:
+            return 0 if self.is_brief() and self._request.keys["finals.minibatches"] < _LEAST_TRIALS_PER_DECISION * decisions else math.inf
+        workers = self._request.keys.get("workers.count")
+        count = _SEARCH * (self.left() - self.closing(prepared)) / trial_seconds * (workers if isinstance(workers, int) else 1)
+        return count if count >= _LEAST_TRIALS_PER_DECISION * decisions or self._original.is_cheap else 0

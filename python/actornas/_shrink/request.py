@@ -1,0 +1,61 @@
+"""The arguments of one call of shrink()."""
+
+from __future__ import annotations
+
+import dataclasses
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any
+
+
+@dataclasses.dataclass(frozen=True)
+class Request:
+    """Has the arguments that shrink() describes, except for these.
+
+    Attributes:
+        data: `train`, and `valid` and `test` if they are given.
+        measure: what the bounds are shares of: `flops`, `parameters` or `latency`.
+        keys: the configuration that the arguments stand for.
+        began: when the call began, by time.monotonic.
+        seconds: its time, if it has any.
+    """
+
+    model: Any
+    data: dict[str, Any]
+    measure: str
+    bounds: Sequence[float]
+    loss: Callable[[Any, Any], Any] | None = None
+    evaluate: Callable[[Any, Any], Mapping[str, Any]] | None = None
+    outputs: str | int | Sequence[str | int] | Callable[[Any, Any], Any] | None = None
+    distill: str | Mapping[str, str] | None = "auto"
+    mask: Callable[[Any], Any] | None = None
+    equal_layers: bool | None = None
+    batch_size: int = 64
+    collate: Callable[[list[Any]], Any] | None = None
+    latency_batch_size: int | None = None
+    keep: Sequence[Any] = ()
+    multiple_of: int | None = None
+    mode: str | None = None
+    learning_rate: float | None = None
+    seed: int = 1
+    keys: Mapping[str, Any] = dataclasses.field(default_factory=dict)
+    began: float = 0
+    seconds: float | None = None
+    quiet: bool = True
+    cluster: str | None = None
+
+    @property
+    def output_names(self) -> list[str] | None:
+        if self.outputs is None or callable(self.outputs):
+            return None
+        return [str(one) for one in ([self.outputs] if isinstance(self.outputs, (str, int)) else self.outputs)]
+
+    @property
+    def distill_name(self) -> str | None:
+        """Describes `distill` for the name of a run. With a loss, `auto` means logits."""
+        if isinstance(self.distill, Mapping):
+            return repr(sorted(self.distill.items()))
+        return "logits" if self.distill == "auto" and self.loss else self.distill
+
+    @property
+    def wants_equal_layers(self) -> bool:
+        return self.loss is not None if self.equal_layers is None else self.equal_layers

@@ -1,0 +1,180 @@
+"""Answers a worker's requests: builds repaired models, measures them, and distils the finalists."""
+
+from __future__ import annotations
+
+import dataclasses
+import functools
+import os
+from collections.abc import Callable
+from typing import Any
+
+import torch
+
+from .._job.folder import GRAPH
+from .._job.server import JobServer
+from .._runtime.channel import Channel
+from .._supernet.recipe import Choices, Recipe
+from .._supernet.torch_tensors import to_device, worker_device
+from .._supernet.totals import Numbers
+from . import distillation, export
+from .distillation import Judge, Part, Teacher
+from .elastic import Shape
+from .network import Network, Variant
+from .search_space import SIZE
+from .setup import BOUND, Setup, latency_share
+from .tracing import call_of
+
+# Batches for the statistics of batch normalization: few in a trial, and more where the numbers are reported.
+_IN_TRIALS, _IN_RESULTS = 1, 16
+
+
+class ShrinkServer(JobServer):
+    """Holds one small model at a time. The weights are fixed, so all trials read the same batches and compare better.
+
+    A stored run without `supernet.extract` has saved whole tensors. Its models are slices of those.
+    """
+
+    def __init__(self, channel: Channel, job: Setup) -> None:
+        self._job = job
+        self._elastic = job.space.elastic
+        self._device = job.device or worker_device()
+        self._teacher = Teacher(self._elastic.program, job.goal, self._device)
+        self._slices = False
+        self._held: Shape | None = None
+        self._is_untrained = True
+        self._latest: tuple[Choices, Shape, Variant | None] | None = None
+        self._shares: dict[str, float] = {}
+        self._untrained: dict[str, Numbers] = {}
+        self._scorer, self._fingerprints = Judge(self._teacher, self._progress), job.data.fingerprints
+        recipe = Recipe(
+            model=self._model,
+            optimizer=self._optimizer,
+            loss=None,
+            step=self._step,
+            evaluate=lambda network, choices, batch: self._scorer.of_batch(self._part(network, choices, batch), batch),
+            extract=None,
+            batch_size=job.data.batch_size,
+            eval_batch_size=2 * job.data.batch_size,
+            calibration_batches=_IN_RESULTS,
+            max_gradient_norm=None if job.has_loss else 1.0,
+            evaluate_saved=lambda saved, batch: self._scorer.of_batch(Part(saved, job.padding, batch), batch),
+            save=self._save,
+            save_weights=self._write,
+            device=self._device,
+        )
+        super().__init__(channel, recipe, job.data.splits())
+
+    # ---- the model
+
+    def _reset(self, seed: int) -> dict[str, Any]:
+        self._slices, self._latest = not self._request.get("extract"), None
+        self._held = self._meaning(self.choices)[0] if self.choices else None
+        answer = super()._reset(seed)
+        return answer if self._slices else {**answer, "facts": {**self._facts, "original": self._job.layout}}
+
+    def _model(self) -> Any:
+        self._is_untrained = not self._slices
+        if self._slices:
+            return Network(self._elastic.reordered(self._job.repair.orders))
+        return self._job.student(self._teacher.network, self._held) if self._held else torch.nn.Linear(1, 1)
+
+    def _optimizer(self, parameters: Any) -> Any:
+        job = self._job
+        if self._slices and job.is_rate_relative:  # the stored state is that of AdamW
+            return distillation.optimizer(parameters, job.learning_rate * distillation.typical_size(self._elastic.program))
+        return job.optimizer(parameters, job.learning_rate)
+
+    def _receive(self, name: str, size: int) -> None:
+        self._is_untrained = False
+        super()._receive(name, size)
+
+    def _meaning(self, choices: Choices) -> tuple[Shape, Variant | None]:
+        if self._latest is None or self._latest[0] != choices:
+            shape = self._job.space.shape(choices)
+            self._latest = choices, shape, self._elastic.variant(shape) if self._slices else None
+        return self._latest[1:]
+
+    def _part(self, network: Network, choices: Choices, batch: Any, sums: Any = ()) -> Part:
+        return Part(network, self._job.padding, batch, self._meaning(choices)[1], sums)
+
+    # ---- training
+
+    def _step(self, network: Network, choices: Choices, batch: Any, optimizer: Any) -> Any:
+        self._is_untrained = False
+        if self._job.rate_size:  # a smaller model has more to learn again
+            optimizer.param_groups[0]["lr"] *= (self._job.rate_size / choices[SIZE]) ** 0.5
+        sums = self._job.sums(self._meaning(choices)[0], distillation.steps_of(optimizer))
+        return self._teacher.step(self._part(network, choices, batch, sums), batch, optimizer)
+
+    # ---- measuring
+
+    def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
+        """The repair has corrected the statistics, unless the stream has changed."""
+        shape = self._meaning(choices)[0]
+        is_repaired = self._is_untrained and not shape.skipped and not self._job.space.cuts_stream(shape)
+        if is_repaired or self._job.fixes_statistics(shape):
+            return 0
+        return _IN_TRIALS if is_trial else _IN_RESULTS
+
+    def _evaluate(self, choices: Choices, batch: int | None) -> dict[str, Any]:
+        job, shape = self._job, self._meaning(choices)[0]
+        is_original = choices[SIZE] == 1 and shape == self._elastic.full()
+        key = repr((shape.widths, sorted(shape.skipped), batch is None or self._trial_reads_all))
+        is_known = self._is_untrained and key in self._untrained
+        if is_original and job.original and batch is None:
+            numbers = {name: one for name, one in job.original["numbers"].items() if not name.startswith("test_")}
+            numbers = {name: one for name, one in numbers.items() if name not in ("flops", "parameters")}
+        elif is_known and "folder" not in self._request:
+            numbers = self._untrained[key]
+        else:
+            if not self._slices and shape != self._held:
+                self._held = shape
+                self._replace_model()
+            with self._evaluating(choices, is_trial=batch is not None):
+                evaluate = functools.partial(self._learner.evaluate, choices)
+                numbers = self._untrained[key] if is_known else self._measure(evaluate, "valid", batch)
+            if self._is_untrained:
+                self._untrained[key] = numbers
+        share = 1.0 if is_original else self._share(shape)
+        # Models within one bound count as equally large, so that only their loss ranks them.
+        bound = min((one for one in job.bounds if share <= one), default=1.0)
+        return {"numbers": {**numbers, BOUND: bound, job.share_name: share}}
+
+    @functools.cached_property
+    def _trial_reads_all(self) -> bool:
+        return self._job.is_brief and self._job.trial_batches >= len(self._splits["valid"].jobs(0, self._recipe.eval_batch_size))
+
+    def _measure(self, evaluate: Callable[[Any], Any], data: str, batch: int | None) -> Numbers:
+        jobs = self._splits[data].jobs(self._seed, self._recipe.eval_batch_size)
+        return self._numbers(evaluate, data, jobs if batch is None else jobs[: self._job.trial_batches])
+
+    def _share(self, shape: Shape) -> float:
+        job = self._job
+        if job.timed is None:
+            return job.space.share(shape)
+        key = repr((shape.widths, sorted(shape.skipped)))
+        if key not in self._shares:
+            call = dataclasses.replace(job.timed.each(lambda one: one.to(self._device)), autocast=self._autocast)
+            self._shares[key] = latency_share(self._teacher.network, self._elastic.variant(shape), call, job.latency_offset)
+        return self._shares[key]
+
+    @functools.cached_property
+    def _autocast(self) -> tuple[tuple[str, Any], ...]:
+        """The loss may choose its precision by the device, and the caller's may be of another kind."""
+        [batch] = self._splits["train"].minibatches(0, [0], self._job.data.batch_size)
+        return call_of(self._teacher.network, self._job.task.loss, to_device(batch, self._device)).autocast
+
+    # ---- files
+
+    def _write(self, network: Network, choices: Choices, folder: str) -> Network:
+        return self._job.write(network.part(self._meaning(choices)[1] or network.whole), choices, folder)
+
+    def _save(self, network: Network, choices: Choices, folder: str) -> Any:
+        """Returns a network with the written tensors. The preparation has shown that a graph computes the same."""
+        small = self._write(network, choices, folder)
+        export.save(small.extract(small.whole), self._elastic.program, self._job.example, os.path.join(folder, GRAPH))
+        return small
+
+    def _saved(self, choices: Choices, folder: str, batch: int | None) -> tuple[Callable[[Any], Any], Numbers]:
+        evaluate = self._learner.export(choices, folder)
+        return evaluate, self._measure(evaluate, "valid", batch)
