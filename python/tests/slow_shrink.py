@@ -109,6 +109,26 @@ class SlowShrinkTest(SearchCase):
         torch.testing.assert_close(continued[0].load()(X), undisturbed[0].load()(X), rtol=0, atol=0)
 
 
+class EarlyInterruptionTest(SearchCase):
+    def test_ctrl_c_during_the_trials_leaves_a_repaired_model_for_each_bound(self):
+        def interrupt():
+            self.wait_until(lambda: any(one.stat().st_size for one in self.folder.glob("runs/*/history.jsonl")))
+            signal.pthread_kill(threading.main_thread().ident, signal.SIGINT)
+
+        model = trained().eval()
+        self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, signal.default_int_handler))
+        threading.Thread(target=interrupt, daemon=True).start()
+        with self.assertRaises(KeyboardInterrupt):
+            actornas.shrink(model, train=X, flops=[0.4, 0.7], name="early", quiet=True, settings={"search.epochs": 900})
+
+        for bound in 0.4, 0.7:
+            with warnings.catch_warnings(record=True, action="always") as raised:
+                small = actornas.restore("early", model, bound=bound)
+            self.assertIn("is only repaired", str(raised[-1].message))
+            self.assertLessEqual(flops(small, X) / flops(model, X), bound)
+            self.assertGreater((small(X).argmax(1) == model(X).argmax(1)).float().mean(), 0.85)
+
+
 class EncoderDecoderTest(ModuleCase):
     def test_an_encoder_and_a_decoder_share_the_fields_of_their_config(self):
         small = self.smaller(shrink_models.t5, 0.5)

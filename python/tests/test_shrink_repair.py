@@ -5,12 +5,15 @@ import subprocess
 import sys
 import unittest
 import warnings
+from unittest import mock
 
 import actornas
 import shrink_models
 import torch
 import transformers
+from actornas._shrink.data import Rows
 from actornas._shrink.distance import Comparison, Output
+from actornas._shrink.distillation import Part
 from actornas._shrink.elastic import Shape
 from actornas._shrink.padding import Masks, Padding
 from actornas._shrink.repair import Repair
@@ -18,6 +21,8 @@ from search_case import SearchCase
 from shrink_case import Custom, X, prepare, student, trained, write
 from torch import nn
 from torch.nn import functional as F
+from torch.utils.data import DataLoader
+from torchvision.ops import FrozenBatchNorm2d
 
 LOAD = """
 import sys, torch, transformers
@@ -66,7 +71,13 @@ class RepairTest(unittest.TestCase):
             "of GPT-2": ((32,), doubled(nn.Linear(32, 16)), relu, transformers.Conv1D(3, 16)),
             "strided": (wide, doubled(nn.Conv2d(3, 16, 3)), relu, nn.Conv2d(16, 4, (3, 2), 2, (1, 0), 2)),
             "same": ((8, 20), doubled(nn.Conv1d(8, 16, 3)), relu, nn.Conv1d(16, 4, 3, padding="same")),
-            "normalized": (wide, doubled(nn.Conv2d(3, 16, 3)), relu, nn.Conv2d(16, 4, 3, bias=False), nn.BatchNorm2d(4)),
+            "normalized": (
+                wide,
+                doubled(nn.Conv2d(3, 16, 3)),
+                relu,
+                nn.Conv2d(16, 4, 3, bias=False),
+                nn.BatchNorm2d(4),
+            ),
             "flattened": ((3, 4, 4), doubled(nn.Conv2d(3, 16, 3)), relu, nn.Flatten(), nn.Linear(64, 3)),
         }.items():
             with self.subTest(name):
@@ -108,7 +119,9 @@ class RepairTest(unittest.TestCase):
         layers = (layer for _ in range(2) for layer in (nn.Linear(32, 64), nn.Linear(64, 32)))
         job = prepare(Custom(forward, *layers), None, torch.randn(800, 32), distill="values").job
 
-        self.assertEqual(job.space.shape(job.space.by_harm(0.5, job.repair.harms)).widths, {"layers.0": 56, "layers.2": 8})
+        self.assertEqual(
+            job.space.shape(job.space.by_harm(0.5, job.repair.harms)).widths, {"layers.0": 56, "layers.2": 8}
+        )
 
 
 class DistanceTest(unittest.TestCase):
@@ -137,6 +150,13 @@ class DistanceTest(unittest.TestCase):
         self.assertEqual(job.goal.comparison.text(), "start_logits and end_logits as logits")
         torch.testing.assert_close(found[0][0], found[1][0])
         torch.testing.assert_close(found[0][1], found[1][1], rtol=0, atol=0.25)
+
+    def test_linear_layers_leave_out_the_padding_only_if_no_number_changes(self):
+        model, loss, data = shrink_models.llama()  # its labels count at the padded positions too
+        with mock.patch("actornas._shrink.original._CHEAP_FLOPS", 0):
+            rules = [prepare(*task).job.padding for task in ((model, loss, data), unlabelled(shrink_models.llama))]
+
+        self.assertEqual([rule.is_skipped for rule in rules], [False, True])
 
     def test_as_many_classes_as_tokens_are_not_taken_for_tokens(self):
         config = transformers.BertConfig(vocab_size=20, num_labels=9, **shrink_models.SIZES)
@@ -169,6 +189,78 @@ class DistanceTest(unittest.TestCase):
             self.assertEqual(prepare(model, None, X[:32], **arguments).job.goal.comparison.text(), text)
 
 
+class UnusualCallsTest(unittest.TestCase):
+    def test_a_large_parameter_that_training_updates_stays_as_it_was(self):
+        class Drifting(nn.Sequential):
+            def forward(self, x):
+                self[0].weight.data.add_(self.training)
+                return super().forward(x[:, :1].long()).flatten(1)
+
+        model = Drifting(nn.Embedding(20_000, 8), nn.Linear(8, 16), nn.Linear(16, 3)).eval()
+        before = model[0].weight.detach().clone()
+
+        prepare(model, None, X[:32].abs(), keep=["0"])
+
+        self.assertTrue(torch.equal(model[0].weight, before))
+
+    def test_evaluate_need_not_work_on_the_few_rows_of_a_check(self):
+        def evaluate(model, x):
+            return {"ratio": model(x).sum() * (1 / (len(x) // 8))}
+
+        with mock.patch("actornas._shrink.original._CHEAP_FLOPS", 0):
+            self.assertIn("ratio", prepare(trained(), None, X[:32], evaluate=evaluate).quality)
+
+    def test_a_loss_may_call_the_model_twice_but_outputs_may_not(self):
+        def pairs(model, x):
+            return (model(x) @ model(x[:1] + 1).T)[:, 0]
+
+        prepared = prepare(trained(), lambda model, x: pairs(model, x).square().mean(), X[:32], distill=None)
+
+        self.assertEqual(len(prepared.job.repair.fits), 2)
+        with self.assertRaisesRegex(actornas.ConfigurationError, "outputs calls the model 2 times"):
+            prepare(trained(), None, X[:32], outputs=pairs)
+
+    def test_with_a_loss_an_output_of_another_shape_is_not_taken_for_logits(self):
+        model = Custom(lambda x, a, b: (b(a(x)), b(a(-x)), x / 0 * 0), nn.Linear(8, 16), nn.Linear(16, 3))
+
+        prepared = prepare(model, lambda model, x: model(x)[0].sum(), X[:32])
+
+        self.assertEqual(prepared.job.goal.comparison.text(), "output 0 and output 1 as logits")
+
+    def test_tokens_before_rows_are_found_in_a_batch_with_as_many_of_both(self):
+        def forward(ids, words, first, last):
+            return last(first(words(ids.T)).relu()).transpose(0, 1)
+
+        model = Custom(forward, nn.Embedding(9, 8), nn.Linear(8, 16), nn.Linear(16, 3))
+        ids = torch.randint(1, 9, (64, 8)) * (torch.arange(8) < torch.randint(2, 8, (64, 1)))
+        with mock.patch("actornas._shrink.original._CHEAP_FLOPS", 0):
+            prepared = prepare(model, None, ids, mask=lambda batch: batch)
+        job, square = prepared.job, ids[:8]
+
+        found = Part(student(prepared, job.space.elastic.full()), job.padding, square)(square)
+
+        self.assertTrue(job.padding.is_skipped)
+        torch.testing.assert_close(found[square != 0], model(square)[square != 0])
+
+    def test_the_state_of_a_smaller_model_has_each_buffer_that_was_cut(self):
+        model = nn.Sequential(nn.Conv2d(3, 16, 1), FrozenBatchNorm2d(16), nn.Conv2d(16, 3, 1))
+
+        small = student(prepare(model, None, torch.randn(32, 3, 4, 4)), Shape({"0": 8}))
+
+        self.assertEqual(small.state_dict().keys(), model.state_dict().keys())
+
+    def test_the_rows_that_validate_never_train_and_buckets_stay_together(self):
+        rows = [torch.full((1 + row // 20,), row) for row in range(100)]
+        buckets = DataLoader(rows, batch_sampler=[list(range(start, start + 5)) for start in range(0, 100, 5)])
+        for train in buckets, torch.arange(100)[:, None]:
+            splits = Rows({"train": train}, 5, None, held_out=10).splits()
+
+            valid = {int(row[0]) for batch, _ in splits["valid"].counted(splits["valid"].jobs(1, 5)) for row in batch}
+            trained = {int(row[0]) for batch in splits["train"].minibatches(1, range(40), 5) for row in batch}
+
+            self.assertEqual((len(valid), trained), (10, set(range(100)) - valid))
+
+
 class WithoutLabelsTest(SearchCase):
     def shrink(self, model, **arguments):
         with warnings.catch_warnings(record=True, action="always") as raised:
@@ -183,13 +275,19 @@ class WithoutLabelsTest(SearchCase):
 
         own, original = models[0].load()(X[1000:]), model(X[1000:])
         self.assertIn("It has the repaired weights", str(models))
-        self.assertAlmostEqual(models[0].numbers["agreement"], (own.argmax(1) == original.argmax(1)).float().mean().item(), 5)
+        self.assertAlmostEqual(
+            models[0].numbers["agreement"], (own.argmax(1) == original.argmax(1)).float().mean().item(), 5
+        )
         self.assertGreater(models[0].numbers["agreement"], 0.9)
         self.assertNotIn("ruined", warned)
 
     def test_a_ruined_model_is_named_with_remedies_and_a_list_may_have_batches(self):
         torch.manual_seed(0)
-        model = Custom(lambda x, a, b: b(a(x.view(-1, 1, 8)[:, 0]).sin()).view(x.shape[0], 50), nn.Linear(8, 256), nn.Linear(256, 50))
+        model = Custom(
+            lambda x, a, b: b(a(x.view(-1, 1, 8)[:, 0]).sin()).view(x.shape[0], 50),
+            nn.Linear(8, 256),
+            nn.Linear(256, 50),
+        )
         nn.init.normal_(model.layers[0].weight)
 
         models, warned = self.shrink(model, train=list(X.split(40)), flops=0.05)
@@ -209,7 +307,9 @@ class WithoutLabelsTest(SearchCase):
     def test_a_call_with_a_loss_keeps_equal_layers_and_says_what_unequal_ones_would_gain(self):
         model, loss, data = shrink_models.bert()
 
-        models, _ = self.shrink(model, loss=loss, train=data, flops=0.5, batch_size=8, minibatches=5, learning_rate=1e-3)
+        models, _ = self.shrink(
+            model, loss=loss, train=data, flops=0.5, batch_size=8, minibatches=5, learning_rate=1e-3
+        )
 
         models[0].load().save_pretrained("small")
         self.assertEqual(sorted(os.listdir("small")), ["config.json", "model.safetensors"])
@@ -217,7 +317,10 @@ class WithoutLabelsTest(SearchCase):
 
     def test_a_folder_with_unequal_layers_loads_with_transformers_alone(self):
         ids = torch.tensor([[1, 2, 3]])
-        for build, auto in (shrink_models.gpt2, "AutoModelForCausalLM"), (shrink_models.bert, "AutoModelForSequenceClassification"):
+        for build, auto in (
+            (shrink_models.gpt2, "AutoModelForCausalLM"),
+            (shrink_models.bert, "AutoModelForSequenceClassification"),
+        ):
             with self.subTest(build.__name__):
                 model, _, data = unlabelled(build)
                 prepared = prepare(model, None, data)
@@ -229,7 +332,12 @@ class WithoutLabelsTest(SearchCase):
 
                 small.save_pretrained(f"{auto}/saved")
                 variables = {**os.environ, "HF_MODULES_CACHE": str(self.folder / "modules")}
-                subprocess.run([sys.executable, "-I", "-c", LOAD, f"{auto}/saved", auto], env=variables, capture_output=True, check=True)
+                subprocess.run(
+                    [sys.executable, "-I", "-c", LOAD, f"{auto}/saved", auto],
+                    env=variables,
+                    capture_output=True,
+                    check=True,
+                )
 
                 self.assertIs(type(small), type(model))
                 self.assertIsNone(prepared.change_on_reload)
@@ -240,8 +348,13 @@ class WithoutLabelsTest(SearchCase):
 class PublishedModelTest(SearchCase):
     def test_minilm_keeps_its_sentence_vectors_with_half_of_its_flops(self):
         name = "sentence-transformers/all-MiniLM-L6-v2"
-        model, tokenizer = transformers.AutoModel.from_pretrained(name), transformers.AutoTokenizer.from_pretrained(name)
-        manual = " ".join(" ".join(page.read_text(encoding="utf-8").split()) for page in sorted(shrink_models.DOCS.glob("*.md")))
+        model, tokenizer = (
+            transformers.AutoModel.from_pretrained(name),
+            transformers.AutoTokenizer.from_pretrained(name),
+        )
+        manual = " ".join(
+            " ".join(page.read_text(encoding="utf-8").split()) for page in sorted(shrink_models.DOCS.glob("*.md"))
+        )
         sentences = [one for one in dict.fromkeys(manual.split(". ")) if 30 < len(one) < 70][::3]
 
         def collate(rows):
@@ -251,7 +364,15 @@ class PublishedModelTest(SearchCase):
             return (model(**batch).last_hidden_state * batch["attention_mask"][..., None]).sum(1)
 
         [small] = actornas.shrink(
-            model, train=sentences[20:], collate=collate, batch_size=16, outputs=vectors, distill="directions", flops=0.5, minibatches=24, quiet=True
+            model,
+            train=sentences[20:],
+            collate=collate,
+            batch_size=16,
+            outputs=vectors,
+            distill="directions",
+            flops=0.5,
+            minibatches=24,
+            quiet=True,
         )
 
         batch = collate(sentences[:20])

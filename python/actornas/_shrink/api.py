@@ -68,6 +68,7 @@ def shrink(
         mode: The mode in which `loss` is meant: `"train"` or `"eval"`. The default is `"eval"` if `loss` works in it.
         outputs: The outputs that matter, by their names or places. Or a function (model, batch) -> outputs, which
             calls the model and may pool its result. The default is all that are named logits, or else all.
+            With `loss`, it is the first, all others of its shape, and those logits.
         distill: What these outputs are: `"logits"`, `"values"` such as those of a regression, or `"directions"` such
             as embeddings. A dict says it for each name. `"auto"` means logits, except that without `loss`, an output
             with another name has values. With None, the smaller models learn from `loss` alone.
@@ -111,7 +112,8 @@ def shrink(
 
     request = Request(
         model=model,
-        data={"train": train} | {name: rows for name, rows in {"valid": valid, "test": test}.items() if rows is not None},
+        data={"train": train}
+        | {name: rows for name, rows in {"valid": valid, "test": test}.items() if rows is not None},
         measure=measure,
         bounds=bounds,
         loss=loss,
@@ -156,7 +158,9 @@ def _check_comparison(loss: Any, outputs: Any, distill: Any, mask: Any) -> None:
             '["logits"], or a function, as in outputs=lambda model, batch: model(batch[0]).'
         )
     if mask is not None and not callable(mask):
-        raise ConfigurationError(f"mask is {mask!r:.80}. It must be a function, as in mask=lambda batch: batch[0] != 0.")
+        raise ConfigurationError(
+            f"mask is {mask!r:.80}. It must be a function, as in mask=lambda batch: batch[0] != 0."
+        )
 
 
 def _bounds(given: Mapping[str, Any]) -> tuple[str, list[float]]:

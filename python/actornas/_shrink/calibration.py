@@ -6,7 +6,7 @@ import collections
 import dataclasses
 import itertools
 import math
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from typing import Any
 
 import torch
@@ -71,8 +71,8 @@ class Moments:
     def add(self, samples: Any, weights: Any) -> None:
         roots, size = weights.sqrt(), len(self.mean)
         centred = (samples - self.mean).mul_(roots[:, None])
-        edges = [size * part // _STRIPES for part in range(_STRIPES + 1)]
-        for start, end in zip(edges, edges[1:]):  # the upper triangle is enough
+        for stripe in range(_STRIPES):  # the upper triangle is enough
+            start, end = size * stripe // _STRIPES, size * (stripe + 1) // _STRIPES
             self.covariance[start:end, start:].addmm_(centred[:, start:end].T, centred[:, start:])
         self._sum += roots @ centred
         self._weight += float(weights.sum())
@@ -165,7 +165,11 @@ class Calibration:
         value = probe(self._network.run(self._network.whole, call, True, masks, watch))
         results = [values[step.name] for _, step, values in seen]
         has_gradient = bool(results) and getattr(value, "requires_grad", False)
-        gradients = torch.autograd.grad(value, results, materialize_grads=True) if has_gradient else map(torch.ones_like, results)
+        gradients = (
+            torch.autograd.grad(value, results, materialize_grads=True)
+            if has_gradient
+            else map(torch.ones_like, results)
+        )
         self.batches += 1
         with torch.no_grad():
             for (reader, step, values), gradient in zip(seen, gradients):

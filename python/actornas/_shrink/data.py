@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import dataclasses
 import functools
+import math
+from collections import UserDict
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
@@ -14,6 +16,7 @@ from .._runtime.randomness import rows
 from .._supernet.split import Job, Split, like, parts_of
 
 COARSE = (torch.float16, torch.bfloat16)
+_MOST_HIDDEN_BATCHES = 8
 # No run has this seed. With its own, the held-out rows would be its first minibatches.
 _SEED = -(2**63) - 1
 
@@ -26,7 +29,11 @@ def widened(value: Any) -> Any:
         return getattr(value, "_make", type(value))([*map(widened, value)])
     parts = parts_of(value) or []
     changed = [*map(widened, parts)]
-    return value if all(one is other for one, other in zip(parts, changed)) else like(value, changed)
+    if all(one is other for one, other in zip(parts, changed)):
+        return value
+    if isinstance(value, UserDict):  # the batches of transformers have their keys as attributes too
+        return type(value)(dict(zip(value, changed)))
+    return like(value, changed)
 
 
 @dataclasses.dataclass
@@ -50,11 +57,16 @@ class Rows(Data):
         }
         if self.held_out:
             train = given["train"]
-            numbers = list(dict.fromkeys(train.numbers()))
-            held = [numbers[place] for place in rows(_SEED, 0, len(numbers), self.held_out)]
-            found["train"] = _Reading(train, self.most.get("train"), self.widens, frozenset(held))
-            size = min(len(train.rows_of(0, 0, self.batch_size)), self.most.get("valid", len(numbers)))
-            found["valid"] = _HeldOut(train, size, self.widens, held)
+            size = min(len(train.rows_of(0, 0, self.batch_size)), self.most.get("valid", train.size))
+            if getattr(self.parts["train"], "batch_size", 1) is None:  # its sampler knows which rows fit together
+                batches = train._all_rows(self.batch_size)
+                order = rows(_SEED, 0, len(batches), math.ceil(self.held_out * len(batches) / train.size))
+                held = [piece for place in order for piece in _chunks(batches[place], size)]
+            else:
+                numbers = list(dict.fromkeys(train.numbers()))
+                held = _chunks([numbers[place] for place in rows(_SEED, 0, len(numbers), self.held_out)], size)
+            found["valid"] = _HeldOut(train, self.widens, held)
+            found["train"] = _Reading(train, self.most.get("train"), self.widens, frozenset(found["valid"].numbers()))
         return {name: found[name] for name in ("train", "valid", "test") if name in found}
 
 
@@ -64,6 +76,7 @@ class _Reading(Split):
     def __init__(self, whole: Split, most: int | None, widens: bool, hidden: frozenset[Any] = frozenset()) -> None:
         self.data, self.size = whole.data, whole.size - len(hidden)
         self._whole, self._most, self._widens, self._hidden = whole, most, widens, hidden
+        self._known_pieces: dict[int, int] = {}
 
     @functools.cached_property
     def _numbers(self) -> Sequence[Any]:
@@ -81,20 +94,21 @@ class _Reading(Split):
         return self._whole.fingerprint()
 
     def _pieces(self, batch_size: int) -> int:
-        return -(-len(self._whole.rows_of(0, 0, batch_size)) // self._most) if self._most else 1
+        """Returns the parts into which a minibatch is divided. A loader would sample its first pass at each call."""
+        if self._most and batch_size not in self._known_pieces:
+            self._known_pieces[batch_size] = math.ceil(len(self._whole.rows_of(0, 0, batch_size)) / self._most)
+        return self._known_pieces.get(batch_size, 1)
 
     def batches_per_pass(self, batch_size: int) -> int:
-        return self._whole.batches_per_pass(batch_size) * self._cached_pieces(batch_size)
-
-    @functools.cached_property
-    def _cached_pieces(self) -> Any:
-        return functools.cache(self._pieces)  # a loader would sample its first pass again
+        return self._whole.batches_per_pass(batch_size) * self._pieces(batch_size)
 
     def rows_of(self, seed: int, step: int, batch_size: int) -> list[Any]:
-        pieces = self._cached_pieces(batch_size)
-        batch = self._whole.rows_of(seed, step // pieces, batch_size)
-        batch = [number for number in batch if number not in self._hidden] if self._hidden else batch
-        return batch[step % pieces :: pieces] or [self._numbers[step % self.size]]
+        pieces = self._pieces(batch_size)
+        for later in range(_MOST_HIDDEN_BATCHES):
+            batch = self._whole.rows_of(seed, step // pieces + later, batch_size)
+            if batch := [number for number in batch if number not in self._hidden] if self._hidden else batch:
+                return batch[step % pieces :: pieces] or batch[:1]
+        return [self._numbers[step % len(self._numbers)]]
 
     def _all_rows(self, batch_size: int) -> list[list[Any]]:
         batches = ([one for one in batch if one not in self._hidden] for batch in self._whole._all_rows(batch_size))
@@ -106,11 +120,12 @@ class _Reading(Split):
 
 
 class _HeldOut(_Reading):
-    """Some rows of `train`, in batches of a fixed size."""
+    """Some batches of `train`."""
 
-    def __init__(self, train: Split, batch_size: int, widens: bool, held: list[Any]) -> None:
+    def __init__(self, train: Split, widens: bool, batches: list[list[Any]]) -> None:
         super().__init__(train, None, widens)
-        self.size, self._numbers, self._batches = len(held), held, _chunks(held, batch_size)
+        self._numbers, self._batches = [number for batch in batches for number in batch], batches
+        self.size = len(self._numbers)
 
     def fingerprint(self) -> str:
         return "a part of train"

@@ -70,7 +70,8 @@ def _warn_of_graph(prepared: Prepared, reason: str) -> None:
     warn(
         f"load() will return a graph and no {type(model).__name__}, because {reason}. "
         "A graph has no training mode and no other methods, and takes only the arguments of the traced call."
-        + " So it lacks generate and save_pretrained." * is_pretrained(model)
+        + " So it lacks generate and save_pretrained."
+        * is_pretrained(model)
     )
 
 
@@ -78,7 +79,10 @@ def method(prepared: Prepared, calibrated_rows: int) -> Iterator[str]:
     """Says what was read and measured."""
     job, original = prepared.job, prepared.original
     if job.goal.comparison.outputs:
-        held = f", on {counted(original.data.held_out, 'batch' if original.has_batches else 'row')} held out of train" * bool(original.data.held_out)
+        held = (
+            f", on {counted(original.splits['valid'].size, 'batch' if original.has_batches else 'row')} held out of train"
+            * bool(original.data.held_out)
+        )
         yield f"The distance compares {job.goal.comparison.text()}{held}. The repair has read {calibrated_rows:,} rows."
     bits = ", in 32 bits" * bool(original.types)
     yield f"FLOPs are per row. Latency is for {counted(prepared.timed_rows, 'row')} on {original.device}{bits}."
@@ -96,7 +100,9 @@ def models(prepared: Prepared, launch: Launch, trials: Trials, notes: list[str])
     found, concerned = [], dict[str, list[str]]()
     # A stored run may have measured in another way, and the rows of the table must compare.
     stored = _layers(best).get("original", {}).get("numbers", {})
-    usual = with_shares({**{name: stored.get(name, one) for name, one in prepared.quality.items()}, **costs[0]}, costs[0])
+    usual = with_shares(
+        {**{name: stored.get(name, one) for name, one in prepared.quality.items()}, **costs[0]}, costs[0]
+    )
     for bound, winner, path, cost, (build, _) in zip(bounds, winners, paths, costs[1:], built):
         numbers = with_shares({**winner["numbers"], **cost}, costs[0])
         found.append(model := SmallerModel(bound, path, winner.get("name") or "searched", numbers, read))
@@ -153,11 +159,10 @@ def _module(prepared: Prepared, folder: Path) -> tuple[Callable[[Any], Any], Any
         module = build("cpu")
         copy = original.as_traced(module, original.device)
         if agree(outputs(copy, prepared.small), outputs(_traced(prepared, folder, shape), prepared.small)):
-            is_pretrained = recipe["by_config"] or recipe.get("own_code")
+            checks = (recipe["by_config"] or recipe.get("own_code")) and not prepared.change_on_reload
             call = prepared.small.each(lambda one: one.cpu())
-            if is_pretrained and not prepared.change_on_reload:
-                if change := expressible.reloaded(module, call, original.as_traced, recipe):
-                    _warn_of_reload(f"the model in {folder}", change)
+            if checks and (change := expressible.reloaded(module, call, original.as_traced, recipe)):
+                _warn_of_reload(f"the model in {folder}", change)
             return build, copy
         fault = "computes something else"
     except Exception as error:  # noqa: BLE001 - a wrong size may raise anything in the user's code
@@ -202,7 +207,9 @@ def _ruin(prepared: Prepared, numbers: dict[str, float], usual: dict[str, float]
         lost = f"its squared error is {numbers[DISTANCE]:.0%} of the variance of the original's values"
     else:
         return
-    remedies = "a looser bound, more time, or more rows in train" + ", or equal_layers=False" * has_equal_layers(prepared)
+    remedies = "a looser bound, more time, or more rows in train" + ", or equal_layers=False" * has_equal_layers(
+        prepared
+    )
     yield f"is probably ruined: {lost}. Try {remedies}."
 
 

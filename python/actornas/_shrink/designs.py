@@ -16,10 +16,10 @@ from .._supernet.totals import Numbers
 from . import distillation
 from .distillation import Judge, Part, Teacher
 from .elastic import Shape
-from .setup import latency_share
 from .network import Network
 from .preparation import Prepared
 from .search_space import Space
+from .setup import latency_share
 
 UNIFORM, INNER, BY_HARM, SHALLOW = "uniform pruning", "whole stream", "sensitivity", "fewer blocks"
 # The sizes among which a bound on latency is sought, as shares of the FLOPs.
@@ -53,7 +53,10 @@ class Designs:
         """Replaces the estimated order of the blocks by the loss without each, if measuring it takes no time."""
         if self._original.is_cheap:
             whole, widths = self._teacher.network, self._space.elastic.groups
-            harms = {one: self._loss(self._job.student(whole, Shape(widths, frozenset([one]))), 1) for one in self._space.dispensable}
+            harms = {
+                one: self._loss(self._job.student(whole, Shape(widths, frozenset([one]))), 1)
+                for one in self._space.dispensable
+            }
             self._space.dispensable.sort(key=harms.__getitem__)
 
     def within(self, bound: float) -> dict[str, Choices]:
@@ -67,7 +70,9 @@ class Designs:
         # A brief training cannot make up for a cut stream, which has no repair.
         for whole_streams in (True, False) if is_brief else (False,):
             if shallow := [own for count in counts if (own := self._fitted(bound, blocks[:count], whole_streams))]:
-                found[SHALLOW] = shallow[0] if is_brief else min(shallow, key=lambda one: self._loss(self.student(one), 2))
+                found[SHALLOW] = (
+                    shallow[0] if is_brief else min(shallow, key=lambda one: self._loss(self.student(one), 2))
+                )
                 break
         if not any(found.values()):
             self.require_reachable(bound)
@@ -123,7 +128,11 @@ class Designs:
         """Returns the rate for a training that has no time to try some."""
         job = self._job
         share = _USUAL_RATE if job.has_loss or job.goal.comparison.has_logits else _RATE_FOR_VECTORS
-        return share if job.is_rate_relative else float(f"{share * distillation.typical_size(self._space.elastic.program):.2g}")
+        return (
+            share
+            if job.is_rate_relative
+            else float(f"{share * distillation.typical_size(self._space.elastic.program):.2g}")
+        )
 
     def best_rate(self, choices: Choices) -> float:
         """Returns the rate that suits a short training."""

@@ -13,7 +13,7 @@ from torch.nn import functional as F
 from .._client.launcher import ConfigurationError
 from .padding import Masks, named
 
-LOGITS, VALUES, DIRECTIONS = KINDS = "logits", "values", "directions"
+LOGITS, VALUES, DIRECTIONS = "logits", "values", "directions"
 AUTO = "auto"
 DISTANCE, AGREEMENT, SIMILARITY = "distance", "agreement", "similarity"
 _TEMPERATURE = 2.0
@@ -39,6 +39,11 @@ class Output:
     has_tokens: bool = False
     channels: int = 2
 
+    @property
+    def title(self) -> str:
+        name = self.name or ""
+        return f"output {name}" if name[:1].isdecimal() else name or "the output"
+
     def rows(self, tensors: Mapping[str, Any], masks: Masks) -> Any:
         """Returns the output as [positions, channels], without the padding."""
         tensor = next(iter(tensors.values())) if self.name is None else tensors[self.name]
@@ -48,7 +53,9 @@ class Output:
             if tensor.dim() == 2 and self.kind != VALUES:  # the tokens are the classes
                 return tensor.masked_fill(~mask, -1e4 if self.kind == LOGITS else 0)
             tensor = tensor[mask]
-        return tensor[:, None] if tensor.dim() == 1 else tensor.movedim(1 if tensor.dim() > 3 else -1, -1).flatten(0, -2)
+        return (
+            tensor[:, None] if tensor.dim() == 1 else tensor.movedim(1 if tensor.dim() > 3 else -1, -1).flatten(0, -2)
+        )
 
     def distance(self, own: Any, original: Any) -> Any:
         if self.kind == VALUES:
@@ -127,15 +134,18 @@ class Comparison:
 
     def ideal(self) -> dict[str, float]:
         """Returns the original's own numbers."""
-        names = (AGREEMENT if one.kind == LOGITS else SIMILARITY for one in self.outputs if one.kind == LOGITS or one.channels > 1)
+        names = (
+            AGREEMENT if one.kind == LOGITS else SIMILARITY
+            for one in self.outputs
+            if one.kind == LOGITS or one.channels > 1
+        )
         return {DISTANCE: 0.0, **dict.fromkeys(names, 1.0)} if self.outputs else {}
 
     def text(self) -> str:
         """Says what was read, as in `start_logits and end_logits as logits`."""
         by_kind: dict[str, list[str]] = {}
         for output in self.outputs:
-            name = output.name or ""
-            by_kind.setdefault(output.kind, []).append(f"output {name}" if name.isdecimal() else name or "the output")
+            by_kind.setdefault(output.kind, []).append(output.title)
         return ", and ".join(f"{' and '.join(names)} as {kind}" for kind, names in by_kind.items())
 
 
@@ -162,7 +172,12 @@ def chosen(result: Any, names: Sequence[str] | None, kinds: str | Mapping[str, s
         wanted = [own for name in names for own in below(name)]
     else:
         usual = [name for name in tensors if not name.partition(".")[0].endswith(_OF_EACH_LAYER)]
-        wanted = list(given) or [name for name in usual if name.endswith(LOGITS)] or usual
+        logits = [name for name in usual if name.endswith(LOGITS)]
+        if has_loss:  # distill describes the first output, and a further one must be of its kind
+            first = list(tensors)[:1]
+            alike = [name for name in usual if tensors[name].shape == tensors[first[0]].shape]
+            usual, logits = [*first, *alike, *logits * (kinds in (AUTO, LOGITS))], []
+        wanted = list(given) or logits or usual
 
     def kind_of(name: str) -> str:
         if isinstance(kinds, str) and kinds != AUTO:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import dataclasses
 import hashlib
 import math
+import operator
 import statistics
 from collections.abc import Callable, Collection, Mapping
 from typing import Any
@@ -106,7 +107,9 @@ class Part(_StandIn):
     def forward(self, *args: Any, **kwargs: Any) -> Any:
         call = Call(args, kwargs)
         for earlier in self.passes:  # loss and evaluate need only one pass
-            if earlier.call.form() == call.form() and all(a is b for a, b in zip(earlier.call.tensors(), call.tensors())):
+            if earlier.call.form() == call.form() and all(
+                a is b for a, b in zip(earlier.call.tensors(), call.tensors())
+            ):
                 return self.network.result(earlier.leaves)
         masks = self._padding.masks(call, self._batch)
         if self.passes:  # a further call may have other inputs than the batch's masks describe
@@ -122,14 +125,15 @@ def _for(network: Network, call: Call) -> Call:
 
 
 class _Answer(_StandIn):
-    """Answers any call with a known result."""
+    """Answers the first call with a known result, and computes that of any further one."""
 
     def __init__(self, network: Network, leaves: list[Any]) -> None:
         super().__init__(network)
-        self._leaves = leaves
+        self._known = [leaves]
 
     def forward(self, *args: Any, **kwargs: Any) -> Any:
-        return self.network.result(self._leaves)
+        network, call = self.network, _for(self.network, Call(args, kwargs))
+        return network.result(self._known.pop() if self._known else network.run(network.whole, call, True))
 
 
 class Teacher:
@@ -152,7 +156,9 @@ class Teacher:
             own = student.passes[0]
             with torch.no_grad():
                 if own.streams or not goal.has_loss:
-                    original = run(self.network, self.network.whole, _for(self.network, own.call), own.masks, own.streams)
+                    original = run(
+                        self.network, self.network.whole, _for(self.network, own.call), own.masks, own.streams
+                    )
                 else:
                     original = dataclasses.replace(own, leaves=self.leaves(own.call, own.masks))
                 target = self.outputs(original.leaves, batch)
@@ -187,12 +193,12 @@ class Teacher:
         has_rows = all(one.is_cpu and one.dim() and len(one) == len(inputs[0]) for one in inputs)
         keys = _keys(inputs) if has_rows and self._may_remember else []
         if keys and all(key in self._rows for key in keys):
-            columns = map(torch.stack, zip(*(self._rows[key] for key in keys)))
-            return [next(columns) if leaf is ... else leaf for leaf in self._latest]
+            known = map(torch.stack, zip(*(self._rows[key] for key in keys)))
+            return [next(known) if leaf is ... else leaf for leaf in self._latest]
         leaves = self.network.run(self.network.whole, call, True, masks)
-        if len(keys) > 1 and self._bytes == 0:
+        if len(keys) > 1 and not self._rows:  # a single row cannot show that
             self._may_remember = self._has_own_rows(call)
-        if keys and self._may_remember and self._bytes + (len(keys) > 1) and self._bytes < _CACHED_BYTES:
+        if len(keys) > 1 and self._may_remember and self._bytes < _CACHED_BYTES:
             columns = _columns(leaves)
             self._latest = [... if any(leaf is one for one in columns) else leaf for leaf in leaves]
             self._rows.update(zip(keys, map(list, zip(*columns))))
@@ -205,7 +211,7 @@ class Teacher:
         order = list(range(rows - 1, rows // 2 - 1, -1))
         try:
             some, shuffled = (
-                _columns(self.network.run(self.network.whole, call.each(lambda one, own=own: one[own]), True))
+                _columns(self.network.run(self.network.whole, call.each(operator.itemgetter(own)), True))
                 for own in (list(range(rows)), order)
             )
         except RuntimeError:  # the first dimension has a fixed size, so it has no rows
@@ -233,13 +239,17 @@ def _columns(leaves: list[Any]) -> list[Any]:
 def _stream_error(own: Mapping[str, Any], original: Mapping[str, Any]) -> Any:
     """Returns the squared error of the streams, relative to each position's variance. A few are far larger than all."""
     errors = [
-        ((own[name] - target).square().mean(1) / _spread(target)).mean() for name, target in original.items() if len(target)
+        ((own[name] - target).square().mean(1) / _spread(target)).mean()
+        for name, target in original.items()
+        if len(target)
     ]
     return sum(errors) / len(errors) if errors else 0
 
 
 def _spread(stream: Any) -> Any:
-    spread = (stream - stream[:: len(stream) // 32 + 1].median(0).values if len(stream) > 1 else stream).square().mean(1)
+    spread = (
+        (stream - stream[:: len(stream) // 32 + 1].median(0).values if len(stream) > 1 else stream).square().mean(1)
+    )
     return torch.maximum(spread, spread.median()) + 1e-12
 
 
@@ -274,7 +284,8 @@ class Judge(Scorer):
     def numbers(
         self, score: Callable[[Any], Any], data: split.Split, jobs: list[split.Job], only_loss: bool = False
     ) -> Numbers:
-        self._batches = batches = []
+        batches: list[dict[str, tuple[float, int]]] = []
+        self._batches = batches
         try:
             numbers = super().numbers(score, data, jobs, only_loss)
         finally:

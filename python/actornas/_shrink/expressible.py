@@ -51,7 +51,7 @@ _MOST_GUESSES = 60
 _MIXTURES = 3
 # A module with more residual blocks is a whole stack of layers.
 _BLOCKS_OF_A_LAYER = 4
-# A training pass may change small parameters. The gradients of large ones would only take time.
+# The gradients of larger parameters would only take time.
 _LARGE = 100_000
 
 T = TypeVar("T")
@@ -125,7 +125,7 @@ class _Experiments:
 
     def _train(self, module: Any) -> None:
         call = self._subject.call
-        copy = self._subject.as_used(copy_of(module, lambda one: one.clone() if one.numel() < _LARGE else one)).train()
+        copy = self._subject.as_used(copy_of(module, torch.clone)).train()  # training may change parameters
         for parameter in (one for one in copy.parameters() if one.numel() >= _LARGE):
             parameter.requires_grad_(False)
         with torch.enable_grad():

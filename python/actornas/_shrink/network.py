@@ -43,8 +43,13 @@ class Variant:
 class Network(torch.nn.Module):
     """Has the tensors of a program under their names in the model. It is called like the model."""
 
-    def __init__(self, program: Program, shared: Container[str] = ()) -> None:
-        """Copies the tensors, except those that it shares with the program. These must never change."""
+    def __init__(self, program: Program, shared: Container[str] = (), state: Container[str] = ()) -> None:
+        """Copies the program's tensors.
+
+        Args:
+            shared: those that it takes without a copy.
+            state: those that its state_dict has besides the parameters and the statistics.
+        """
         super().__init__()
         self.has_fixed_statistics = False
         self.widens = bool(program.types)
@@ -64,7 +69,7 @@ class Network(torch.nn.Module):
             if name in program.parameters:
                 owner.register_parameter(last, torch.nn.Parameter(copy, name not in program.frozen))
             else:
-                owner.register_buffer(last, copy, persistent=name in statistics)
+                owner.register_buffer(last, copy, persistent=name in statistics or name in state)
             # Not the module, because a cycle of references would keep the tensors alive.
             self._places[name] = owner._parameters if name in program.parameters else owner._buffers, last
         for name, value in program.attributes.items():

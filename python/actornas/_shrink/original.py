@@ -189,10 +189,7 @@ class Original:
 
         data, train = self.data, self.data.parts["train"]
         if isinstance(train, list) and not data.collate and not works(lambda: self.rows(2)) and works(lambda: train[0]):
-            parts = {
-                name: DataLoader(own, None, shuffle=name == "train", collate_fn=_unchanged) if isinstance(own, list) else own  # type: ignore[arg-type]
-                for name, own in data.parts.items()
-            }
+            parts = {name: _as_batches(name, own) for name, own in data.parts.items()}
             self.use(dataclasses.replace(data, parts=parts))
 
     @contextlib.contextmanager
@@ -218,13 +215,20 @@ class Original:
                 "function, as in outputs=lambda model, batch: model(batch[0]). Texts need a collate that tokenizes them."
             )
             advice = checks.hint_on_types(error) or usual * (self.task.loss is call_with)
-            raise ConfigurationError(f"The model fails on a batch of {name}, with {error!r:.300}. {advice}".strip()) from error
+            raise ConfigurationError(
+                f"The model fails on a batch of {name}, with {error!r:.300}. {advice}".strip()
+            ) from error
 
     def _result(self, batch: Any) -> Any:
         """Returns what the comparison reads: the result of the model's first call, or that of the user's function."""
         results: list[Any] = []
         with self.module.register_forward_hook(lambda _, args, result: results.append(result)):
             read = (self._read or self.task.loss)(self.module, batch)
+        if self._read and len(results) > 1:
+            raise ConfigurationError(
+                f"outputs calls the model {len(results)} times. It must call it once. For pairs of inputs, join them "
+                "into one batch."
+            )
         return read if self._read else next(iter(results), None)
 
     def _goal(self, batch: Any, result: Any) -> Goal:
@@ -242,7 +246,9 @@ class Original:
         described: list[Output] = []
         for output in outputs:
             tensor = tensors[output.name or ""]
-            has_tokens = tensor.dim() > 2 or (tensor.shape == masks.shape and self._follows_tokens(output, batch, tensor))
+            has_tokens = tensor.dim() > 2 or (
+                tensor.shape == masks.shape and self._follows_tokens(output, batch, tensor)
+            )
             output = dataclasses.replace(output, has_tokens=has_tokens)
             rows = output.rows(tensors, masks)
             # A few rows may be alike by chance.
@@ -271,15 +277,19 @@ class Original:
         for output, rows, _ in pairs:
             if not (rows.clamp(min=-1) if output.kind == LOGITS else rows).isfinite().all():
                 raise ConfigurationError(
-                    f"On a batch of {name}, {output.name or 'the output'} of the model has NaN or infinite values. "
+                    f"On a batch of {name}, {output.title} of the model has NaN or infinite values. "
                     "Check the data and the weights. To leave out an output, name the others in outputs."
                 )
-        return len(pairs[0][1]) if pairs and pairs[0][0].kind == LOGITS and pairs[0][0].channels > _HELD_POSITIONS else 0
+        return (
+            len(pairs[0][1]) if pairs and pairs[0][0].kind == LOGITS and pairs[0][0].channels > _HELD_POSITIONS else 0
+        )
 
     def _held_out(self, positions: float) -> int:
         size = len(set(self.splits["train"].numbers()))
         if size < 2:
-            raise ConfigurationError("train has only one row or batch, so no part of it can validate. Pass more, or valid.")
+            raise ConfigurationError(
+                "train has only one row or batch, so no part of it can validate. Pass more, or valid."
+            )
         flops = _HELD_FLOPS_PER_SECOND * (self.request.seconds or _USUAL_SECONDS) * self._speed
         enough = min(_HELD_ROWS, _HELD_POSITIONS / (positions or 1), flops / max(1, self.row_flops))
         return max(1, min(size // 10, max(_LEAST_HELD, int(enough))))
@@ -292,7 +302,9 @@ class Original:
             own: dict[str, Call] = {}
             split, most = self.splits[name], _SAMPLES if self.is_cheap else 2
             jobs = split.jobs(self.seed, 2 * self.data.batch_size)
-            jobs = jobs if self.is_cheap else [(seed, step, rows[:_FEW_ROWS]) for seed, step, rows in (jobs[0], jobs[-1])]
+            jobs = (
+                jobs if self.is_cheap else [(seed, step, rows[:_FEW_ROWS]) for seed, step, rows in (jobs[0], jobs[-1])]
+            )
             with self._explained(name):
                 for place, (given, _) in enumerate(split.counted(jobs)):
                     call = self.call(batch := to_device(given, self.device))
@@ -315,14 +327,23 @@ class Original:
             found: dict[str, Any] = {"loss": 0.0}
             if self.has_loss or task.evaluate:
                 jobs = split.jobs(self.seed, 2 * self.data.batch_size)
-                found = scorer.numbers(lambda rows: scorer.of_batch(self.module, to_device(rows, self.device)), split, jobs)
-            for key, value in (found | {key: one for key, one in self.goal.comparison.ideal().items() if key not in found}).items():
+                found = scorer.numbers(
+                    lambda rows: scorer.of_batch(self.module, to_device(rows, self.device)), split, jobs
+                )
+            for key, value in (
+                found | {key: one for key, one in self.goal.comparison.ideal().items() if key not in found}
+            ).items():
                 numbers[key if name == "valid" else f"test_{key}"] = math.nan if value is None else value
         return numbers
 
 
 def _widen(_: Any, *arguments: Any) -> Any:
     return widened(arguments)
+
+
+def _as_batches(name: str, data: Any) -> Any:
+    loader: Any = DataLoader
+    return loader(data, None, shuffle=name == "train", collate_fn=_unchanged) if isinstance(data, list) else data
 
 
 def _unchanged(batch: Any) -> Any:

@@ -41,7 +41,7 @@ class Masks:
 
     def __init__(self, rule: Padding, of_input: Any, of_decoder: Any) -> None:
         self.are_skipped = rule.is_skipped
-        self._decoder = rule.decoder
+        self._decoder, self._turned = rule.decoder, rule.turned
         self._masks = [None if mask is None or bool(mask.all()) else mask for mask in (of_input, of_decoder)]
         self.have_padding = any(mask is not None for mask in self._masks)
         self.shape = None if of_input is None else of_input.shape
@@ -52,7 +52,9 @@ class Masks:
 
     def positions(self, step: str, stream: Any) -> Any:
         """Returns a value of a step as [positions, channels], without the padding. Images have their channels first."""
-        rows = stream.movedim(1 if stream.dim() > 3 else -1, -1).reshape(-1, stream.shape[1 if stream.dim() > 3 else -1])
+        rows = stream.movedim(1 if stream.dim() > 3 else -1, -1).reshape(
+            -1, stream.shape[1 if stream.dim() > 3 else -1]
+        )
         real = self.real(step, stream)
         return rows if real is None else rows.index_select(0, real)
 
@@ -62,9 +64,9 @@ class Masks:
         if (mask := self._masks[side]) is None:
             return None
         leading = tensor.shape[:-1]
-        is_turned = leading not in (mask.shape, (mask.numel(),))
-        if is_turned and leading != mask.shape[::-1]:
+        if leading not in (mask.shape, mask.shape[::-1], (mask.numel(),)):
             return None
+        is_turned = step in self._turned or leading not in (mask.shape, (mask.numel(),))
         if (side, is_turned) not in self._places:
             self._places[side, is_turned] = (mask.T if is_turned else mask).flatten().nonzero()[:, 0]
         return self._places[side, is_turned]
@@ -78,12 +80,14 @@ class Padding:
         given: the user's function of a batch, if any.
         arguments: the name of each tensor in a call of the model.
         decoder: the steps that work on the positions of a decoder, if the model has an encoder too.
+        turned: the steps that have the tokens before the rows. A batch with as many of both does not show that.
         is_skipped: whether a check has shown that linear layers may leave out the padding.
     """
 
     given: Callable[[Any], Any] | None = None
     arguments: Sequence[str] = ()
     decoder: frozenset[str] = frozenset()
+    turned: frozenset[str] = frozenset()
     is_skipped: bool = False
 
     def masks(self, call: Call, batch: Any) -> Masks:
@@ -94,7 +98,6 @@ class Padding:
                 raise ConfigurationError(
                     f"mask returned {found}. It must return a tensor [rows, tokens] that is 0 or False for padding."
                 )
-            return Masks(self, mask != 0, mask != 0)
         pairs = (*named(batch), *zip(self.arguments, call.tensors()))
         tables = {_last(path): tensor for path, tensor in pairs if tensor.dim() == 2}
         marked = (one != _IGNORED for one in tables.values() if one.dtype == torch.int64 and (one == _IGNORED).any())
@@ -103,7 +106,8 @@ class Padding:
             return tables[name] != 0 if name in tables else next(marked, None) if may_use_labels else None
 
         has_decoder = bool(self.decoder)
-        return Masks(self, mask_in("attention_mask", not has_decoder), mask_in("decoder_attention_mask", has_decoder))
+        of_input = mask != 0 if self.given else mask_in("attention_mask", not has_decoder)
+        return Masks(self, of_input, mask_in("decoder_attention_mask", has_decoder))
 
 
 def rule_for(model: Any, call: Call, given: Callable[[Any], Any] | None) -> Padding:

@@ -46,7 +46,11 @@ class Plan:
         each = _SECONDS_PER_MODULE * len([*original.pristine.modules()])
         each += _SECONDS_PER_WEIGHT * sum(one.numel() for one in original.pristine.parameters())
         rows = _CHECKED_ROWS + _PASSES_OVER_A_BATCH * original.batch_rows()
-        rows += sum(split.size * (_PASSES_OVER_VALID if name == "valid" else 3) for name, split in original.splits.items() if name != "train")
+        rows += sum(
+            split.size * (_PASSES_OVER_VALID if name == "valid" else 3)
+            for name, split in original.splits.items()
+            if name != "train"
+        )
         needed = _FIXED_SECONDS + (each + rows * original.row_seconds) * (1 + len(request.bounds)) / 2
         if request.seconds is not None and needed > self.left():
             # The next call measures again, and must not be rejected too.
@@ -63,7 +67,7 @@ class Plan:
         """Returns the time for exporting and delivering the models, which nas does not foresee."""
         original, count = self._original, len(self._request.bounds)
         tested = original.splits["test"].size if "test" in original.splits else 0
-        weights = sum(one.numel() for one in original.pristine.parameters())
+        weights: int = sum(one.numel() for one in original.pristine.parameters())
         rows = (2 + 2 * count) * prepared.timed_rows + 2 * count * tested
         each = 0.7 * prepared.tracing_seconds + _SECONDS_PER_WEIGHT / 6 * weights
         return count * each + rows * original.row_seconds + _SECONDS_OF_NAS * (not original.is_cheap)
@@ -74,7 +78,9 @@ class Plan:
         split, size = original.splits["train"], original.data.batch_size
         count, end = split.batches_per_pass(size), -math.inf
         if self._request.seconds is None:
-            count = min(count, max(_LEAST_CALIBRATED_BATCHES, int(_CALIBRATION * self._request.keys["finals.minibatches"])))
+            count = min(
+                count, max(_LEAST_CALIBRATED_BATCHES, int(_CALIBRATION * self._request.keys["finals.minibatches"]))
+            )
         else:
             end = self.left() - _CALIBRATION * (self.left() - self.closing(prepared))
         for step in itertools.takewhile(lambda step: not step or self.left() > end, range(count)):
@@ -100,10 +106,10 @@ class Plan:
         return self.left() / self._step_seconds() / len(self._request.bounds) < _STEPS_WITH_TIME
 
     def size_steps(self, prepared: Prepared) -> None:
-        """Gives a step fewer rows if there is time for only a few steps."""
+        """Gives a step fewer rows if there is time for only a few steps. A loss may need its whole batch."""
         original, rows = self._original, self._original.batch_rows()
         steps = (self.left() - self.closing(prepared)) / self._step_seconds() / len(self._request.bounds)
-        if steps < _LEAST_STEPS and not original.is_cheap:
+        if steps < _LEAST_STEPS and not (original.is_cheap or original.has_loss):
             most = {**original.data.most, "train": max(min(2, rows), int(rows * steps / _LEAST_STEPS))}
             original.use(dataclasses.replace(original.data, most=most))
             prepared.job.data = original.data
@@ -111,7 +117,16 @@ class Plan:
     def trials(self, prepared: Prepared, trial_seconds: float, decisions: int) -> float:
         """Returns how many trials the search may have. 0 leaves only the simple designs."""
         if self._request.seconds is None:
-            return 0 if self.is_brief() and self._request.keys["finals.minibatches"] < _LEAST_TRIALS_PER_DECISION * decisions else math.inf
+            return (
+                0
+                if self.is_brief() and self._request.keys["finals.minibatches"] < _LEAST_TRIALS_PER_DECISION * decisions
+                else math.inf
+            )
         workers = self._request.keys.get("workers.count")
-        count = _SEARCH * (self.left() - self.closing(prepared)) / trial_seconds * (workers if isinstance(workers, int) else 1)
+        count = (
+            _SEARCH
+            * (self.left() - self.closing(prepared))
+            / trial_seconds
+            * (workers if isinstance(workers, int) else 1)
+        )
         return count if count >= _LEAST_TRIALS_PER_DECISION * decisions or self._original.is_cheap else 0

@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import dataclasses
 import functools
+import itertools
 import math
 import os
 import tempfile
@@ -20,8 +21,18 @@ from .._job.calls import Call
 from .._job.copies import tensors_in, unwrapped, without_fast_path
 from .._job.folder import GRAPH
 from .._job.outputs import agree, outputs
-from .._supernet.totals import differ
-from . import attention, blueprints, calibration, equivalence, export, expressible, layers, padding
+from .._supernet.recipe import as_number
+from .._supernet.totals import Numbers, Totals, differ
+from . import (
+    attention,
+    blueprints,
+    calibration,
+    equivalence,
+    export,
+    expressible,
+    layers,
+    padding,
+)
 from .blueprints import Blueprint
 from .distillation import Goal, Part, Teacher
 from .elastic import Elastic
@@ -32,7 +43,7 @@ from .original import Original
 from .rebuilding import member, rebuild
 from .search_space import Space
 from .setup import latency_share
-from .tracing import trace
+from .tracing import Step, trace
 
 # A space suits a bound if its smallest model has at most this share of it. Otherwise hardly a layer would be left.
 _ROOM = 0.75
@@ -99,7 +110,14 @@ def _prepare(original: Original) -> Prepared:
 
     on_host = functools.partial(Call.each, change=torch.Tensor.cpu)
     timed = original.call(original.rows(request.latency_batch_size)) if request.latency_batch_size else first
-    job = Job(space, goal.task, original.data, on_host(example), on_host(timed) if request.measure == "latency" else None, None)
+    job = Job(
+        space,
+        goal.task,
+        original.data,
+        on_host(example),
+        on_host(timed) if request.measure == "latency" else None,
+        None,
+    )
     job.bounds, job.blueprint, job.rows = list(request.bounds), choice.blueprint, example_rows
     job.comparison, job.padding, job.has_loss = goal.comparison, goal.padding, goal.has_loss
     distinctions = [*["train"] * bool(original.training), *filter(None, [request.multiple_of])]
@@ -138,7 +156,11 @@ def _traced(original: Original, example: Call, samples: Mapping[str, Call]) -> t
     examples = [(call, outputs(module, call)) for call in ([traced, calls[2]] if few else [traced, calls[2], calls[4]])]
     equivalence.require_same(elastic, examples)
     equivalence.require_same_sizes(elastic, module, samples)
-    kept = [one for path in layers.paths_of(unwrapped(original.request.model), original.request.keep) for one in tensors_in(member(original.pristine, path))]
+    kept = [
+        one
+        for path in layers.paths_of(unwrapped(original.request.model), original.request.keep)
+        for one in tensors_in(member(original.pristine, path))
+    ]
     # A tied tensor has only one name in the trace.
     elastic.keep([name for name in program.tensors if any(member(original.pristine, name) is one for one in kept)])
     equivalence.drop_fragile_groups(elastic, *examples[1])
@@ -151,11 +173,14 @@ def _checked_goal(original: Original, elastic: Elastic) -> Goal:
     goal, few = original.goal, original.checked_rows
     goal = dataclasses.replace(goal, padding=padding.with_decoder(goal.padding, elastic.program))
     teacher = Teacher(elastic.program, goal, original.device)
-    task = goal.task if goal.has_loss else dataclasses.replace(goal.task, loss=lambda *given: [goal.task.loss(*given), 0.0][1])
+    turned = _turned_steps(original, teacher.network, goal.padding)
+    goal = dataclasses.replace(goal, padding=dataclasses.replace(goal.padding, turned=turned))
+    task = goal.task
 
     def measured(batch: Any, skips: bool) -> tuple[Any, list[Any]]:
         part = Part(teacher.network, dataclasses.replace(goal.padding, is_skipped=skips), batch)
-        numbers, [first, *_] = task.numbers(part, batch), part.passes
+        numbers = _numbers(goal, part, batch)
+        [first, *_] = part.passes
         result = teacher.outputs(first.leaves, batch)
         return numbers, [rows for _, rows, _ in goal.comparison.pairs(result, result, first.masks)]
 
@@ -177,17 +202,47 @@ def _checked_goal(original: Original, elastic: Elastic) -> Goal:
             )
     if goal.has_loss or task.evaluate:
         checks.warn_of_own_draws(
-            lambda name: task.numbers(original.module, *original.batches(name, [0], few)), original.splits
+            lambda name: _numbers(goal, original.module, *original.batches(name, [0], few)), original.splits
         )
-    for step in range(_BATCHES_WITH_PADDING * bool(few)):  # a cheap model would gain nothing
-        [batch] = original.batches("train", [step], few)
-        if goal.padding.masks(original.call(batch), batch).have_padding:
-            with contextlib.suppress(Exception):
-                (numbers, rows), (others, fewer) = (measured(*original.batches("train", [step], few), one) for one in (False, True))
-                if agree(fewer, rows) and not any(differ(numbers[name], others[name], 1e-3) for name in numbers):
-                    return dataclasses.replace(goal, padding=dataclasses.replace(goal.padding, is_skipped=True))
-            break
+    padded = (
+        step
+        for step in range(_BATCHES_WITH_PADDING * bool(few))  # a cheap model would gain nothing
+        for batch in original.batches("train", [step], few)
+        if goal.padding.masks(original.call(batch), batch).have_padding
+    )
+    for step in itertools.islice(padded, 1):
+        # Each reading of the batch seeds the generators alike.
+        (numbers, rows), (others, fewer) = (
+            measured(next(original.batches("train", [step], few)), skips) for skips in (False, True)
+        )
+        if agree(fewer, rows) and not any(differ(numbers[name], others.get(name), 1e-3) for name in numbers):
+            return dataclasses.replace(goal, padding=dataclasses.replace(goal.padding, is_skipped=True))
     return goal
+
+
+def _turned_steps(original: Original, network: Network, rule: padding.Padding) -> frozenset[str]:
+    """Returns the steps whose results begin with [tokens, rows]. A batch with other numbers of both shows them."""
+    found = set()
+    for count in 2, 3:
+        call = original.call(batch := original.rows(count))
+        if (shape := rule.masks(call, batch).shape) and shape[0] != shape[1]:
+
+            def watch(step: Step, values: Mapping[str, Any], turned: Any = shape[::-1]) -> None:
+                if getattr(values[step.name], "shape", ())[:-1] == turned:
+                    found.add(step.name)
+
+            network.run(network.whole, call, watch=watch)
+            break
+    return frozenset(found)
+
+
+def _numbers(goal: Goal, model: Any, batch: Any) -> Numbers:
+    """Returns the numbers of the user's functions on a few rows, which may lack a class that `evaluate` needs."""
+    loss, others = goal.task.loss(model, batch), {}
+    if goal.task.evaluate:
+        with contextlib.suppress(ValueError, ZeroDivisionError):
+            others = Totals().add(goal.task.evaluate(model, batch)).numbers()
+    return others | ({"loss": as_number(loss, "The result of loss")} if goal.has_loss else {})
 
 
 def _free_space(original: Original, elastic: Elastic) -> Space:
@@ -221,7 +276,9 @@ class _Choice:
         equal = request.wants_equal_layers
         subject = Subject(original.pristine, _shortened(original, call), original.as_traced, original.as_used, equal)
         inner = free.without_streams()
-        is_enough = request.measure != "latency" and inner.share(inner.narrowest(())) <= _ROOM_BESIDE_STREAMS * self._bound
+        is_enough = (
+            request.measure != "latency" and inner.share(inner.narrowest(())) <= _ROOM_BESIDE_STREAMS * self._bound
+        )
         found = expressible.restrict(inner, subject) if is_enough and not equal else ""
         if isinstance(found, str) or self._least(found[0], ()) > _ROOM * self._bound:
             found = expressible.restrict(free, subject)
@@ -249,7 +306,9 @@ class _Choice:
         if (least := self._least(safe[0])) <= _ROOM * self._bound and measure != "latency":
             self.space, self.blueprint, self.change_on_reload, self.reloads = *safe, True
         elif least < _ROOM:
-            self.change_on_reload = f"{self.change_on_reload}. With {self._free.measure}={least / _ROOM + 0.005:.2f} or more, it would not"
+            self.change_on_reload = (
+                f"{self.change_on_reload}. With {self._free.measure}={least / _ROOM + 0.005:.2f} or more, it would not"
+            )
 
 
 def _shortened(original: Original, call: Call) -> Call:

@@ -177,7 +177,9 @@ class _Surgery:
         root, across = _root(rows.index_select(1, gone)), rows.index_select(1, staying)
         across, lost = (torch.linalg.solve_triangular(root, one, upper=False) for one in (across, lost))
         self._weights = self._weights.index_select(0, staying).addmm_(across.T, lost, alpha=-1)
-        self._inverse = self._inverse.index_select(0, staying).index_select(1, staying).addmm_(across.T, across, alpha=-1)
+        self._inverse = (
+            self._inverse.index_select(0, staying).index_select(1, staying).addmm_(across.T, across, alpha=-1)
+        )
         return float(lost.square().sum())
 
 

@@ -32,8 +32,14 @@ def read_module(folder: Path, original: Any, recipe: Mapping[str, Any], device: 
     tensors = read_tensors_in(folder)
     types = json.loads((folder / LAYERS).read_text(encoding="utf-8")).get("types", {})
     # The files have all tensors that are traced. The others need the type that they had in the original.
-    coarse = {identity_of(own): getattr(torch, one) for name, one in types.items() if (own := member(original, name)) is not None}
-    original = copy_of(original, lambda one: one.to(coarse[identity_of(one)]) if identity_of(one) in coarse else widened(one))
+    coarse = {
+        identity_of(own): getattr(torch, one)
+        for name, one in types.items()
+        if (own := member(original, name)) is not None
+    }
+    original = copy_of(
+        original, lambda one: one.to(coarse[identity_of(one)]) if identity_of(one) in coarse else widened(one)
+    )
     return copy_of(rebuild(original, tensors, recipe), lambda tensor: tensor.to(device, copy=True))
 
 

@@ -20,9 +20,9 @@ from .._job.launch import Kind, Launch
 from .._supernet.recipe import Choices
 from .._supernet.torch_tensors import bytes_of
 from .designs import BY_HARM, SHALLOW, SIZES, UNIFORM
-from .setup import BOUND
 from .network import Network
 from .preparation import Prepared
+from .setup import BOUND
 
 # The module is an alias, which stored searches and older nodes have too.
 _KIND = Kind("shrink", "actornas.shrink_job")
@@ -49,11 +49,17 @@ class Search:
         """Returns when the models are distilled. A continued run keeps its own decisions and its own schedule."""
         job, request, usual = self._job, self._request, self._usual_keys()
         stem = self._stem(usual | dict(request.keys))
-        keys = {key: usual[key] for key in ("evaluation.kind", "objectives", "constraints", "finals.bounds")} | dict(request.keys)
+        keys = {key: usual[key] for key in ("evaluation.kind", "objectives", "constraints", "finals.bounds")} | dict(
+            request.keys
+        )
         if seconds < math.inf:
             keys["budget.time"] = timedelta(seconds=max(1, round(seconds)))
         self.launch.fitted = usual | self._fitted_keys(starts, trials, usual["search.epochs"])
-        recipe = f"with Adafactor at the rate {job.learning_rate:g}" if job.is_rate_relative else f"with learning_rate={job.learning_rate:g}"
+        recipe = (
+            f"with Adafactor at the rate {job.learning_rate:g}"
+            if job.is_rate_relative
+            else f"with learning_rate={job.learning_rate:g}"
+        )
         recipe += ". The training loss includes that of the distillation" * bool(job.task.distill and job.has_loss)
         try:
             found = self.launch.search(keys, stem, request.cluster, recipe)
@@ -88,10 +94,16 @@ class Search:
     def _fitted_keys(self, starts: Mapping[float, Mapping[str, Choices]], trials: float, epochs: int) -> dict[str, Any]:
         is_brief = self._job.is_brief
         designs = [
-            {**choices, "nas": {"name": name, "optional": is_brief or name not in (UNIFORM, SHALLOW)}} for own in starts.values() for name, choices in own.items()
+            {**choices, "nas": {"name": name, "optional": is_brief or name not in (UNIFORM, SHALLOW)}}
+            for own in starts.values()
+            for name, choices in own.items()
         ]
         decisions = self._job.space.decisions(SIZES if self._job.timed else starts, designs)
-        keys = {"supernet.extract": True, "start-with": designs, "search-space.decisions": configuration.decisions(decisions)}
+        keys = {
+            "supernet.extract": True,
+            "start-with": designs,
+            "search-space.decisions": configuration.decisions(decisions),
+        }
         keys["search.final-samples"] = 2 + len(designs) + 3 * len(starts)
         if trials < epochs * _TRIALS_PER_EPOCH:
             keys["search.epochs"] = max(1, int(trials / _TRIALS_PER_EPOCH))
@@ -107,7 +119,13 @@ class Search:
         fixed = {
             key: value for key, value in keys.items() if not key.startswith(("workers.", "start-with", "search-space"))
         }
-        call = (configuration.hocon(fixed), fingerprint(job.task.loss), job.task.distill, request.learning_rate, request.cluster)
+        call = (
+            configuration.hocon(fixed),
+            fingerprint(job.task.loss),
+            job.task.distill,
+            request.learning_rate,
+            request.cluster,
+        )
         given = (request.outputs, request.mask, request.equal_layers)
         further = [fingerprint(one) if callable(one) else one for one in given] * any(one is not None for one in given)
         digest = hashlib.sha256(repr((call, job.data.batch_size, *self._prepared.distinctions, *further)).encode())

@@ -66,7 +66,9 @@ class Space:
         return {
             SIZE: sorted({*sizes, 1.0}),
             **{
-                _width(group): sorted({*_FACTORS, *[_WHOLE] * self._is_stream(unit), *(one[_width(group)] for one in designs)})
+                _width(group): sorted(
+                    {*_FACTORS, *[_WHOLE] * self._is_stream(unit), *(one[_width(group)] for one in designs)}
+                )
                 for group, unit in self.units().items()
             },
             **{_block(block): ["keep", "skip"] for block in self.elastic.blocks},
@@ -96,7 +98,11 @@ class Space:
                 count, step = self.grid(unit)
                 cost = (self.share(full) - self.share(Shape(full.widths | self.widths(unit, 0)))) / count
                 options[first] = [
-                    (pieces, sum(harms[group][width] for group, width in self.widths(unit, pieces).items()), cost * pieces)
+                    (
+                        pieces,
+                        sum(harms[group][width] for group, width in self.widths(unit, pieces).items()),
+                        cost * pieces,
+                    )
                     for pieces in (*range(step, count, step), count)
                 ]
         others = {
@@ -106,7 +112,9 @@ class Space:
         }
 
         def counts_at(price: float) -> dict[str, int]:
-            return {first: min(own, key=lambda one: one[1] + math.exp(price) * one[2])[0] for first, own in options.items()}
+            return {
+                first: min(own, key=lambda one: one[1] + math.exp(price) * one[2])[0] for first, own in options.items()
+            }
 
         def fits(price: float) -> bool:
             parts = (self.widths(units[first], pieces) for first, pieces in (others | counts_at(price)).items())
@@ -117,7 +125,10 @@ class Space:
             return None
         for _ in range(_BISECTIONS):
             low, high = (low, middle) if fits(middle := (low + high) / 2) else (middle, high)
-        shares = {first: (pieces + self.grid(units[first])[1] / 2) / self.grid(units[first])[0] for first, pieces in counts_at(high).items()}
+        shares = {
+            first: (pieces + self.grid(units[first])[1] / 2) / self.grid(units[first])[0]
+            for first, pieces in counts_at(high).items()
+        }
         factors = {_width(first): float(f"{share / size:.3g}") for first, share in shares.items()}
         return self.uniform(size, whole_streams=True) | factors
 

@@ -81,7 +81,9 @@ class ShrinkServer(JobServer):
     def _optimizer(self, parameters: Any) -> Any:
         job = self._job
         if self._slices and job.is_rate_relative:  # the stored state is that of AdamW
-            return distillation.optimizer(parameters, job.learning_rate * distillation.typical_size(self._elastic.program))
+            return distillation.optimizer(
+                parameters, job.learning_rate * distillation.typical_size(self._elastic.program)
+            )
         return job.optimizer(parameters, job.learning_rate)
 
     def _receive(self, name: str, size: int) -> None:
@@ -103,7 +105,8 @@ class ShrinkServer(JobServer):
         self._is_untrained = False
         if self._job.rate_size:  # a smaller model has more to learn again
             optimizer.param_groups[0]["lr"] *= (self._job.rate_size / choices[SIZE]) ** 0.5
-        sums = self._job.sums(self._meaning(choices)[0], distillation.steps_of(optimizer))
+        # The streams of slices have another order than the teacher's.
+        sums = () if self._slices else self._job.sums(self._meaning(choices)[0], distillation.steps_of(optimizer))
         return self._teacher.step(self._part(network, choices, batch, sums), batch, optimizer)
 
     # ---- measuring
@@ -112,7 +115,7 @@ class ShrinkServer(JobServer):
         """The repair has corrected the statistics, unless the stream has changed."""
         shape = self._meaning(choices)[0]
         is_repaired = self._is_untrained and not shape.skipped and not self._job.space.cuts_stream(shape)
-        if is_repaired or self._job.fixes_statistics(shape):
+        if is_repaired or (self._job.fixes_statistics(shape) and not self._slices):
             return 0
         return _IN_TRIALS if is_trial else _IN_RESULTS
 
@@ -142,7 +145,9 @@ class ShrinkServer(JobServer):
 
     @functools.cached_property
     def _trial_reads_all(self) -> bool:
-        return self._job.is_brief and self._job.trial_batches >= len(self._splits["valid"].jobs(0, self._recipe.eval_batch_size))
+        return self._job.is_brief and self._job.trial_batches >= len(
+            self._splits["valid"].jobs(0, self._recipe.eval_batch_size)
+        )
 
     def _measure(self, evaluate: Callable[[Any], Any], data: str, batch: int | None) -> Numbers:
         jobs = self._splits[data].jobs(self._seed, self._recipe.eval_batch_size)
@@ -155,7 +160,9 @@ class ShrinkServer(JobServer):
         key = repr((shape.widths, sorted(shape.skipped)))
         if key not in self._shares:
             call = dataclasses.replace(job.timed.each(lambda one: one.to(self._device)), autocast=self._autocast)
-            self._shares[key] = latency_share(self._teacher.network, self._elastic.variant(shape), call, job.latency_offset)
+            self._shares[key] = latency_share(
+                self._teacher.network, self._elastic.variant(shape), call, job.latency_offset
+            )
         return self._shares[key]
 
     @functools.cached_property

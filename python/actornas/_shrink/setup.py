@@ -32,6 +32,8 @@ BOUND = "bound"
 """The second objective: the tightest bound that an architecture meets."""
 # A step changes few rows of a larger table of embeddings, but its optimizer would take the time for all.
 _MOST_TRAINED_TABLE = 1_000_000
+# A stored job has neither, and finds these in its class.
+_NO_PADDING, _SLICING = Padding(), Repair()
 _LATENCY_ROUNDS = 7
 # The correction is measured too. On a busy machine, it could make a model seem to take no time.
 _LEAST_CORRECTED = 0.25
@@ -71,9 +73,9 @@ class Setup:
     layers: Mapping[str, tuple[str, int]] | None = None
     rows: int = 1
     comparison: Comparison | None = None
-    padding: Padding = Padding()
+    padding: Padding = _NO_PADDING
     has_loss: bool = True
-    repair: Repair = Repair()
+    repair: Repair = _SLICING
     is_brief: bool = False
     is_rate_relative: bool = False
     trial_batches: int = 1
@@ -100,15 +102,27 @@ class Setup:
             name
             for step in program.steps
             if step.kind.startswith("embedding") and (name := step.reads()[0]) in program.tensors
-            if program.tensors[name].shape == whole.tensor(name).shape and whole.tensor(name).numel() > _MOST_TRAINED_TABLE
+            if program.tensors[name].shape == whole.tensor(name).shape
+            and whole.tensor(name).numel() > _MOST_TRAINED_TABLE
         }
-        own = {name for name, one in program.tensors.items() if one.untyped_storage().data_ptr() != whole.tensor(name).untyped_storage().data_ptr()}
-        student = Network(dataclasses.replace(program, parameters=program.parameters - tables), tables | own).eval()
+        # A continued run may order the channels differently, so a saved state needs all tensors that are cut.
+        own = {
+            name
+            for name, one in program.tensors.items()
+            if one.untyped_storage().data_ptr() != whole.tensor(name).untyped_storage().data_ptr()
+        }
+        student = Network(
+            dataclasses.replace(program, parameters=program.parameters - tables), tables | own, own
+        ).eval()
         student.has_fixed_statistics = self.fixes_statistics(shape)
         return student
 
     def optimizer(self, parameters: Any, rate: float) -> Any:
-        return torch.optim.Adafactor(parameters, rate) if self.is_rate_relative else distillation.optimizer(parameters, rate)
+        return (
+            torch.optim.Adafactor(parameters, rate)
+            if self.is_rate_relative
+            else distillation.optimizer(parameters, rate)
+        )
 
     def sums(self, shape: Shape, done: int) -> frozenset[str]:
         """Returns the residual sums on which an architecture trains, after some steps."""
@@ -123,7 +137,9 @@ class Setup:
         """Writes the files from which an architecture's module is built. Returns a network with their values."""
         whole, shape = self.space.elastic.program, self.space.shape(choices)
         types = whole.types or {}
-        tensors = {name: one.to(getattr(torch, types[name])) if name in types else one for name, one in part.tensors.items()}
+        tensors = {
+            name: one.to(getattr(torch, types[name])) if name in types else one for name, one in part.tensors.items()
+        }
         stored = Network(dataclasses.replace(part, tensors=tensors, parameters=whole.parameters), tensors).state_dict()
         write_weights(os.path.join(folder, FILE), stored, bytes_of)
         if constants := {name: tensor for name, tensor in tensors.items() if name not in stored}:

@@ -67,7 +67,10 @@ def calibrate(prepared: Prepared, plan: Plan) -> int:
     elastic = job.space.elastic
     inner = [group for group in prepared.free.elastic.groups if group not in elastic.streams]
     inner = [group for group in inner if group in elastic.groups or delivery.has_equal_layers(prepared)]
-    calibration, teacher = Calibration(elastic, inner, original.device), Teacher(elastic.program, job.goal, original.device)
+    calibration, teacher = (
+        Calibration(elastic, inner, original.device),
+        Teacher(elastic.program, job.goal, original.device),
+    )
     rows = 0
     for batch, count in plan.calibration(prepared):
         masks = job.padding.masks(call := original.call(batch), batch)
@@ -95,7 +98,7 @@ def try_designs(prepared: Prepared, plan: Plan) -> tuple[dict[float, dict[str, C
     designs.sort_blocks()
     starts = {bound: designs.within(bound) for bound in request.bounds}
     bound = sorted(request.bounds)[(len(request.bounds) - 1) // 2]
-    # No measured latency may choose the rate, because a repeated call must continue with the same one.
+    # No measured latency may choose the rate, because a repeated call without a time continues with the same one.
     middle = job.space.uniform(bound) if job.timed else next(iter(starts[bound].values()))
 
     began = monotonic()
@@ -116,7 +119,9 @@ def try_designs(prepared: Prepared, plan: Plan) -> tuple[dict[float, dict[str, C
     return starts, trials, notes
 
 
-def _gain_of_unequal_layers(prepared: Prepared, designs: Designs, starts: dict[str, Choices], bound: float) -> list[str]:
+def _gain_of_unequal_layers(
+    prepared: Prepared, designs: Designs, starts: dict[str, Choices], bound: float
+) -> list[str]:
     """Compares the simple designs of a model of transformers with those that need no equal layers."""
     inner = prepared.free.without_streams()
     if not delivery.has_equal_layers(prepared) or prepared.job.timed or inner.share(inner.narrowest(())) > bound:
@@ -131,7 +136,5 @@ def _gain_of_unequal_layers(prepared: Prepared, designs: Designs, starts: dict[s
     best, unequal = least(starts.values(), None), least(free, inner)
     if math.inf in (best, unequal):
         return []
-    return [
-        f"Before distillation, a simple design within {bound:g} has the {name} {best:#.3g}. With equal_layers=False, it "
-        f"would have {unequal:#.3g}, and load with trust_remote_code."
-    ]
+    equal = f"Before distillation, a simple design within {bound:g} has the {name} {best:#.3g}."
+    return [f"{equal} With equal_layers=False, it would have {unequal:#.3g}, and load with trust_remote_code."]
