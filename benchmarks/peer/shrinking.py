@@ -19,10 +19,12 @@ from typing import Any
 
 import actornas
 import torch
-from actornas._job.task import Data, Task
+from actornas._shrink import preparation, steps
 from actornas._shrink.network import Network
-from actornas._shrink.preparation import Preparation
+from actornas._shrink.original import Original
+from actornas._shrink.plan import Plan
 from actornas._shrink.rebuilding import rebuild
+from actornas._shrink.request import Request
 from torch import Tensor, nn
 from torch.nn import functional as F
 
@@ -177,19 +179,21 @@ def original(name: str, seed: int, data: Rows, folder: Path) -> Any:
     torch.manual_seed(seed)
     model = problem.build()
     if not file.exists():
-        steps = (step / problem.steps for step in range(problem.steps))
-        torch.save(train(model, data, problem.batch_size, problem.first_rate, steps, None).state_dict(), file)
+        progress = (step / problem.steps for step in range(problem.steps))
+        torch.save(train(model, data, problem.batch_size, problem.first_rate, progress, None).state_dict(), file)
     model.load_state_dict(torch.load(file))
     return model.eval()
 
 
 def pruned(model: Any, problem: Problem, data: list[Rows], seed: int) -> list[Any]:
     """Narrows the model's own layers uniformly. The peer gets our order of the channels, at no cost in time."""
-    parts = Data({"train": data[0], "valid": data[1]}, problem.batch_size, None)
-    space = Preparation(model, Task(loss, None, None), parts, "flops", None, seed).job.space
-    students = []
+    parts, keys = {"train": data[0], "valid": data[1]}, {"finals.minibatches": 1000}
+    given = Original(Request(model, parts, "flops", BOUNDS, loss, batch_size=problem.batch_size, seed=seed, keys=keys))
+    given.check()
+    steps.calibrate(prepared := preparation.prepare(given), Plan(given))
+    space, students = prepared.job.space, []
     for bound in BOUNDS:
-        variant = space.elastic.variant(space.shape(space.uniform(bound)))
+        variant = space.elastic.variant(space.shape(space.uniform(bound)), prepared.job.repair.orders)
         state = Network(space.elastic.program).extract(variant).state_dict()
         students.append(student := rebuild(model, state, {"sizes": {}, "replaced": {}, "by_config": False}))
         for module in student.modules():

@@ -63,9 +63,13 @@ class Output:
         if self.kind == DIRECTIONS:
             return 1 - F.cosine_similarity(own, original).mean()
         temperature = _temperature(own)
-        # A class may be ruled out by a logit of minus infinity.
-        logs = [(_two_classes(one).clamp(min=-1e9) / temperature).log_softmax(1) for one in (own, original)]
-        return temperature**2 * F.kl_div(logs[0], logs[1], reduction="batchmean", log_target=True)
+        own, original = _two_classes(own), _two_classes(original)
+        if not original.sum().isfinite():  # a class may be ruled out by a logit of minus infinity
+            own, original = own.clamp(min=-1e9), original.clamp(min=-1e9)
+        logs = (original / temperature).log_softmax(1)
+        chances = logs.exp()
+        crossed = torch.dot(chances.flatten(), (logs - (own / temperature).log_softmax(1)).flatten())
+        return temperature**2 * crossed / len(own)
 
     def probe(self, rows: Any) -> Any:
         """Projects the original's rows on a random direction, in which the distance would notice a change."""

@@ -97,7 +97,10 @@ class Setup:
 
     def student(self, whole: Network, shape: Shape, space: Space | None = None) -> Network:
         """Returns the repaired model of an architecture, ready to train."""
-        program = self.repair.program((space or self.space).elastic, whole, shape)
+        # A long training makes up for a cut stream too. Trials would not know that if they repaired only the rest.
+        space = space or self.space
+        repair = Repair(self.repair.orders) if space.cuts_stream(shape) and not self.is_brief else self.repair
+        program = repair.program(space.elastic, whole, shape)
         tables = {
             name
             for step in program.steps

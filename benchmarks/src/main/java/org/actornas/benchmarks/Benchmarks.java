@@ -24,6 +24,7 @@ import org.actornas.benchmarks.harness.SupernetJobs;
 import org.actornas.benchmarks.supernet.FinalStep;
 import org.actornas.benchmarks.supernet.LayerChoices;
 import org.actornas.benchmarks.supernet.LongTraining;
+import org.actornas.benchmarks.supernet.PublishedModels;
 import org.actornas.benchmarks.supernet.Shrinking;
 import org.actornas.benchmarks.supernet.SmallTables;
 import org.actornas.benchmarks.supernet.SupernetMemory;
@@ -54,7 +55,7 @@ public final class Benchmarks implements Callable<Integer> {
       description =
           "Parts to measure: step, mixture, profile, checkpoint, scaling, slow_worker, stopped, ranking, demo, writing, words; transfer, which needs 8 GiB of disk; one_stage, which needs 7z and zpaq;"
               + " optuna, conditions and held_out, which need Optuna; pytorch, inference, worth, supernet_overhead, supernet_memory,"
-              + " supernet_optuna, final_step, between_leases, two_nodes, choices, functions, bounds, small_tables and shrink, which need PyTorch. Default: those that need nothing.")
+              + " supernet_optuna, final_step, between_leases, two_nodes, choices, functions, bounds, small_tables, shrink and shrink_with_loss, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
       EnumSet.of(
           Part.STEP,
@@ -87,6 +88,12 @@ public final class Benchmarks implements Callable<Integer> {
       paramLabel = "CSV",
       description = "Tables of learning curves for conditions.")
   private List<Path> curves = new ArrayList<>();
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description = "Folder of the data sets for shrink. Default: ${DEFAULT-VALUE}.")
+  private Path data = Path.of("data");
 
   @Option(
       names = "--texts",
@@ -214,7 +221,8 @@ public final class Benchmarks implements Callable<Integer> {
       case BETWEEN_LEASES -> LongTraining.measureLeases(jobs, shown);
       case TWO_NODES -> LongTraining.measureNodes(jobs, shown);
       case SMALL_TABLES -> SmallTables.measure(jobs, shown);
-      case SHRINK -> Shrinking.measure(jobs, shown);
+      case SHRINK -> PublishedModels.measure(jobs, data, shown);
+      case SHRINK_WITH_LOSS -> Shrinking.measure(jobs, shown);
       case SUPERNET_OPTUNA -> SupernetOptuna.measure(jobs, shown);
       default -> throw new IllegalArgumentException(part + " measures no supernet");
     }

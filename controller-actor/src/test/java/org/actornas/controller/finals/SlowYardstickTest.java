@@ -32,8 +32,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Finals in virtual time, with a budget of 600 seconds of which the epochs have used 150. */
 class SlowYardstickTest {
-  private static final double STEP = 0.005;
   private static final double LEASE = 0.1;
+
+  private double step = 0.005;
 
   @ParameterizedTest
   @CsvSource({
@@ -53,7 +54,15 @@ class SlowYardstickTest {
     assertThat(seconds(slowness, finalists, workers, Finalist::yardstick)).isBetween(585.0, 605.0);
   }
 
-  private static double seconds(
+  @ParameterizedTest
+  @CsvSource({"2", "5"})
+  void finals_end_near_the_time_even_if_fifty_steps_take_much_of_it(double seconds) {
+    step = seconds;
+
+    assertThat(seconds(1, 1, 1, task -> false)).isBetween(560.0, 610.0);
+  }
+
+  private double seconds(
       double slowness, int finalists, int workers, Predicate<Finalist> overfits) {
     SearchSettings plain = SmallSchedule.of(1, 1, 1, 1, new SearchSettings.Candidates(9, 1, 0));
     StageBudget budget =
@@ -81,7 +90,7 @@ class SlowYardstickTest {
     Map<Task.ModelTraining, Double> ends = new LinkedHashMap<>();
     while (finals.result().isEmpty()) {
       for (Task.ModelTraining task : finals.openTasks()) {
-        double seconds = LEASE + STEP * (task.until() - task.finalist().done());
+        double seconds = LEASE + step * (task.until() - task.finalist().done());
         if (ends.size() < workers) {
           ends.putIfAbsent(task, now + seconds * (task.finalist().yardstick() ? slowness : 1));
         }
@@ -109,11 +118,11 @@ class SlowYardstickTest {
     return 150 + now;
   }
 
-  private static void spend(StageBudget budget, double seconds, int workers) {
+  private void spend(StageBudget budget, double seconds, int workers) {
     budget.review(
         new Effort(
             Map.of(Phase.SHARED, (long) 150e9, Phase.FINALS, (long) (seconds * 1e9)),
-            Math.round(workers * 150 / STEP),
+            Math.round(workers * 150 / step),
             0),
         workers,
         1);
