@@ -88,7 +88,7 @@ class ArgumentsTest(unittest.TestCase):
             "no output 'logits'": {"flops": 0.5, "outputs": "logits"},
             r"mask returned the shape \[4\]": {"flops": 0.5, "mask": lambda batch: batch[1]},
             "train is empty": {"flops": 0.5, "train": X[:0]},
-            "fails on a batch of train.*outputs=lambda": {"flops": 0.5, "loss": None},
+            "batch of train .* rejects it.*outputs=lambda": {"flops": 0.5, "loss": None},
             "batch of valid, the output of the model has NaN": {"flops": 0.5, "valid": (X[:9] / 0 * 0, Y[:9])},
             'too short.*time="\\d+s"': {"flops": 0.5, "loss": None, "train": X, "valid": None, "time": 1},
             "mode is 'training'": {"flops": 0.5, "mode": "training"},

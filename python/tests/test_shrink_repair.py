@@ -181,7 +181,7 @@ class DistanceTest(unittest.TestCase):
     def test_outputs_are_named_or_computed_and_each_has_its_kind(self):
         model = Custom(lambda x, a, b: {"logits": b(a(x)), "size": a(x).sum(1)}, nn.Linear(8, 16), nn.Linear(16, 3))
         for text, arguments in {
-            "logits as logits": {},
+            "the logits": {},
             "size as values": {"outputs": "size"},
             "logits as directions, and size as values": {"distill": {"logits": "directions", "size": "values"}},
             "the output as values": {"outputs": lambda model, x: model(x)["size"] * 2, "distill": "values"},
@@ -193,7 +193,8 @@ class UnusualCallsTest(unittest.TestCase):
     def test_a_large_parameter_that_training_updates_stays_as_it_was(self):
         class Drifting(nn.Sequential):
             def forward(self, x):
-                self[0].weight.data.add_(self.training)
+                if self.training:
+                    self[0].weight.data.add_(1)
                 return super().forward(x[:, :1].long()).flatten(1)
 
         model = Drifting(nn.Embedding(20_000, 8), nn.Linear(8, 16), nn.Linear(16, 3)).eval()
@@ -341,7 +342,7 @@ class WithoutLabelsTest(SearchCase):
 
                 self.assertIs(type(small), type(model))
                 self.assertIsNone(prepared.change_on_reload)
-                self.assertEqual(small.config.hidden_size, 32)
+                self.assertEqual((small.config.hidden_size, prepared.whole()), (32, ""))
                 torch.testing.assert_close(torch.load("logits.pt"), small(input_ids=ids).logits)
 
 

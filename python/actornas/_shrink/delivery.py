@@ -75,7 +75,7 @@ def _warn_of_graph(prepared: Prepared, reason: str) -> None:
     )
 
 
-def method(prepared: Prepared, calibrated_rows: int) -> Iterator[str]:
+def _method(prepared: Prepared, calibrated_rows: int) -> Iterator[str]:
     """Says what was read and measured."""
     job, original = prepared.job, prepared.original
     if job.goal.comparison.outputs:
@@ -88,7 +88,8 @@ def method(prepared: Prepared, calibrated_rows: int) -> Iterator[str]:
     yield f"FLOPs are per row. Latency is for {counted(prepared.timed_rows, 'row')} on {original.device}{bits}."
 
 
-def models(prepared: Prepared, launch: Launch, trials: Trials, notes: list[str]) -> SmallerModels:
+def models(prepared: Prepared, launch: Launch, trials: Trials, calibrated_rows: int, notes: list[str]) -> SmallerModels:
+    notes = [*notes, *_method(prepared, calibrated_rows)]
     original, bounds = prepared.original, prepared.original.request.bounds
     program = prepared.job.space.elastic.program
     best, finals = launch.trained(trials)
@@ -109,7 +110,7 @@ def models(prepared: Prepared, launch: Launch, trials: Trials, notes: list[str])
         if build:
             model._build = build
         write_latency(path.parent, prepared.timed_rows, costs[0]["latency_ms"], cost["latency_ms"])
-        for doubt in [*_ruin(prepared, numbers, usual), *_doubts(prepared, model, winner["leader"])]:
+        for doubt in [*_ruin(prepared, numbers, usual, calibrated_rows), *_doubts(prepared, model, winner["leader"])]:
             concerned.setdefault(doubt, []).append(f"{bound:g}")
         notes += _changes(model, finals.get("kept", {}).get(winner["folder"]), finals["minibatches"])
     notes += (
@@ -193,7 +194,9 @@ def _changes(model: SmallerModel, kept: int | None, minibatches: int) -> Iterato
         yield f"It has the best validated weights, those of minibatch {kept:,} of {minibatches:,}."
 
 
-def _ruin(prepared: Prepared, numbers: dict[str, float], usual: dict[str, float]) -> Iterator[str]:
+def _ruin(
+    prepared: Prepared, numbers: dict[str, float], usual: dict[str, float], calibrated_rows: int
+) -> Iterator[str]:
     """A model whose own loss is as good as the original's may differ from it."""
     job = prepared.job
     if job.has_loss and numbers["loss"] <= usual["loss"] + 0.1 * abs(usual["loss"]):
@@ -207,10 +210,10 @@ def _ruin(prepared: Prepared, numbers: dict[str, float], usual: dict[str, float]
         lost = f"its squared error is {numbers[DISTANCE]:.0%} of the variance of the original's values"
     else:
         return
-    remedies = "a looser bound, more time, or more rows in train" + ", or equal_layers=False" * has_equal_layers(
-        prepared
-    )
-    yield f"is probably ruined: {lost}. Try {remedies}."
+    lacks_rows = calibrated_rows >= 0.9 * prepared.original.splits["train"].size
+    remedies = ["a looser bound", "more time" if prepared.original.request.seconds else "more minibatches"]
+    remedies += ["more rows in train"] * lacks_rows + ["equal_layers=False"] * has_equal_layers(prepared)
+    yield f"is probably ruined: {lost}. Try {', '.join(remedies[:-1])} or {remedies[-1]}."
 
 
 def _doubts(prepared: Prepared, model: SmallerModel, early_loss: float | None) -> Iterator[str]:

@@ -150,7 +150,9 @@ class Comparison:
         by_kind: dict[str, list[str]] = {}
         for output in self.outputs:
             by_kind.setdefault(output.kind, []).append(output.title)
-        return ", and ".join(f"{' and '.join(names)} as {kind}" for kind, names in by_kind.items())
+        return ", and ".join(
+            f"the {kind}" if names == [kind] else f"{' and '.join(names)} as {kind}" for kind, names in by_kind.items()
+        )
 
 
 def floats_in(result: Any) -> dict[str, Any]:

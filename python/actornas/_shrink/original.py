@@ -211,13 +211,13 @@ class Original:
             raise
         except Exception as error:
             usual = (
-                "shrink passes a dict as keyword arguments, and a tuple as positional ones. For another call, pass a "
-                "function, as in outputs=lambda model, batch: model(batch[0]). Texts need a collate that tokenizes them."
+                'Texts need a collate that tokenizes them, with padding=True and return_tensors="pt". A dict is passed as '
+                "keyword arguments, and a tuple as positional ones. For another call, pass a function, as in "
+                "outputs=lambda model, batch: model(batch[0])."
             )
             advice = checks.hint_on_types(error) or usual * (self.task.loss is call_with)
-            raise ConfigurationError(
-                f"The model fails on a batch of {name}, with {error!r:.300}. {advice}".strip()
-            ) from error
+            text = f"A batch of {name} cannot be built, or the model rejects it: {error!r:.300}. {advice}"
+            raise ConfigurationError(text.strip()) from error
 
     def _result(self, batch: Any) -> Any:
         """Returns what the comparison reads: the result of the model's first call, or that of the user's function."""

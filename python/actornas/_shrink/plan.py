@@ -28,6 +28,7 @@ _SEARCH, _LEAST_TRIALS_PER_DECISION = 0.22, 3
 _TRIAL_ROWS, _TRIAL_FLOPS = 128, 4e11
 # A training of fewer steps has no time to try rates or to compare finalists.
 _STEPS_WITH_TIME, _STEPS_WITHOUT_TIME = 2000, 1000
+_LATE = 0.1
 # Batches get smaller if the training would have fewer steps.
 _LEAST_STEPS = 50
 
@@ -35,6 +36,7 @@ _LEAST_STEPS = 50
 class Plan:
     def __init__(self, original: Original) -> None:
         self._original, self._request = original, original.request
+        self._has_warned = False
 
     def left(self) -> float:
         request = self._request
@@ -54,14 +56,20 @@ class Plan:
         needed = _FIXED_SECONDS + (each + rows * original.row_seconds) * (1 + len(request.bounds)) / 2
         if request.seconds is not None and needed > self.left():
             # The next call measures again, and must not be rejected too.
-            least = 5 * math.ceil(1.15 * (needed + monotonic() - request.began) / 5)
+            least = 5 * math.ceil(1.25 * (needed + monotonic() - request.began) / 5)
             text = (
                 f"time is {request.seconds:g} s, which is too short for this model and these data on this machine. "
-                f'Tracing, repairing and measuring alone need time="{least}s". More time gives a better model.'
+                f'Tracing, repairing and measuring alone need time="{least}s". To train too, pass about "{3 * least}s".'
             )
             if not original.has_loss:
                 raise ConfigurationError(text)
             warn(f"{text} The call goes on, and ends late.")
+            self._has_warned = True
+
+    def warn_if_late(self) -> None:
+        seconds = self._request.seconds
+        if seconds and -self.left() > max(_LATE * seconds, _FIXED_SECONDS) and not self._has_warned:
+            warn(f"The call took {seconds - self.left():.0f} s, although time is {seconds:g} s. Was the machine busy?")
 
     def closing(self, prepared: Prepared) -> float:
         """Returns the time for exporting and delivering the models, which nas does not foresee."""
@@ -116,17 +124,9 @@ class Plan:
 
     def trials(self, prepared: Prepared, trial_seconds: float, decisions: int) -> float:
         """Returns how many trials the search may have. 0 leaves only the simple designs."""
+        least, keys = _LEAST_TRIALS_PER_DECISION * decisions, self._request.keys
         if self._request.seconds is None:
-            return (
-                0
-                if self.is_brief() and self._request.keys["finals.minibatches"] < _LEAST_TRIALS_PER_DECISION * decisions
-                else math.inf
-            )
-        workers = self._request.keys.get("workers.count")
-        count = (
-            _SEARCH
-            * (self.left() - self.closing(prepared))
-            / trial_seconds
-            * (workers if isinstance(workers, int) else 1)
-        )
-        return count if count >= _LEAST_TRIALS_PER_DECISION * decisions or self._original.is_cheap else 0
+            return 0 if self.is_brief() and keys["finals.minibatches"] < least else math.inf
+        workers = keys["workers.count"] if isinstance(keys.get("workers.count"), int) else 1
+        count: float = _SEARCH * (self.left() - self.closing(prepared)) / trial_seconds * workers
+        return count if count >= least or self._original.is_cheap else 0

@@ -147,7 +147,11 @@ def _traced(original: Original, example: Call, samples: Mapping[str, Call]) -> t
     calls = [original.call(batch) for batch in [*batches, original.rows(2), original.rows(3)]]
     traced = calls[4] if few else example
     if len(forms := {call.form() for call in [example, *calls, *samples.values()]}) > 1:
-        raise ConfigurationError(f"The model is called in several ways: {sorted(forms)}.")
+        first, second, *_ = sorted(forms)
+        raise ConfigurationError(
+            f"The model is called in several ways, such as {first:.100} and {second:.100}. "
+            "Only tensors may differ between batches, so leave texts and other values out of the call."
+        )
     copy = original.as_traced(original.pristine)
     with attention.traceable(copy), without_fast_path():
         program = trace(copy, [traced, example, *calls, *samples.values()])

@@ -64,6 +64,8 @@ def correct_sizes(layer: Any, before: Any) -> bool:
     shape: Any = weight.shape if torch.is_tensor(weight) else ()
     if isinstance(layer, nn.Linear):
         layer.out_features, layer.in_features = shape
+    elif type(layer).__name__ == "Conv1D" and hasattr(layer, "nf") and len(shape) == 2:  # the linear layer of GPT-2
+        layer.nx, layer.nf = shape
     elif isinstance(layer, nn.modules.conv._ConvTransposeNd):
         layer.in_channels, layer.out_channels = shape[0], shape[1] * layer.groups
     elif isinstance(layer, nn.modules.conv._ConvNd):

@@ -55,7 +55,8 @@ def shrink(request: Request) -> SmallerModels:
 
     with step("measuring the chosen models", quiet):
         prepared.job.repair = repair.Repair()
-        models = delivery.models(prepared, search.launch, found, [*notes, *delivery.method(prepared, rows)])
+        models = delivery.models(prepared, search.launch, found, rows, notes)
+    plan.warn_if_late()
     if not quiet:
         print(models._text(warnings=()), flush=True)  # they have just been raised
     return models
@@ -67,10 +68,8 @@ def calibrate(prepared: Prepared, plan: Plan) -> int:
     elastic = job.space.elastic
     inner = [group for group in prepared.free.elastic.groups if group not in elastic.streams]
     inner = [group for group in inner if group in elastic.groups or delivery.has_equal_layers(prepared)]
-    calibration, teacher = (
-        Calibration(elastic, inner, original.device),
-        Teacher(elastic.program, job.goal, original.device),
-    )
+    calibration = Calibration(elastic, inner, original.device)
+    teacher = Teacher(elastic.program, job.goal, original.device)
     rows = 0
     for batch, count in plan.calibration(prepared):
         masks = job.padding.masks(call := original.call(batch), batch)

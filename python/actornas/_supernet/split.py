@@ -33,6 +33,7 @@ class Split:
                 found = [type(part).__name__ for part in parts]
                 raise TypeError(
                     f"{name} is a {type(data).__name__} of {found}. Its parts must be tensors or NumPy arrays."
+                    + ' Tokenize with padding=True and return_tensors="pt".' * (type(data).__name__ == "BatchEncoding")
                 )
             sizes = [len(part) for part in parts]
             if len(set(sizes)) > 1:

@@ -79,12 +79,16 @@ record SupernetWinner(int finalists, long minibatches, List<Report.NamedNumber> 
     List<String> earlier =
         finals.kept().entrySet().stream()
             .filter(one -> one.getValue() < finals.minibatches())
-            .map(one -> String.format(Locale.ROOT, "%,d in %s/", one.getValue(), one.getKey()))
+            .map(
+                one ->
+                    one.getValue() == 0
+                        ? "the untrained ones in %s/".formatted(one.getKey())
+                        : String.format(
+                            Locale.ROOT, "of minibatch %,d in %s/", one.getValue(), one.getKey()))
             .toList();
     return earlier.isEmpty()
         ? ""
-        : "The best validated weights were kept: of minibatch %s. "
-            .formatted(String.join(", and ", earlier));
+        : "The best validated weights were kept: %s. ".formatted(String.join(", and ", earlier));
   }
 
   static String list(List<Report.NamedNumber> numbers) {
