@@ -345,6 +345,14 @@ class WithoutLabelsTest(SearchCase):
                 self.assertEqual((small.config.hidden_size, prepared.whole()), (32, ""))
                 torch.testing.assert_close(torch.load("logits.pt"), small(input_ids=ids).logits)
 
+    def test_a_model_whose_saved_weights_have_other_names_and_whose_config_lists_its_layers_loads_again(self):
+        config = transformers.Dinov2Config(hidden_size=32, num_attention_heads=4, num_hidden_layers=2, image_size=16, patch_size=4)
+        for model in transformers.Dinov2Model(config), transformers.ViTModel(transformers.ViTConfig(image_size=16, patch_size=4, **shrink_models.SIZES)):
+            prepared = prepare(model.eval(), None, {"pixel_values": torch.randn(32, 3, 16, 16)})
+
+            self.assertEqual((prepared.job.blueprint["own_code"], prepared.change_on_reload), (True, None))
+            self.assertEqual(len(prepared.job.space.elastic.groups), 4)
+
 
 class PublishedModelTest(SearchCase):
     def test_minilm_keeps_its_sentence_vectors_with_half_of_its_flops(self):

@@ -25,6 +25,7 @@ from .distance import AGREEMENT, DISTANCE, LOGITS, SIMILARITY
 from .elastic import Shape
 from .network import Network
 from .preparation import Prepared
+from .rebuilding import member
 from .restoring import read_module, read_tensors_in
 from .results import SmallerModel, SmallerModels
 
@@ -53,7 +54,9 @@ def warn_of_limits(prepared: Prepared) -> None:
         )
     if prepared.change_on_reload:
         _warn_of_reload("a smaller model", prepared.change_on_reload)
-    if layers := list(dict.fromkeys(name.rpartition(".")[0] or name for name in job.original["unused"])):
+    sizes, model = job.space.elastic.sizes(job.space.elastic.groups, None), prepared.original.pristine
+    affected = (name for name in job.original["unused"] if sizes.keys() & {*member(model, name).shape})
+    if layers := list(dict.fromkeys(name.rpartition(".")[0] or name for name in affected)):
         warn(
             f"{'loss' if job.has_loss else 'The call of the model'} does not use "
             f"{', '.join(layers[:4])}{' and others' * (len(layers) > 4)}. Such a layer does not "

@@ -166,9 +166,14 @@ class _Experiments:
         """Saves and loads a model that is narrower everywhere, and lacks its last block."""
         if not self._is_pretrained:
             return None
-        shape = Shape(self._narrowed(self.space.units().values()).widths, frozenset(self._elastic.blocks[-1:]))
+        narrow = self._narrowed(self.space.units().values())
         self.reloads = True
-        return self._fault(shape)
+        change = self._fault(Shape(narrow.widths, frozenset(self._elastic.blocks[-1:])))
+        # A config may describe its layers in further fields. Sizes of their own can make up for keeping them all.
+        if change and self.blueprint.get("own_code") and self._elastic.blocks and not self._fault(narrow):
+            self._elastic.skip_only([])
+            return None
+        return change
 
     def _surplus(self, module: Any, shape: Shape) -> float:
         """Returns the FLOPs and parameters that a module has beyond those of its graph."""

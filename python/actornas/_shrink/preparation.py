@@ -302,9 +302,10 @@ class _Choice:
         return space.share(space.narrowest(space.elastic.blocks if skipped is None else skipped))
 
     def _prefer_reloading(self, subject: Subject, measure: str) -> None:
-        has_streams = not self.space.elastic.streams.isdisjoint(self.space.elastic.groups)
-        start = self._free if has_streams or subject.has_equal_layers else self._free.without_streams()
-        safe = expressible.restrict(start, subject, reloads=True)
+        elastic = self.space.elastic
+        if not subject.has_equal_layers and elastic.streams.isdisjoint(elastic.groups):
+            return  # only a narrower stream changes the tensors that from_pretrained computes anew
+        safe = expressible.restrict(self._free, subject, reloads=True)
         if isinstance(safe, str) or safe[2]:
             return
         if (least := self._least(safe[0])) <= _ROOM * self._bound and measure != "latency":

@@ -7,6 +7,7 @@ apply them. `auto_map` names these subclasses.
 from __future__ import annotations
 
 import functools
+import inspect
 import os
 import sys
 import types
@@ -119,6 +120,9 @@ def _save(model: Any, save_directory: str | os.PathLike[str], *args: Any, **kwar
         model.config.auto_map = {auto: f"{_MODULE}.Smaller{name}" for auto, name in _classes(model).items()}
         os.makedirs(save_directory, exist_ok=True)
         Path(save_directory, f"{_MODULE}.py").write_text(_code(model), encoding="utf-8")
+        # transformers would give the weights their published names, and does not translate those for a class of ours.
+        if "save_original_format" in inspect.signature(type(model).save_pretrained).parameters:
+            kwargs["save_original_format"] = False
     return type(model).save_pretrained(model, save_directory, *args, **kwargs)
 
 
