@@ -346,8 +346,13 @@ class WithoutLabelsTest(SearchCase):
                 torch.testing.assert_close(torch.load("logits.pt"), small(input_ids=ids).logits)
 
     def test_a_model_whose_saved_weights_have_other_names_and_whose_config_lists_its_layers_loads_again(self):
-        config = transformers.Dinov2Config(hidden_size=32, num_attention_heads=4, num_hidden_layers=2, image_size=16, patch_size=4)
-        for model in transformers.Dinov2Model(config), transformers.ViTModel(transformers.ViTConfig(image_size=16, patch_size=4, **shrink_models.SIZES)):
+        config = transformers.Dinov2Config(
+            hidden_size=32, num_attention_heads=4, num_hidden_layers=2, image_size=16, patch_size=4
+        )
+        for model in (
+            transformers.Dinov2Model(config),
+            transformers.ViTModel(transformers.ViTConfig(image_size=16, patch_size=4, **shrink_models.SIZES)),
+        ):
             prepared = prepare(model.eval(), None, {"pixel_values": torch.randn(32, 3, 16, 16)})
 
             self.assertEqual((prepared.job.blueprint["own_code"], prepared.change_on_reload), (True, None))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import copy
+import ctypes
 import functools
 import gc
 import random
@@ -76,9 +77,11 @@ def working_copy(model: Any, training: Collection[type] = (), device: Any = "cpu
 
 
 def return_memory() -> None:
-    """Gives the memory of dropped copies back to the GPU. PyTorch would keep it from other processes."""
+    """Gives the memory of dropped copies back. PyTorch and glibc would keep it from other processes."""
     gc.collect()
     torch.cuda.empty_cache()
+    if sys.platform == "linux" and (trim := getattr(ctypes.CDLL(None), "malloc_trim", None)):
+        trim(0)
 
 
 def on_cpu(model: Any) -> Any:
