@@ -184,5 +184,5 @@ class _ClusterPickler(_ModulePickler):
 
 
 def dump_for_cluster(value: object, file: IO[bytes]) -> None:
-    """Writes a pickle that also loads on a node with an older version of this package."""
+    """Writes a pickle that names the released definitions of this package as an older node knows them."""
     _ClusterPickler(file).dump(value)

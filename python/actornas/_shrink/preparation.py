@@ -179,7 +179,6 @@ def _checked_goal(original: Original, elastic: Elastic) -> Goal:
     teacher = Teacher(elastic.program, goal, original.device)
     turned = _turned_steps(original, teacher.network, goal.padding)
     goal = dataclasses.replace(goal, padding=dataclasses.replace(goal.padding, turned=turned))
-    task = goal.task
 
     def measured(batch: Any, skips: bool) -> tuple[Any, list[Any]]:
         part = Part(teacher.network, dataclasses.replace(goal.padding, is_skipped=skips), batch)
@@ -204,7 +203,7 @@ def _checked_goal(original: Original, elastic: Elastic) -> Goal:
             raise ConfigurationError(
                 f"loss returned {value!r:.80}. It must return a tensor of one number, without .item() or .detach()."
             )
-    if goal.has_loss or task.evaluate:
+    if goal.has_loss or goal.task.evaluate:
         checks.warn_of_own_draws(
             lambda name: _numbers(goal, original.module, *original.batches(name, [0], few)), original.splits
         )
