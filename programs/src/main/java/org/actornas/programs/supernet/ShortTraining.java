@@ -30,7 +30,7 @@ final class ShortTraining {
                 step ->
                     new ProgramModel.Step(
                         step,
-                        rules.rateAfter(step),
+                        rules.rate().after(step),
                         Double.NaN,
                         TrainingRules.shareInAverage(step),
                         choices))
@@ -38,7 +38,7 @@ final class ShortTraining {
     Optional<ProgramModel.OwnTraining> own =
         Optional.of(
             new ProgramModel.OwnTraining(
-                length, rules.rateFactor(), false, true, false, rules.soapSize(), List.of()));
+                length, rules.rate().factor(), false, true, false, rules.soapSize(), List.of()));
     int dropped = model.train(steps, own, any -> false, (name, block) -> {}).dropped();
     return 10 * dropped > length
         ? Report.failed("The program skipped %d of %d steps".formatted(dropped, length))

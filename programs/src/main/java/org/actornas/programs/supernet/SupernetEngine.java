@@ -180,7 +180,7 @@ public final class SupernetEngine implements Engine {
     List<ProgramModel.Step> steps = new ArrayList<>();
     for (Architecture architecture : work.architectures()) {
       long number = work.firstStep() + steps.size();
-      double own = rate * settings.training().rules().rateAfter(number);
+      double own = rate * settings.training().rules().rate().after(number);
       steps.add(
           new ProgramModel.Step(number, own, Double.NaN, 0, settings.json().apply(architecture)));
     }

@@ -239,7 +239,7 @@ final class TrainableSubnet implements Trainable {
   private ProgramModel.OwnTraining ownTraining(long minibatches) {
     return new ProgramModel.OwnTraining(
         minibatches,
-        work.rateFactor() * rules.rateFactor(),
+        work.rateFactor() * rules.rate().factor(),
         rules.designs(),
         // at the end, the rate has fallen and the weights are as steady as their average
         averages() && minibatches < work.total(),
@@ -282,7 +282,7 @@ final class TrainableSubnet implements Trainable {
     long number =
         work.team().map(own -> (from + index) * own.workers() + own.rank()).orElse(from + index);
     long done = minibatchesAfter(index);
-    double rate = work.rateFactor() * work.cooling(done) * rules.rateAfter(done);
+    double rate = work.rateFactor() * work.cooling(done) * rules.rate().after(done);
     double average = averages() ? TrainingRules.shareInAverage(from + index) : 0;
     return new ProgramModel.Step(number, rate, (double) done / work.total(), average, choices);
   }

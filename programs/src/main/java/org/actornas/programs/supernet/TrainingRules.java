@@ -4,8 +4,6 @@ package org.actornas.programs.supernet;
  * How the program of a supernet trains.
  *
  * @param keepsBest whether a trained model has its {@link BestWeights}, and not its last ones
- * @param rateFactor multiplies each learning rate
- * @param warmUp the minibatches in which the rate of each training rises from 0
  * @param uniformShare the share of the shared training in which all options take turns
  * @param designs whether simple designs and their mixtures enter the finals
  * @param soapSize the longest side of a matrix that search_model rotates in a model's own training
@@ -15,8 +13,7 @@ package org.actornas.programs.supernet;
  */
 public record TrainingRules(
     boolean keepsBest,
-    float rateFactor,
-    int warmUp,
+    Rate rate,
     float uniformShare,
     boolean designs,
     int soapSize,
@@ -34,8 +31,16 @@ public record TrainingRules(
     return step % distance == 0 ? (double) distance / window : 0;
   }
 
-  /** The factor on the learning rate after some minibatches. */
-  double rateAfter(long minibatches) {
-    return rateFactor * Math.min(1, (minibatches + 1.0) / (warmUp + 1));
+  /**
+   * Changes the program's learning rates.
+   *
+   * @param factor multiplies each rate
+   * @param warmUp the minibatches in which the rate of each training rises from 0
+   */
+  public record Rate(float factor, int warmUp) {
+    /** The factor on the learning rate after some minibatches. */
+    double after(long minibatches) {
+      return factor * Math.min(1, (minibatches + 1.0) / (warmUp + 1));
+    }
   }
 }

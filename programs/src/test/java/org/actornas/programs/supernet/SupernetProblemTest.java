@@ -29,7 +29,12 @@ class SupernetProblemTest {
           throw new AssertionError("a reader of runs starts no program");
         },
         new SupernetProblem.Training(
-            1, 500, 0, true, new TrainingRules(true, 1, 0, 0, false, 0, 0, false), Caller.NONE),
+            1,
+            500,
+            0,
+            true,
+            new TrainingRules(true, new TrainingRules.Rate(1, 0), 0, false, 0, 0, false),
+            Caller.NONE),
         new FinalsPlan.Limits(
             2, 0.5f, 1, 1000, OptionalInt.empty(), List.of(), new FinalsPlan.Front(3, List.of())),
         yardstick,

@@ -414,8 +414,10 @@ final class SearchKeys {
           record(
               TrainingRules.class,
               flag("supernet.keep-best"),
-              real("supernet.rate-factor", Range.POSITIVE),
-              whole("supernet.warm-up", 0, 1_000_000_000),
+              record(
+                  TrainingRules.Rate.class,
+                  real("supernet.rate-factor", Range.POSITIVE),
+                  whole("supernet.warm-up", 0, 1_000_000_000)),
               real("supernet.uniform-share", Range.BELOW_ONE),
               flag("supernet.designs"),
               whole("supernet.soap-size", 0, 4096),
