@@ -1,6 +1,7 @@
 package org.actornas.controller.policy;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 
@@ -20,6 +21,21 @@ record DecisionLayout(SearchSpace space) {
 
   /** The most decisions for which training unrolls the LSTM. Every recurrent cell has fewer. */
   static final int MAX_UNROLLED = 128;
+
+  /** The choices of a range are the numbers of its bins, so that they keep their order. */
+  static DecisionLayout ofBins(SearchSpace space) {
+    return new DecisionLayout(
+        new SearchSpace(
+            space.decisions().stream()
+                .map(decision -> decision.range().isEmpty() ? decision : numbered(decision))
+                .toList()));
+  }
+
+  private static SearchSpace.Decision numbered(SearchSpace.Decision range) {
+    List<Object> bins =
+        IntStream.range(0, range.choices().size()).<Object>mapToObj(bin -> bin).toList();
+    return new SearchSpace.Decision(range.name(), bins, range.conditions());
+  }
 
   /** Whether training uses a {@link FusedLstm}. */
   boolean isLong() {

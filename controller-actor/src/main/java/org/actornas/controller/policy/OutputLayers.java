@@ -2,7 +2,8 @@ package org.actornas.controller.policy;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.BinaryOperator;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.actornas.runs.plan.PolicySettings;
 import org.actornas.tensorflow.Variable;
@@ -13,16 +14,18 @@ import org.tensorflow.types.TFloat32;
 
 /**
  * The output layers of the policy, one for each decision. Layer t turns the hidden state h_t into
- * the logits {@code z_t = k * tanh((h_t W_t + b_t) / T) + mask_t}, with temperature T and tanh
- * constant k. Two variables contain the weights and the biases of all layers. The mask makes the
- * probability of padding exactly 0.
+ * the {@link Logits} of h_t W_t and b_t, plus a mask. Two variables contain the weights and the
+ * biases of all layers. The mask makes the probability of padding exactly 0.
  *
  * <p>The {@linkplain org.actornas.controller.policy package documentation} defines the symbols in
  * the tensor shapes.
  */
 final class OutputLayers {
   private final Ops tf;
-  private final UnaryOperator<Operand<TFloat32>> squash;
+
+  /** Gives the logits from the product and the bias, by the first of the decisions. */
+  private final IntFunction<BinaryOperator<Operand<TFloat32>>> form;
+
   private final Operand<TFloat32> weights; // [S, H, C]
   private final Operand<TFloat32> bias; // [S, 1, C]
   private final Operand<TFloat32> mask; // [S, 1, C]
@@ -31,11 +34,11 @@ final class OutputLayers {
   private OutputLayers(
       Ops tf,
       DecisionLayout layout,
-      UnaryOperator<Operand<TFloat32>> squash,
+      IntFunction<BinaryOperator<Operand<TFloat32>>> form,
       Variable weights,
       Variable bias) {
     this.tf = tf;
-    this.squash = squash;
+    this.form = form;
     this.weights = weights.value();
     this.bias = bias.value();
     this.steps = Math.toIntExact(weights.shape().get(0));
@@ -56,17 +59,14 @@ final class OutputLayers {
     this(
         tf,
         layout,
-        logits ->
-            tf.math.mul(
-                tf.math.tanh(tf.math.mul(logits, tf.constant(1 / settings.temperature()))),
-                tf.constant(settings.tanhConstant())),
+        first -> (product, own) -> Logits.of(layout, settings.logits()).of(tf, first, product, own),
         weights,
         bias);
   }
 
   /** Creates layers with the plain logits {@code z_t = h_t W_t + b_t + mask_t}. */
   static OutputLayers plain(Ops tf, DecisionLayout layout, Variable weights, Variable bias) {
-    return new OutputLayers(tf, layout, UnaryOperator.identity(), weights, bias);
+    return new OutputLayers(tf, layout, first -> tf.math::add, weights, bias);
   }
 
   /**
@@ -82,7 +82,7 @@ final class OutputLayers {
    */
   Operand<TFloat32> logits(Operand<TFloat32> hidden) {
     Operand<TFloat32> product = tf.train.batchMatMul(hidden, weights, TFloat32.class);
-    return squashed(product, bias, mask);
+    return masked(0, product, bias, mask);
   }
 
   /** Returns a separate layer for each decision, for sampling. */
@@ -91,17 +91,20 @@ final class OutputLayers {
     List<Output<TFloat32>> biasOf = tf.unstack(bias, (long) steps).output();
     List<Output<TFloat32>> maskOf = tf.unstack(mask, (long) steps).output();
     return IntStream.range(0, steps)
-        .mapToObj(step -> new Layer(weightsOf.get(step), biasOf.get(step), maskOf.get(step)))
+        .mapToObj(step -> new Layer(step, weightsOf.get(step), biasOf.get(step), maskOf.get(step)))
         .toList();
   }
 
   /** The layer of one decision, with weights [H, C], bias [1, C] and mask [1, C]. */
   final class Layer {
+    private final int step;
     private final Operand<TFloat32> weights;
     private final Operand<TFloat32> bias;
     private final Operand<TFloat32> mask;
 
-    private Layer(Operand<TFloat32> weights, Operand<TFloat32> bias, Operand<TFloat32> mask) {
+    private Layer(
+        int step, Operand<TFloat32> weights, Operand<TFloat32> bias, Operand<TFloat32> mask) {
+      this.step = step;
       this.weights = weights;
       this.bias = bias;
       this.mask = mask;
@@ -109,12 +112,12 @@ final class OutputLayers {
 
     /** Computes the masked logits, [R, C], from the hidden states, [R, H]. */
     Operand<TFloat32> logits(Operand<TFloat32> hidden) {
-      return squashed(tf.linalg.matMul(hidden, weights), bias, mask);
+      return masked(step, tf.linalg.matMul(hidden, weights), bias, mask);
     }
   }
 
-  private Operand<TFloat32> squashed(
-      Operand<TFloat32> product, Operand<TFloat32> bias, Operand<TFloat32> mask) {
-    return tf.math.add(squash.apply(tf.math.add(product, bias)), mask);
+  private Operand<TFloat32> masked(
+      int first, Operand<TFloat32> product, Operand<TFloat32> bias, Operand<TFloat32> mask) {
+    return tf.math.add(form.apply(first).apply(product, bias), mask);
   }
 }

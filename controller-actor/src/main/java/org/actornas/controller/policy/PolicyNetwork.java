@@ -28,13 +28,7 @@ import org.tensorflow.op.Ops;
  * <p>Owns a graph and a session until it is closed.
  */
 public final class PolicyNetwork implements AutoCloseable {
-  /**
-   * The share of its range that the logit of a favoured choice begins with is tanh of this number.
-   */
-  private static final float FAVOUR = 0.9f;
-
-  private final float temperature;
-  private final int width;
+  private final Logits logits;
   private final Graph graph;
   private final Session session;
   private final Variables variables;
@@ -57,9 +51,8 @@ public final class PolicyNetwork implements AutoCloseable {
       AuxiliaryTask auxiliary) {
     this.graph = graph;
     Ops tf = Ops.create(graph);
-    DecisionLayout layout = new DecisionLayout(space);
-    this.temperature = settings.temperature();
-    this.width = layout.width();
+    DecisionLayout layout = DecisionLayout.ofBins(space);
+    this.logits = Logits.of(layout, settings.logits());
     this.variables = new Variables(tf);
     PolicyVariables policy = PolicyVariables.add(variables, layout, settings.hidden());
     this.sampling = new SamplingGraph(tf, layout, settings, policy, random);
@@ -75,7 +68,8 @@ public final class PolicyNetwork implements AutoCloseable {
   }
 
   /**
-   * Opens a new policy.
+   * Opens a new policy. Its architectures belong to the {@linkplain SearchSpace#binned binned}
+   * space.
    *
    * @param random the run's seeded generator, which determines the initial weights and all samples
    */
@@ -182,16 +176,10 @@ public final class PolicyNetwork implements AutoCloseable {
     return architectures.isEmpty() ? List.of() : training.trace(session, architectures);
   }
 
-  /**
-   * Makes the first choices of an architecture likelier: six times as likely as any other, with the
-   * settings of ENAS.
-   */
+  /** Makes the first choices of an architecture likelier. */
   public void favour(Architecture choices) {
     Map<String, float[]> values = variables.read(session);
-    float[] bias = Objects.requireNonNull(values.get(PolicyVariables.OUTPUT_BIAS));
-    for (int step = 0; step < choices.size(); step++) {
-      bias[step * width + choices.decision(step)] = FAVOUR * temperature;
-    }
+    logits.favour(choices, Objects.requireNonNull(values.get(PolicyVariables.OUTPUT_BIAS)));
     variables.write(session, values);
   }
 

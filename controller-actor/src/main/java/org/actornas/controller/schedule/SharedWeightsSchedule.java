@@ -137,7 +137,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     return switch (phase()) {
       case SHARED -> trainingIsDue() ? sampleTraining() : new Next.Wait();
       case CONTROLLER ->
-          ownWeights.isEmpty() || lacksTasks.getAsBoolean()
+          !samplesOnDemand() || lacksTasks.getAsBoolean()
               ? nextControllerStep()
               : progress.dueUpdate().orElseGet(Next.Wait::new);
       case OVERLAPPED -> trainingIsDue() ? sampleTraining() : nextControllerStep();
@@ -160,6 +160,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     } else if (event instanceof SearchEvent.RewardAccepted accepted) {
       Effects effects = progress.acceptReward(accepted, UnaryOperator.identity());
       feasible.add(effects.history());
+      spending.ended(effects.history());
       ownWeights.ifPresent(own -> own.ended(effects.history()));
       return effects;
     } else if (event instanceof SearchEvent.PolicyUpdated updated) {
@@ -229,6 +230,11 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     }
     int cells = policy.stepsToSample() * settings.controller().architecturesPerStep();
     return stepIsDue() ? progress.sample(Next.Purpose.STEP, allowed(cells)) : new Next.Wait();
+  }
+
+  /** Whether a step is sampled only for an idle worker, so that it has the latest policy. */
+  private boolean samplesOnDemand() {
+    return settings.hasFixedWeights() && settings.asynchrony().isOverlapped();
   }
 
   private boolean stepIsDue() {
@@ -462,7 +468,16 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   }
 
   private boolean isClosed() {
-    return ownWeights.filter(own -> own.isClosed(spending.reached().isPresent())).isPresent();
+    return settings.hasTrainedWeights()
+        ? endsOnlyEpoch()
+        : ownWeights.filter(own -> own.isClosed(spending.reached().isPresent())).isPresent();
+  }
+
+  /** No later epoch could be left out instead. */
+  private boolean endsOnlyEpoch() {
+    return settings.epochs() == 1
+        && progress.nextArchitecture() > 0
+        && spending.reached().filter(part -> part != Budget.Part.TARGET).isPresent();
   }
 
   private boolean isExhausted() {
@@ -596,6 +611,7 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     ownWeights.ifPresent(own -> own.restore(history, progress.running()));
     training.restore(snapshot.phases().training());
     spending.started(snapshot.trials(settings));
+    spending.ended(history.stream().filter(line -> line.stage() == Phase.CONTROLLER).toList());
     spending.review(snapshot.effort().time(), progress.best());
     if (!progress.hasEpochsLeft()
         && snapshot.allowsAnotherEpoch(settings, subject)

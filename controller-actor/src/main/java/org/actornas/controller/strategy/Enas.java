@@ -36,8 +36,7 @@ record Enas(PolicyNetwork policy, SearchSpace space, CounterRandom random)
       CounterRandom random,
       SessionSettings session,
       AuxiliaryTask auxiliary) {
-    return new Enas(
-        PolicyNetwork.open(settings, space.binned(), random, session, auxiliary), space, random);
+    return new Enas(PolicyNetwork.open(settings, space, random, session, auxiliary), space, random);
   }
 
   @Override
@@ -114,7 +113,7 @@ record Enas(PolicyNetwork policy, SearchSpace space, CounterRandom random)
 
   @Override
   public void favour(Architecture choices) {
-    policy.favour(choices);
+    policy.favour(space.binned(choices));
   }
 
   @Override

@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.policy.SampledArchitecture;
+import org.actornas.controller.steering.BoundTurns;
 import org.actornas.controller.steering.FairTurns;
 import org.actornas.controller.steering.Repair;
 import org.actornas.controller.steering.SteeringBound;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the proposals of any strategy within bounds. A proposal beyond them gets a {@link Repair},
  * and the strategy learns from the repaired architecture. A share of the shared training goes to
- * {@link FairTurns}.
+ * {@link FairTurns}, and proposals may take {@link BoundTurns}.
  */
 public final class SteeredStrategy implements SearchStrategy {
   /** The number of latest architectures whose numbers are kept, which bounds the cost of a fit. */
@@ -30,6 +32,7 @@ public final class SteeredStrategy implements SearchStrategy {
   private final List<SteeringBound> bounds;
   private final CounterRandom random;
   private final double uniformShare;
+  private final Optional<BoundTurns> boundTurns;
 
   /** Gives each of the {@link #trials} one number for each bound. */
   private final Objectives measured;
@@ -42,7 +45,9 @@ public final class SteeredStrategy implements SearchStrategy {
       SearchSpace space,
       List<SteeringBound> bounds,
       CounterRandom random,
-      double uniformShare) {
+      double uniformShare,
+      Optional<BoundTurns> boundTurns) {
+    this.boundTurns = boundTurns;
     this.uniformShare = uniformShare;
     this.strategy = strategy;
     this.space = space;
@@ -92,8 +97,9 @@ public final class SteeredStrategy implements SearchStrategy {
     return repaired(strategy.best(firstCounter, count), firstCounter);
   }
 
-  private List<SampledArchitecture> repaired(
-      List<SampledArchitecture> proposals, long firstCounter) {
+  private List<SampledArchitecture> repaired(List<SampledArchitecture> own, long firstCounter) {
+    List<SampledArchitecture> proposals =
+        boundTurns.map(turns -> inTurn(turns, own, firstCounter)).orElse(own);
     List<Architecture> proposed =
         proposals.stream().map(SampledArchitecture::architecture).toList();
     List<Architecture> repaired =
@@ -104,6 +110,17 @@ public final class SteeredStrategy implements SearchStrategy {
         .filter(i -> !proposed.get(i).equals(repaired.get(i)))
         .forEach(i -> strategy.rejected(proposed.get(i)));
     return repaired.equals(proposed) ? proposals : strategy.describeAll(repaired);
+  }
+
+  private List<SampledArchitecture> inTurn(
+      BoundTurns turns, List<SampledArchitecture> proposals, long firstCounter) {
+    List<Architecture> all =
+        IntStream.range(0, proposals.size())
+            .mapToObj(i -> turns.of(proposals.get(i).architecture(), firstCounter + i))
+            .toList();
+    boolean areSame =
+        proposals.stream().map(SampledArchitecture::architecture).toList().equals(all);
+    return areSame ? proposals : strategy.describeAll(all);
   }
 
   @Override

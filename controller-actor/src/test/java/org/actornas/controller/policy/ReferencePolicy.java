@@ -122,7 +122,10 @@ final class ReferencePolicy {
 
   private double[] distribution(String output, int step, double[] h) {
     return softmax(
-        output, step, h, z -> settings.tanhConstant() * Math.tanh(z / settings.temperature()));
+        output,
+        step,
+        h,
+        z -> settings.logits().tanhConstant() * Math.tanh(z / settings.logits().temperature()));
   }
 
   private double[] softmax(String output, int step, double[] h, DoubleUnaryOperator squash) {

@@ -45,7 +45,12 @@ class FairTurnsTest {
     CounterRandom random = new CounterRandom(1);
     try (SearchStrategy strategy =
         new SteeredStrategy(
-            SearchStrategy.of(SPACE, random, new Collapsed()), SPACE, List.of(), random, 0.5)) {
+            SearchStrategy.of(SPACE, random, new Collapsed()),
+            SPACE,
+            List.of(),
+            random,
+            0.5,
+            Optional.empty())) {
       assertThat(counts(strategy))
           .isEqualTo(Map.of("0 0", 30L, "1 0", 10L, "1 1", 10L, "1 2", 10L));
 

@@ -95,7 +95,8 @@ final class StagedNetworks {
         space,
         List.of(new SteeringBound(space, bound, terms)),
         random,
-        0);
+        0,
+        Optional.empty());
   }
 
   static List<Architecture> samples(SearchStrategy strategy, int count) {

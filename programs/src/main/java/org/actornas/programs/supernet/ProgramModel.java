@@ -104,8 +104,7 @@ final class ProgramModel {
   private static final ValidationSteps UNKNOWN_DATA = new ValidationSteps(20, 100);
 
   private final SupernetChannel program;
-  private final long seed;
-  private final boolean extracts;
+  private final SupernetProblem.Training training;
 
   /**
    * The last array that went to or came from the program, for each block since its reset. Weak,
@@ -127,10 +126,9 @@ final class ProgramModel {
 
   private boolean isOtherModel;
 
-  ProgramModel(SupernetChannel program, long seed, boolean extracts) {
-    this.extracts = extracts;
+  ProgramModel(SupernetChannel program, SupernetProblem.Training training) {
     this.program = program;
-    this.seed = seed;
+    this.training = training;
   }
 
   /** Sets the description that the program must give. */
@@ -195,8 +193,11 @@ final class ProgramModel {
     held.clear();
     keepsChanges = false;
     isOtherModel = true;
-    ObjectNode request = SupernetChannel.message("reset").put("seed", seed);
-    if (extracts) {
+    ObjectNode request = SupernetChannel.message("reset").put("seed", training.seed());
+    if (!training.settings().isEmpty()) {
+      request.put("settings", training.settings());
+    }
+    if (training.rules().extracts()) {
       request.put("extract", true);
     }
     chosen.ifPresent(choices -> with(request, choices).put("trial", isTrial));

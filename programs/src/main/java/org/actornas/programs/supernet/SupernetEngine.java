@@ -78,9 +78,7 @@ public final class SupernetEngine implements Engine {
    */
   public SupernetEngine(SupernetChannel program, Settings settings, Path copies) {
     this.program = program;
-    this.model =
-        new ProgramModel(
-            program, settings.training().seed(), settings.training().rules().extracts());
+    this.model = new ProgramModel(program, settings.training());
     this.settings = settings;
     this.validated =
         new ValidatedModel(

@@ -55,6 +55,7 @@ public record SupernetProblem(
    * @param retrainMinibatches the length of a training from scratch in a study
    * @param trialMinibatches the length of a trial's own training; 0 with shared weights
    * @param ownOptimizers whether each lease of a round has an optimizer's state of its own
+   * @param settings a text for the program; may be empty
    */
   public record Training(
       long seed,
@@ -62,6 +63,7 @@ public record SupernetProblem(
       int trialMinibatches,
       boolean ownOptimizers,
       TrainingRules rules,
+      String settings,
       Caller caller) {}
 
   private static final Objectives LOSS =
@@ -182,7 +184,7 @@ public record SupernetProblem(
     return new SupernetPresentation(
         training.caller(),
         command,
-        SupernetWords.of(search.schedule().shared()),
+        training.caller() == Caller.SHRINK ? SupernetWords.OF_SHRINK : SupernetWords.of(search.schedule().shared()),
         new SupernetModels.Wishes(yardstick.map(Supplier::get), limits.front().bounds(), steering));
   }
 

@@ -13,6 +13,14 @@ import org.actornas.runs.plan.SearchSettings;
  */
 public record SupernetWords(
     String training, String trained, String shared, String sample, String candidates) {
+  static final SupernetWords OF_SHRINK =
+      new SupernetWords(
+          "distillation",
+          "distilled",
+          "before distillation",
+          "a part of the validation data",
+          "the validation data");
+
   public static SupernetWords of(SearchSettings.SharedPhase phase) {
     String training = phase.pretrained() ? "fine-tuning" : "training from scratch";
     String trained = phase.pretrained() ? "fine-tuned" : "trained from scratch";

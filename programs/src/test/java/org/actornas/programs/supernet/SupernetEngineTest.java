@@ -490,7 +490,7 @@ class SupernetEngineTest {
                 program, Map.of("CLASSPATH", System.getProperty("java.class.path")), () -> {}),
             folder),
         new SupernetEngine.Settings(
-            new SupernetProblem.Training(1, 4, trialMinibatches, true, rules, Caller.NONE),
+            new SupernetProblem.Training(1, 4, trialMinibatches, true, rules, "", Caller.NONE),
             new Objectives(
                 new Objective("accuracy", Objective.Goal.MAX, -1), Objectives.Span.STAGE),
             SPACE::json,

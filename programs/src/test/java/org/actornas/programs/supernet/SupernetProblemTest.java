@@ -34,6 +34,7 @@ class SupernetProblemTest {
             0,
             true,
             new TrainingRules(true, new TrainingRules.Rate(1, 0), 0, false, 0, 0, false),
+            "",
             Caller.NONE),
         new FinalsPlan.Limits(
             2, 0.5f, 1, 1000, OptionalInt.empty(), List.of(), new FinalsPlan.Front(3, List.of())),

@@ -180,6 +180,11 @@ public record SearchSettings(
     return usesSharedWeights() && shared.minibatches() == 0;
   }
 
+  /** Whether the trials only measure weights that were trained before the search. */
+  public boolean hasTrainedWeights() {
+    return hasFixedWeights() && !trainsTrials();
+  }
+
   /** Whether each trial of a supernet is a short training of a model of its own. */
   public boolean trainsTrials() {
     return shared.trialMinibatches() > 0;

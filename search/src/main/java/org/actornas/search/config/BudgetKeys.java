@@ -107,7 +107,7 @@ final class BudgetKeys {
           EPOCHS.path(),
           "expected a number, or --evaluations: the learning rate of shared weights falls with each epoch, so their number needs a limit");
     }
-    if (budget.patience() > 0 && trainsInEpochs) {
+    if (budget.patience() > 0 && trainsInEpochs && !config.search().hasTrainedWeights()) {
       keys.reject(
           "budget.patience",
           "expected 0 with shared weights, whose trials can't be compared across epochs");
@@ -115,6 +115,11 @@ final class BudgetKeys {
     if (budget.confirmations() > 0) {
       whyNoConfirmations(config, budget)
           .ifPresent(reason -> keys.reject("budget.confirmations", reason));
+    }
+    if (!config.boundDecision().isEmpty() && config.boundTurns().isEmpty()) {
+      keys.reject(
+          "supernet.bound-decision",
+          "expected the name of a decision whose choices include each of nas.finals.bounds");
     }
     int rounds = config.finals().rounds().size();
     int needed = FinalsPlan.halvings(config.finals().finalists()) + 1;

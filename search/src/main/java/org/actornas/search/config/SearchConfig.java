@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import org.actornas.checkpoint.Identity;
 import org.actornas.controller.core.ControllerSettings.Checkpoints;
 import org.actornas.controller.finals.FinalStage;
+import org.actornas.controller.steering.BoundTurns;
 import org.actornas.controller.strategy.Replacement;
 import org.actornas.controller.task.StartingPoint;
 import org.actornas.programs.command.ProgramSettings;
@@ -71,6 +72,8 @@ public record SearchConfig(
     Shipping shipping,
     Replacement replacement,
     TrainingRules supernet,
+    String supernetSettings,
+    String boundDecision,
     Caller caller,
     ClusterConfig cluster,
     Map<String, String> values) {
@@ -177,6 +180,11 @@ public record SearchConfig(
   }
 
   /** The architecture with which the user wants the result compared. */
+  /** Empty without {@code supernet.bound-decision}, and if that key is wrong. */
+  public Optional<BoundTurns> boundTurns() {
+    return BoundTurns.of(writtenSpace, boundDecision, finals.front().bounds());
+  }
+
   public Optional<StartingPoint> yardstickPoint() {
     return ownYardstick.map(choices -> StartWith.whole(space(), choices));
   }

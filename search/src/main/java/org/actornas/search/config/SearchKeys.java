@@ -249,8 +249,11 @@ final class SearchKeys {
       record(
           PolicySettings.class,
           whole("policy.hidden-size", 1, MAX_POLICY),
-          real("policy.temperature", Range.POSITIVE),
-          real("policy.tanh-constant", Range.POSITIVE),
+          record(
+              PolicySettings.Logits.class,
+              real("policy.temperature", Range.POSITIVE),
+              real("policy.tanh-constant", Range.POSITIVE),
+              flag("policy.ordered")),
           real("policy.initial-range", Range.POSITIVE),
           real("policy.learning-rate", Range.POSITIVE),
           record(
@@ -423,6 +426,8 @@ final class SearchKeys {
               whole("supernet.soap-size", 0, 4096),
               real("supernet.team-momentum", Range.BELOW_ONE),
               flag("supernet.extract")),
+          Key.text("supernet.settings", "a text", any -> true),
+          Key.text("supernet.bound-decision", "the name of a decision", any -> true),
           choice("run.caller", List.of(Caller.values()), Caller::function),
           ClusterKeys.ALL,
           reader -> Optional.of(reader.texts())); // must be last: it collects the keys read above

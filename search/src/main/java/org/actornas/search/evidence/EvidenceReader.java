@@ -174,7 +174,7 @@ public final class EvidenceReader {
     try (PolicyNetwork policy =
         PolicyNetwork.open(
             plan.policy(),
-            space.binned(),
+            space,
             new CounterRandom(plan.seed()),
             SessionSettings.singleThreaded(),
             plan.strategy().auxiliaryTask())) {

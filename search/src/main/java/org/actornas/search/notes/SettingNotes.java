@@ -77,7 +77,7 @@ public final class SettingNotes {
   private static final String NETWORK =
       """
       policy.hidden-size policy.temperature policy.tanh-constant policy.initial-range
-      policy.entropy-use policy.entropy-weight policy.max-importance-weight\
+      policy.ordered policy.entropy-use policy.entropy-weight policy.max-importance-weight\
       """;
 
   private static final String MEMORY = "memory-buffer reconstruction.loss";

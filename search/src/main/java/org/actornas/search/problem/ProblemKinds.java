@@ -180,6 +180,7 @@ public final class ProblemKinds {
               config.search().shared().trialMinibatches(),
               config.weights().ownOptimizers(),
               config.supernet(),
+              config.supernetSettings(),
               config.caller() == Caller.NONE ? Caller.implied(config.command()) : config.caller()),
           config.finals(),
           config

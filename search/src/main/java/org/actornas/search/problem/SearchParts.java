@@ -15,6 +15,7 @@ import org.actornas.controller.lease.LeaseLengths;
 import org.actornas.controller.lease.Team;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.schedule.Distinct;
+import org.actornas.controller.steering.BoundTurns;
 import org.actornas.controller.steering.SteeringBound;
 import org.actornas.controller.strategy.Explorer;
 import org.actornas.controller.strategy.SearchStrategy;
@@ -355,20 +356,28 @@ public final class SearchParts {
                         config.session(Device.CPU)));
     float uniform = config.supernet().uniformShare();
     List<SteeringBound> bounds = config.goals().steering(problem.space());
+    Optional<BoundTurns> turns = config.boundTurns();
     SearchStrategy strategy =
-        bounds.isEmpty() && uniform == 0
+        bounds.isEmpty() && uniform == 0 && turns.isEmpty()
             ? plain
-            : new SteeredStrategy(plain, problem.space(), bounds, random(), uniform);
+            : new SteeredStrategy(plain, problem.space(), bounds, random(), uniform, turns);
     if (problem.schedule().candidates().selection() == SearchSettings.FinalSelection.PROPOSALS) {
       strategy.endWithProposals();
     }
     try {
-      saved.ifPresentOrElse(strategy::restore, () -> problem.prior().ifPresent(strategy::favour));
+      saved.ifPresentOrElse(strategy::restore, () -> prior().ifPresent(strategy::favour));
       return strategy;
     } catch (RuntimeException e) {
       strategy.close();
       throw e;
     }
+  }
+
+  /** An ordered policy begins near the first starting point. */
+  private Optional<Architecture> prior() {
+    return config.policy().logits().ordered() && !config.startWith().isEmpty()
+        ? Optional.of(config.startingPoints().get(0).architecture())
+        : problem.prior();
   }
 
   private Optional<SearchStrategy> pythonStrategy() {
