@@ -1014,6 +1014,8 @@ components:
               caption: {type: string}
               head: {type: array, items: {type: string}}
               rows: {type: array, items: {type: array, items: {type: string}}}
+              bars: {type: boolean, description: whether each number is drawn as a share of the first in its row}
+              charts: {type: array, items: {type: object}, description: as those of finals}
         finals:
           type: [object, "null"]
           description: the models of the finals, for display; null unless they have several settings, a front or a yardstick

@@ -9,7 +9,7 @@ export function Models({ run: { finals, comparison }, tables }) {
   const known = comparison.some(one => one.baseline !== null) ? 2 : 1;
   return tables.length > 0
     ? tables.map((table, i) => html`<${ModelTable} key=${table.name} ...${table} known=${i === 0 ? known : 0} numbers=${table.head.slice(1)}
-      charts=${table.name === 'found-model' ? finals?.charts : undefined} />`)
+      charts=${table.name === 'found-model' ? finals?.charts : table.charts} />`)
     : finals && html`<${ModelTable} title="Trained models" ...${finals} known=${known} numbers=${finals.head.slice(1, -1)} />`;
 }
 
@@ -26,13 +26,16 @@ function ModelTable({ chosen, charts = [], known, ...table }) {
     </details>`;
 }
 
-export function Table({ title, numbers, caption, head, rows }) {
+/* bars: whether each number is drawn as a share of the first in its row */
+export function Table({ title, numbers, caption, head, rows, bars }) {
   return html`
     <div class="scroll" tabindex="0" role="region" aria-label=${title}><table>
       <${Headings} labels=${head} numbers=${numbers} />
       <tbody>${rows.map(row => html`
         <tr><th scope="row" class="text">${row[0]}</th>
-          ${row.slice(1).map((text, i) => html`<td class=${i < numbers.length ? '' : 'text'}>${text}</td>`)}</tr>`)}
+          ${row.slice(1).map((text, i) => bars
+            ? html`<td class="bar" style=${{ '--share': `${100 * text / row[1] || 0}%` }}>${text}</td>`
+            : html`<td class=${i < numbers.length ? '' : 'text'}>${text}</td>`)}</tr>`)}
       </tbody>
     </table></div>
     <p class="soft hint">${caption}</p>`;

@@ -14,10 +14,6 @@ final class FinalsSection {
   private FinalsSection() {}
 
   static Section of(String run, FinalsTable finals) {
-    List<Figure> figures =
-        IntStream.range(0, finals.charts().size())
-            .mapToObj(i -> figure("finals-" + (i + 1), finals.charts().get(i)))
-            .toList();
     return new Section(
         "finals",
         FinalsTable.TITLE,
@@ -32,8 +28,14 @@ final class FinalsSection {
                         finals.charts().stream().allMatch(FinalsSection::areAllTrained)
                             ? ""
                             : ", after the same short training"),
-                figures,
+                figures("finals", finals.charts()),
                 "No model has an early result.")));
+  }
+
+  static List<Figure> figures(String name, List<FinalsTable.Chart> charts) {
+    return IntStream.range(0, charts.size())
+        .mapToObj(i -> figure(name + "-" + (i + 1), charts.get(i)))
+        .toList();
   }
 
   private static boolean areAllTrained(FinalsTable.Chart chart) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.RunEvidence;
 import org.actornas.analysis.measure.RunFindings;
@@ -228,17 +229,28 @@ final class Page {
         .formatted(
             Markup.escape(table.head().get(0)),
             elements("th scope=\"col\"", table.head()),
-            table.rows().stream().map(this::row).collect(joining()),
+            table.rows().stream().map(row -> row(row, table.bars())).collect(joining()),
             Markup.escape(table.caption()),
             files(table.name(), "csv"));
   }
 
-  private String row(List<String> row) {
+  private String row(List<String> row, boolean bars) {
     return "<tr%s>%s%s</tr>\n"
         .formatted(
             row.get(0).startsWith("paper,") ? " class=\"paper\"" : "",
             elements("th scope=\"row\"", List.of(plain(row.get(0)))),
-            elements("td", row.subList(1, row.size())));
+            bars ? bars(row.subList(1, row.size())) : elements("td", row.subList(1, row.size())));
+  }
+
+  private static String bars(List<String> cells) {
+    ToLongFunction<String> number = cell -> cell.matches("\\d{1,15}") ? Long.parseLong(cell) : 0;
+    long whole = Math.max(1, number.applyAsLong(cells.get(0)));
+    return cells.stream()
+        .map(
+            cell ->
+                "<td class=\"bar\" style=\"--share: %s%%\">%s</td>"
+                    .formatted(100 * number.applyAsLong(cell) / whole, Markup.escape(cell)))
+        .collect(joining());
   }
 
   /** Names the strategy in the heading of a row as the figures do. */

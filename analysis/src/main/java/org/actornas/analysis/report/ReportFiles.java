@@ -124,10 +124,16 @@ public final class ReportFiles {
   }
 
   private static Section section(ResultTable table) {
-    return new Section(
-        table.name(),
-        table.title(),
-        List.of(new Table(table.name(), table.caption(), table.head(), table.rows())));
+    List<Section.Part> parts = new ArrayList<>();
+    parts.add(new Table(table.name(), table.caption(), table.head(), table.rows(), table.bars()));
+    if (!table.charts().isEmpty()) {
+      parts.add(
+          new Section.Gallery(
+              "",
+              "Each point is a model of the table.",
+              FinalsSection.figures(table.name(), table.charts())));
+    }
+    return new Section(table.name(), table.title(), parts);
   }
 
   private static void write(Path file, String text) throws IOException {

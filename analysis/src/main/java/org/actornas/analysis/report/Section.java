@@ -55,9 +55,15 @@ record Section(String id, String title, List<Part> parts) {
    * A table. The first column holds the headings of the rows.
    *
    * @param name the name of the CSV file, without extension
+   * @param bars whether each number is drawn as a share of the first in its row
    */
-  record Table(String name, String caption, List<String> head, List<List<String>> rows)
+  record Table(
+      String name, String caption, List<String> head, List<List<String>> rows, boolean bars)
       implements Part {
+
+    Table(String name, String caption, List<String> head, List<List<String>> rows) {
+      this(name, caption, head, rows, false);
+    }
 
     /** Formats the table as CSV, with ASCII minus signs and empty fields for missing values. */
     String csv() {

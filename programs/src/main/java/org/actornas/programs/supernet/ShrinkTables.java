@@ -15,11 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.actornas.analysis.evidence.FinalsTable.Chart;
+import org.actornas.analysis.evidence.FinalsTable.Dot;
+import org.actornas.analysis.evidence.FinalsTable.Group;
 import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.SmallerModelFiles;
 import org.actornas.runs.SmallerModelFiles.Latency;
 import org.actornas.runs.SmallerModelFiles.Model;
+import org.jspecify.annotations.Nullable;
 
 /** Shows the models of {@code actornas.shrink} as that function prints them, and their widths. */
 final class ShrinkTables {
@@ -31,11 +35,48 @@ final class ShrinkTables {
       return List.of();
     }
     FinalsResult finals = FinalsResult.read(run).orElseThrow();
-    ResultTable numbers = numbers(models, SupernetWinner.keptWeights(finals));
+    ResultTable numbers =
+        numbers(models, SupernetWinner.keptWeights(finals)).with(qualityByCost(models));
     ResultTable dropped = dropped(finals, models.get(0).layers().bounds());
     return dropped.rows().isEmpty()
         ? List.of(numbers, widths(models))
         : List.of(numbers, widths(models), dropped);
+  }
+
+  /** Draws the number that users know best against the cost that they have bounded. */
+  private static List<Chart> qualityByCost(List<Model> models) {
+    Map<String, Double> first = models.get(0).entrant().numbers();
+    Map<String, Double> original = models.get(0).layers().original().numbers();
+    String quality =
+        Stream.of("agreement", "similarity").filter(first::containsKey).findFirst().orElse("loss");
+    String cost =
+        Stream.of("latency", PARAMETERS)
+            .filter(name -> first.containsKey(name + "_share"))
+            .findFirst()
+            .orElse(FLOPS);
+    List<Dot> smaller = new ArrayList<>();
+    for (Model model : models) {
+      Map<String, Double> numbers = model.entrant().numbers();
+      dot(numbers.get(cost + "_share"), numbers.get(quality), title(model)).ifPresent(smaller::add);
+    }
+    List<Group> groups =
+        List.of(
+            new Group(
+                "original",
+                true,
+                true,
+                dot(1.0, original.get(quality), "original").stream().toList()),
+            new Group("smaller models", false, true, smaller));
+    String share = "share of the " + (cost.equals(FLOPS) ? "FLOPs" : cost);
+    return groups.stream().anyMatch(group -> group.dots().isEmpty())
+        ? List.of()
+        : List.of(new Chart("Quality against cost", share, quality, groups));
+  }
+
+  private static Optional<Dot> dot(@Nullable Double cost, @Nullable Double quality, String label) {
+    return cost != null && quality != null && Double.isFinite(cost + quality)
+        ? Optional.of(new Dot(cost, quality, label))
+        : Optional.empty();
   }
 
   private static ResultTable dropped(FinalsResult finals, List<Double> bounds) {
@@ -118,13 +159,14 @@ final class ShrinkTables {
                                                 .get(1)))
                             .map(width -> width == 0 ? "skipped" : width.toString()))));
     return new ResultTable(
-        "widths",
-        "Widths of the layers",
-        "A width counts the channels of a layer's output. The search's decisions width.* are only factors.",
-        row(
-            "layer",
-            Stream.concat(Stream.of("original"), models.stream().map(ShrinkTables::title))),
-        rows);
+            "widths",
+            "Widths of the layers",
+            "A width counts the channels of a layer's output. The search's decisions width.* are only factors.",
+            row(
+                "layer",
+                Stream.concat(Stream.of("original"), models.stream().map(ShrinkTables::title))),
+            rows)
+        .withBars();
   }
 
   private static String title(Model model) {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ResultTable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,10 +35,10 @@ class ShrinkTablesTest {
         "best/finals.json",
         """
         {"winner": {}, "yardstick": {}, "entrants": [
-          {"name": "fewer blocks", "bracket": 1, "folder": "best/front-2", "numbers": {"loss": 0.7}},
+          {"name": "fewer blocks", "bracket": 1, "folder": "best/front-2", "numbers": {"loss": 0.7, "flops_share": 0.24}},
           {"name": "uniform pruning", "bracket": 0, "folder": "", "numbers": {"loss": 0.9},
            "minibatches": 62, "leader": 0.85},
-          {"name": "", "bracket": 0, "folder": "best", "numbers": {"loss": 0.6, "test_loss": 0.8}}]}
+          {"name": "", "bracket": 0, "folder": "best", "numbers": {"loss": 0.6, "test_loss": 0.8, "flops_share": 0.46}}]}
         """);
   }
 
@@ -55,6 +56,13 @@ class ShrinkTablesTest {
             "original | 0.5000 | 0.7500 | 3.3M (100%) | 1M (100%) | 10 (100%) | -",
             "within 0.5, searched | 0.6000 | 0.8000 | 1.53M (46%) | 77.8k (8%) | 0.75 (8%) | best/",
             "within 0.25, fewer blocks | 0.7000 | - | 808k (24%) | 950 (0%) | - | best/front-2/");
+    assertThat(tables.get(0).charts().get(0).groups())
+        .flatMap(FinalsTable.Group::dots)
+        .containsExactly(
+            new FinalsTable.Dot(1, 0.5, "original"),
+            new FinalsTable.Dot(0.46, 0.6, "within 0.5"),
+            new FinalsTable.Dot(0.24, 0.7, "within 0.25"));
+    assertThat(tables).map(ResultTable::bars).containsExactly(false, true, false);
     assertThat(tables.get(1).head())
         .containsExactly("layer", "original", "within 0.5", "within 0.25");
     assertThat(tables.get(1).rows())
