@@ -11,7 +11,6 @@ import shrink_models
 import torch
 from actornas._job.launch import Launch
 from actornas._shrink import export
-from actornas._shrink.designs import Designs
 from actornas._supernet.flop_counter import flops
 from cluster_case import ClusterCase
 from search_case import SearchCase
@@ -77,9 +76,13 @@ class SlowShrinkTest(SearchCase):
             rates.append((launch._job.learning_rate, launch._job.rate_size))
             raise InterruptedError
 
-        for slowness in (1, 4):
+        for fixed in (0, 5e5):
+
+            def latencies(modules, call, _, fixed=fixed):
+                return [flops(module, *call.args) + fixed for module in modules]
+
             with (
-                mock.patch.object(Designs, "_share", lambda own, shape, by=slowness: by * own._space.share(shape)),
+                mock.patch.object(export, "latencies", latencies),
                 mock.patch.object(Launch, "search", stop),
             ):
                 self.assertRaises(InterruptedError, shrink, trained(), latency=0.6)

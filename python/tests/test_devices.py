@@ -59,7 +59,7 @@ class AutocastTest(unittest.TestCase):
 
         with Products() as products:
             export.latencies([ready.original.module], ready.timed, 1)
-            worker._share(ready.job.space.shape(ready.job.space.uniform(0.5)))
+            worker._share(ready.job.space.shape(ready.job.space.uniform(0.5)), 0.5)
 
         self.assertEqual(products.types, {torch.bfloat16})
 
@@ -68,7 +68,7 @@ class LatencyTest(unittest.TestCase):
     def test_shrink_times_modules_that_have_real_tensors(self):
         data = shrink_case.X[:32], shrink_case.Y[:32]
         with mock.patch.object(export, "latencies", wraps=export.latencies) as latencies:
-            shrink_case.prepare(shrink_case.trained(), choices_case.loss, data, measure="latency")
+            shrink_case.prepare(shrink_case.trained(), choices_case.loss, data, measure="latency").timer.fit_times()
 
         timed = [model for call in latencies.call_args_list for model in call.args[0]]
         self.assertEqual({type(one) for model in timed for one in model.parameters()}, {nn.Parameter})

@@ -76,6 +76,11 @@ class ArgumentsTest(unittest.TestCase):
         model = trained()
         for message, arguments in {
             "exactly one of": {"flops": 0.5, "latency": 0.5},
+            "a quality in their place": {"flops": 0.5, "agreement": 0.9},
+            "agreement is 97": {"agreement": 97},
+            "at_least is 0.9": {"at_least": 0.9},
+            r"cannot require f1.*\['agreement'\]": {"at_least": {"f1": 0.9}},
+            "latency_runtime is 'onnx'": {"latency": 0.5, "latency_runtime": "onnx"},
             "between 0 and 1": {"flops": [50]},
             "such as": {"flops": 0.5, "time": "soon"},
             "function of the model and a batch": {"flops": 0.5, "loss": torch.nn.CrossEntropyLoss()},

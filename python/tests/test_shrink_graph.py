@@ -91,7 +91,7 @@ class GroupsTest(unittest.TestCase):
         layers = nn.Conv2d(2, 4, 3, padding=1), nn.Conv2d(4, 12, 1, 2), nn.Linear(12, 3)
         prepared = custom(lambda x, a, b, last: last(b(a(x)).mean((2, 3))), *layers, shape=(2, 32, 32))
 
-        self.assertGreater(Designs(prepared).best_rate(prepared.job.space.uniform(1.0)), 0)
+        self.assertGreater(Designs(prepared).best_rate(1.0), 0)
 
     def test_loaders_of_single_rows_give_a_model_for_any_batch(self):
         model = nn.Sequential(nn.Linear(8, 16), nn.BatchNorm1d(16), nn.Linear(16, 3))
@@ -99,7 +99,7 @@ class GroupsTest(unittest.TestCase):
         prepared = prepare(model, classify, torch.utils.data.DataLoader(rows))
         program = prepared.job.space.elastic.program
 
-        self.assertGreater(Designs(prepared).best_rate(prepared.job.space.uniform(0.5)), 0)
+        self.assertGreater(Designs(prepared).best_rate(0.5), 0)
         with tempfile.TemporaryDirectory() as folder:
             export.save(Network(program).eval(), program, prepared.job.example, folder + "/model.pt2")
             loaded = export.load(folder + "/model.pt2", program.output_form, {}, "cpu")
@@ -126,7 +126,7 @@ class GroupsTest(unittest.TestCase):
         self.assertEqual(prepared.job.space.elastic.groups, {"layers.1": 12})
         self.assertEqual(prepared.whole(), "Because of sort, channels stay whole in layers.0.")
         with self.assertRaisesRegex(actornas.ConfigurationError, r"0.1 cannot be met.* 0.413 of the flops.*sort"):
-            Designs(prepared).within(0.1)
+            Designs(prepared).require_reachable(0.1)
 
     def test_a_model_that_cannot_be_traced_gets_the_reason(self):
         for reason, forward in {

@@ -87,7 +87,7 @@ class LayersTest(test_shrink_modules.ModuleCase):
         small = self.smaller(bags, 0.5)
 
         self.assertEqual([(one.embedding_dim, one.sparse) for one in small.layers[:2]], [(8, True), (8, False)])
-        self.assertGreater(Designs(self.prepared).best_rate(self.prepared.job.space.uniform(0.5)), 0)
+        self.assertGreater(Designs(self.prepared).best_rate(0.5), 0)
 
     def test_a_masked_layer_under_group_norm_states_its_channels(self) -> None:
         def build() -> Any:

@@ -119,9 +119,9 @@ class RepairTest(unittest.TestCase):
         layers = (layer for _ in range(2) for layer in (nn.Linear(32, 64), nn.Linear(64, 32)))
         job = prepare(Custom(forward, *layers), None, torch.randn(800, 32), distill="values").job
 
-        self.assertEqual(
-            job.space.shape(job.space.by_harm(0.5, job.repair.harms)).widths, {"layers.0": 56, "layers.2": 8}
-        )
+        job.space.note(sensitivities=job.space.sensitivities(0.5, job.repair.harms))
+
+        self.assertEqual(job.space.shape(job.space.design(0.5, by_harm=True)).widths, {"layers.0": 56, "layers.2": 8})
 
 
 class DistanceTest(unittest.TestCase):

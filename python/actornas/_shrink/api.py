@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import importlib.util
+import math
 import numbers
 from collections.abc import Callable, Mapping, Sequence
 from datetime import timedelta
@@ -10,8 +12,12 @@ from typing import Any
 
 from .._client.launcher import ConfigurationError, find
 from .._job import arguments
-from .request import Request
+from .quality import RUNGS
+from .request import ONNX_RUNTIME, PYTORCH, Request
 from .results import SmallerModels
+
+# A call that asks for a quality plans with this size until it has tested some.
+_USUAL_SIZE = 0.4
 
 
 def shrink(
@@ -23,12 +29,15 @@ def shrink(
     flops: float | Sequence[float] | None = None,
     parameters: float | Sequence[float] | None = None,
     latency: float | Sequence[float] | None = None,
+    agreement: float | None = None,
+    at_least: Mapping[str, float] | None = None,
     time: str | float | timedelta | None = None,
     evaluate: Callable[[Any, Any], Mapping[str, Any]] | None = None,
     test: Any = None,
     batch_size: int = 64,
     collate: Callable[[list[Any]], Any] | None = None,
     latency_batch_size: int | None = None,
+    latency_runtime: str = "pytorch",
     keep: Any = (),
     multiple_of: int | None = None,
     mode: str | None = None,
@@ -46,7 +55,7 @@ def shrink(
     quiet: bool = False,
     cluster: str | None = None,
 ) -> SmallerModels:
-    """Returns a smaller trained model for each bound. After Ctrl-C or a crash, the same call continues.
+    """Returns a smaller trained model for each bound, or the smallest one with a quality. After Ctrl-C or a crash, the same call continues.
 
     Args:
         model: A trained torch.nn.Module. It stays unchanged.
@@ -57,12 +66,16 @@ def shrink(
         flops: The bounds, as shares of the model's FLOPs, as in `[0.5, 0.25]`.
         parameters: The bounds as shares of its parameters instead.
         latency: The bounds as shares of its measured latency instead.
+        agreement: In the place of a bound, the least agreement with the original on `valid`, as in `0.97`. For vectors,
+            that is the similarity. The result then has the one model with the fewest FLOPs that reaches it.
+        at_least: The same for numbers of `evaluate`, as in `{"accuracy": 0.9}`.
         time: The time for everything, in seconds or as in `"10m"`.
         evaluate: (model, batch) -> named numbers for the table, such as accuracy or F1.
         test: The data for the numbers `test_*`.
         batch_size: The rows of a minibatch. A DataLoader has its own, and its own collate function.
         collate: Turns a list of rows into a batch.
         latency_batch_size: The rows with which latency is measured. The default is a minibatch.
+        latency_runtime: Where latency is measured: in `"pytorch"`, or in `"onnxruntime"` on the CPU.
         keep: The modules that stay whole, or their names, as in `["head"]`.
         multiple_of: The number of which each narrowed width is a multiple.
         mode: The mode in which `loss` is meant: `"train"` or `"eval"`. The default is `"eval"` if `loss` works in it.
@@ -90,7 +103,9 @@ def shrink(
         SearchError: The search has failed.
     """
     began = monotonic()
-    measure, bounds = _bounds({"flops": flops, "parameters": parameters, "latency": latency})
+    least = _least_values(agreement, at_least)
+    measure, bounds = _bounds({"flops": flops, "parameters": parameters, "latency": latency}, bool(least))
+    _check_runtime(latency_runtime)
     seconds = None if time is None else arguments.seconds(time)
     positive = {"batch_size": batch_size, "latency_batch_size": latency_batch_size, "minibatches": minibatches}
     functions = {"loss": loss, "evaluate": evaluate, "outputs": outputs if callable(outputs) else None}
@@ -125,6 +140,8 @@ def shrink(
         batch_size=batch_size,
         collate=collate,
         latency_batch_size=latency_batch_size,
+        latency_runtime=latency_runtime,
+        at_least=least,
         keep=list(keep) if isinstance(keep, (list, tuple, set)) else [keep],
         multiple_of=multiple_of,
         mode=mode,
@@ -163,12 +180,37 @@ def _check_comparison(loss: Any, outputs: Any, distill: Any, mask: Any) -> None:
         )
 
 
-def _bounds(given: Mapping[str, Any]) -> tuple[str, list[float]]:
-    named = [(measure, value) for measure, value in given.items() if value is not None]
-    if len(named) != 1:
+def _check_runtime(runtime: Any) -> None:
+    if runtime not in (PYTORCH, ONNX_RUNTIME):
+        raise ConfigurationError(f'latency_runtime is {runtime!r:.80}. It must be "{PYTORCH}" or "{ONNX_RUNTIME}".')
+    if runtime == ONNX_RUNTIME and not all(map(importlib.util.find_spec, ("onnxruntime", "onnxscript"))):
         raise ConfigurationError(
-            "shrink() needs exactly one of flops, parameters and latency, as in flops=[0.5, 0.25]."
+            f'latency_runtime is "{runtime}", which needs two packages: pip install onnxruntime onnxscript'
         )
+
+
+def _least_values(agreement: Any, at_least: Any) -> dict[str, float]:
+    if agreement is not None and not (isinstance(agreement, numbers.Real) and 0 < float(agreement) <= 1):
+        raise ConfigurationError(f"agreement is {agreement!r:.80}. It must be above 0 and at most 1, as in 0.97.")
+    if at_least is not None and not (
+        isinstance(at_least, Mapping)
+        and at_least
+        and all(isinstance(value, numbers.Real) and math.isfinite(value) for value in at_least.values())
+    ):
+        raise ConfigurationError(f'at_least is {at_least!r:.80}. It must name numbers, as in {{"accuracy": 0.9}}.')
+    given = {**(at_least or {}), **({} if agreement is None else {"agreement": agreement})}
+    return {str(name): float(value) for name, value in given.items()}
+
+
+def _bounds(given: Mapping[str, Any], has_quality: bool) -> tuple[str, list[float]]:
+    named = [(measure, value) for measure, value in given.items() if value is not None]
+    if len(named) + has_quality != 1:
+        raise ConfigurationError(
+            "shrink() needs exactly one of flops, parameters and latency, as in flops=[0.5, 0.25]. "
+            "Or it needs a quality in their place, as in agreement=0.97."
+        )
+    if has_quality:
+        return "flops", [_USUAL_SIZE * rung for rung in RUNGS]
     measure, value = named[0]
     shares = [value] if isinstance(value, (numbers.Real, str)) else list(value)
     if not (

@@ -23,7 +23,7 @@ from .tracing import BATCH_NORM, Ref, Step, names_in, substitute
 # The covariance of more inputs would take over 600 MB.
 _MOST_INPUTS = 12288
 # Further samples hardly change a layer's covariance once it has this many for each input.
-_SAMPLES_PER_INPUT = 100
+_SAMPLES_PER_INPUT = 12
 _LEAST_SAMPLES_OF_A_BATCH = 2048
 _STRIPES = 4
 # The gradients of a layer with more outputs count as uncorrelated.

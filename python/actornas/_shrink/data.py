@@ -140,5 +140,10 @@ class _HeldOut(_Reading):
         return self._batches
 
 
+def spread(jobs: list[Job], count: int) -> list[Job]:
+    """Returns some batches from all over a split, which may be sorted."""
+    return jobs[:: max(1, len(jobs) // count)][:count]
+
+
 def _chunks(numbers: list[Any], size: int) -> list[list[Any]]:
     return [numbers[start : start + size] for start in range(0, len(numbers), size)]

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import itertools
 import math
-from collections.abc import Callable
+from collections.abc import Iterable
 from typing import Any
 
 import torch
@@ -14,19 +15,17 @@ from .._supernet.recipe import Choices
 from .._supernet.torch_tensors import to_device
 from .._supernet.totals import Numbers
 from . import distillation
+from .data import spread
 from .distillation import Judge, Part, Teacher
 from .elastic import Shape
 from .network import Network
 from .preparation import Prepared
 from .search_space import Space
-from .setup import latency_share
 
 UNIFORM, INNER, BY_HARM, SHALLOW = "uniform pruning", "whole stream", "sensitivity", "fewer blocks"
-# The sizes among which a bound on latency is sought, as shares of the FLOPs.
-SIZES = [float(f"{0.88**power:.2g}") for power in range(40, 0, -1)]
 _PROBE_STEPS = 25
-# Measured times vary, so a design aims below its bound.
-_LATENCY_MARGIN = 0.93
+# The most numbers of skipped blocks that are tried for a bound.
+_DEPTHS = 4
 # The rate of a brief training, as a share of the size of a weight. Vectors give steadier gradients than logits or labels.
 _USUAL_RATE, _RATE_FOR_VECTORS = 0.0015, 0.008
 
@@ -38,11 +37,12 @@ class Designs:
         self._prepared, self._job, self._space = prepared, prepared.job, prepared.job.space
         self._original = prepared.original
         self._teacher = Teacher(self._space.elastic.program, self._job.goal, self._original.device)
+        self._losses: dict[str, float] = {}
 
     def require_reachable(self, bound: float) -> None:
         blocks = self._space.dispensable
-        if not self._fitted(bound, blocks):
-            least = self._share(self._space.narrowest(blocks))
+        if not self._space.fits(bound, blocks):
+            least = self._space.share(self._space.narrowest(blocks))
             raise ConfigurationError(
                 f"The bound {bound} cannot be met. The smallest model has a share of {least:.3g} "
                 f"of the {self._job.share_name.removesuffix('_share')}. {self._prepared.whole() or 'Choose a larger bound.'}"
@@ -52,73 +52,72 @@ class Designs:
     def sort_blocks(self) -> None:
         """Replaces the estimated order of the blocks by the loss without each, if measuring it takes no time."""
         if self._original.is_cheap:
-            whole, widths = self._teacher.network, self._space.elastic.groups
+            widths = self._space.elastic.groups
             harms = {
-                one: self._loss(self._job.student(whole, Shape(widths, frozenset([one]))), 1)
-                for one in self._space.dispensable
+                block: self._loss(self.student(Shape(widths, frozenset([block]))), 1)
+                for block in self._space.dispensable
             }
             self._space.dispensable.sort(key=harms.__getitem__)
 
     def within(self, bound: float) -> dict[str, Choices]:
         """Returns the simple ways to meet a bound, by name."""
-        space, blocks, is_brief = self._space, self._space.dispensable, self._job.is_brief
-        found = {UNIFORM: self._fitted(bound, [])}
-        if space.cuts_stream(space.narrowest(())):
-            found[INNER] = self._fitted(bound, [], whole_streams=True)
-        found[BY_HARM] = self._largest(bound, lambda size: space.by_harm(size, self._job.repair.harms))
-        counts = sorted({math.ceil(len(blocks) * quarters / 4) for quarters in range(1, 5)} - {0})
+        found = {
+            UNIFORM: self._fitted(bound, []),
+            INNER: self._fitted(bound, [], whole=True),
+            BY_HARM: self._fitted(bound, [], whole=True, by_harm=True) or self._fitted(bound, [], by_harm=True),
+            SHALLOW: self._shallow(bound),
+        }
+        shapes = {name: self._space.shape(choices) for name, choices in found.items() if choices}
+        firsts = {next(name for name in shapes if shapes[name] == shape) for shape in shapes.values()}
+        return {name: choices for name, choices in found.items() if choices and name in firsts}
+
+    def usual(self, bound: float) -> Choices:
+        """Returns a design that is usually good, without measuring any."""
+        return self._space.design(bound, whole=True, by_harm=True)
+
+    def best_first(self, designs: dict[str, Choices]) -> dict[str, Choices]:
+        losses = {name: self._trial(choices) if len(designs) > 1 else 0 for name, choices in designs.items()}
+        return dict(sorted(designs.items(), key=lambda design: losses[design[0]]))
+
+    def _shallow(self, bound: float) -> Choices | None:
+        blocks, is_brief, is_timed = self._space.dispensable, self._job.is_brief, bool(self._job.timed)
+        # Each block has a fixed time, so a bound on latency has a best number of them.
+        parts = len(blocks) if is_timed else _DEPTHS
+        counts = sorted({math.ceil(len(blocks) * part / parts) for part in range(1, parts + 1)} - {0})
         # A brief training cannot make up for a cut stream, which has no repair.
-        for whole_streams in (True, False) if is_brief else (False,):
-            if shallow := [own for count in counts if (own := self._fitted(bound, blocks[:count], whole_streams))]:
-                found[SHALLOW] = (
-                    shallow[0] if is_brief else min(shallow, key=lambda one: self._loss(self.student(one), 2))
-                )
-                break
-        if not any(found.values()):
-            self.require_reachable(bound)
-            found[SHALLOW] = space.uniform(SIZES[0], blocks)  # the measured times have changed meanwhile
-        first = {repr(choices): name for name, choices in reversed(found.items())}
-        return {name: choices for name, choices in found.items() if choices and name in first.values()}
+        for whole in (True, False) if is_brief else (False,):
+            if found := [own for count in counts if (own := self._fitted(bound, blocks[:count], whole, is_brief))]:
+                if is_brief and not is_timed:
+                    return found[0]
+                return min(found[:: math.ceil(len(found) / _DEPTHS / 2)][:_DEPTHS], key=self._trial)
+        return None
 
-    def _fitted(self, bound: float, skipped: list[str], whole_streams: bool = False) -> Choices | None:
-        space = self._space
-        least = space.share(space.narrowest(skipped, whole_streams))
-        return self._largest(bound, lambda size: space.uniform(size, skipped, whole_streams) if least <= size else None)
+    def _fitted(self, bound: float, skipped: list[str], whole: bool = False, by_harm: bool = False) -> Choices | None:
+        return self._space.design(bound, skipped, whole, by_harm) if self._space.fits(bound, skipped, whole) else None
 
-    def _largest(self, bound: float, design: Callable[[float], Choices | None]) -> Choices | None:
-        """Returns a design at the largest size that meets a bound."""
-        if self._job.timed is None:
-            return design(bound)
-        low, high, best = 0, len(SIZES), None
-        while low < high:
-            middle = (low + high) // 2
-            choices = design(SIZES[middle])
-            if choices and self._share(self._space.shape(choices)) > _LATENCY_MARGIN * bound:
-                high = middle
-            else:
-                low, best = middle + 1, choices
-        return best
+    def _trial(self, choices: Choices) -> float:
+        key = repr(shape := self._space.shape(choices))
+        if key not in self._losses:
+            self._losses[key] = self._loss(self.student(shape), self._job.trial_batches)
+        return self._losses[key]
 
-    def _share(self, shape: Shape) -> float:
-        if self._job.timed is None:
-            return self._space.share(shape)
-        variant = self._space.elastic.variant(shape)
-        return latency_share(self._teacher.network, variant, self._prepared.timed, self._job.latency_offset)
-
-    def student(self, choices: Choices, space: Space | None = None) -> Network:
-        return self._job.student(self._teacher.network, (space or self._space).shape(choices), space)
+    def student(self, shape: Shape, space: Space | None = None) -> Network:
+        """If a normalization needs new statistics, the model takes those of each batch."""
+        is_repaired = not shape.skipped and not (space or self._space).cuts_stream(shape)
+        return self._job.student(self._teacher.network, shape, space).train(not is_repaired)
 
     @torch.no_grad()
-    def numbers(self, student: Network, batches: int) -> Numbers:
-        """Measures on the first batches of valid. If a normalization needs new statistics, it takes each batch's."""
+    def numbers(self, student: Network, batches: int, only_loss: bool = True) -> Numbers:
+        """Measures on some batches of valid."""
         original, judge = self._original, Judge(self._teacher)
         split = original.splits["valid"]
 
         def score(rows: Any) -> Any:
             batch = to_device(rows, original.device)
-            return judge.of_batch(Part(student.train(), self._job.padding, batch), batch)
+            return judge.of_batch(Part(student, self._job.padding, batch), batch)
 
-        return judge.numbers(score, split, split.jobs(original.seed, 2 * original.data.batch_size)[:batches], True)
+        jobs = spread(split.jobs(original.seed, 2 * original.data.batch_size), batches)
+        return judge.numbers(score, split, jobs, only_loss)
 
     def _loss(self, student: Network, batches: int) -> float:
         loss = self.numbers(student, batches)["loss"]
@@ -134,19 +133,24 @@ class Designs:
             else float(f"{share * distillation.typical_size(self._space.elastic.program):.2g}")
         )
 
-    def best_rate(self, choices: Choices) -> float:
-        """Returns the rate that suits a short training."""
-
-        job = self._job
-        sums = frozenset[str]() if job.has_loss else job.sums(self._space.shape(choices), 0)
+    def best_rate(self, size: float) -> float:
+        """Returns the rate that suits a short training. No measured time takes part, so a repeated call has the same."""
+        space = self._space.restored({})
+        shape = space.shape(space.design(size, whole=not self._job.has_loss))
 
         def loss_at(rate: float) -> float:
-            student = self.student(choices).train()
-            optimizer = job.optimizer(student.parameters(), rate)
-            for step, batch in enumerate(self._original.batches("train", range(_PROBE_STEPS))):
-                optimizer.param_groups[0]["lr"] = rate * (1 - step / _PROBE_STEPS)
-                optimizer.zero_grad()
-                self._teacher.step(Part(student, self._job.padding, batch, sums=sums), batch, optimizer)
-            return self._loss(student, 2)
+            return self._loss(self.trained(shape, rate, (step / _PROBE_STEPS for step in range(_PROBE_STEPS))), 2)
 
         return best_rate(loss_at, 1e-3)
+
+    def trained(self, shape: Shape, rate: float, progress: Iterable[float]) -> Network:
+        """Trains a step for each share of the training that is done."""
+        job = self._job
+        student = self.student(shape).train()
+        optimizer = job.optimizer(student.parameters(), rate)
+        sums = frozenset[str]() if job.has_loss else job.sums(shape, 0)
+        for done, batch in zip(progress, self._original.batches("train", itertools.count())):
+            optimizer.param_groups[0]["lr"] = rate * (1 - done)
+            optimizer.zero_grad()
+            self._teacher.step(Part(student, job.padding, batch, sums=sums), batch, optimizer)
+        return student

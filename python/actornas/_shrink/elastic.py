@@ -286,11 +286,17 @@ class Elastic:
 
     def cost(self, measure: str, shape: Shape) -> float:
         """Returns the `parameters` of an architecture, or its `flops` for the traced batch."""
+        return math.fsum(self.costs(measure, shape).values())
+
+    def costs(self, measure: str, shape: Shape) -> dict[str, float]:
+        """Returns the cost of each tensor or step that has any, and that remains."""
         used, widths = self.used(shape.skipped), shape.widths
         cached = functools.cache(lambda dim: length(dim, widths))
-        return math.fsum(
-            each * math.prod(map(cached, dims)) for name, each, dims in self._terms[measure] if name in used
-        )
+        costs: dict[str, float] = {}
+        for name, each, dims in self._terms[measure]:
+            if name in used:
+                costs[name] = costs.get(name, 0) + each * math.prod(map(cached, dims))
+        return costs
 
     def variant(self, shape: Shape, orders: Mapping[str, list[int]] | None = None) -> Variant:
         """Each narrower group keeps its first channels, or the first of its order."""

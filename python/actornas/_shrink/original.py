@@ -6,6 +6,7 @@ import contextlib
 import dataclasses
 import functools
 import math
+import statistics
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from time import monotonic
 from typing import Any
@@ -38,7 +39,7 @@ _FLOPS_OF_A_BATCH = 1e11
 _HELD_ROWS, _HELD_POSITIONS, _HELD_FLOPS_PER_SECOND, _LEAST_HELD = 768, 1024, 1.5e9, 8
 _USUAL_SECONDS = 300
 _SHARED_ELEMENTS = 100_000
-_SAMPLES = 4
+_SAMPLES, _TYPICAL = 4, 9
 
 
 def call_with(model: Any, batch: Any) -> Any:
@@ -109,9 +110,16 @@ class Original:
             [(seed, _, rows)] = split.jobs(self.seed, self.data.batch_size, [step])
             yield from (to_device(batch, self.device) for batch, _ in split.counted([(seed, step, rows[:most])]))
 
-    def rows(self, count: int) -> Any:
+    def rows(self, count: int, start: int = 0) -> Any:
         numbers = self.splits["train"].numbers()
-        return to_device(self.splits["train"].take([numbers[row % len(numbers)] for row in range(count)]), self.device)
+        taken = [numbers[row % len(numbers)] for row in range(start, start + count)]
+        return to_device(self.splits["train"].take(taken), self.device)
+
+    def typical_rows(self, count: int) -> Any:
+        """Returns a batch of the median size. The first rows may be the shortest ones."""
+        batches = [self.rows(count, self.splits["train"].size * part // _TYPICAL) for part in range(_TYPICAL)]
+        sizes = [sum(tensor.numel() for _, tensor in padding.named(batch)) for batch in batches]
+        return batches[sizes.index(statistics.median_low(sizes))]
 
     def call(self, batch: Any) -> Call:
         return call_of(self.module, self.task.loss, batch)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import dataclasses
 import itertools
 import math
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from time import monotonic
 from typing import Any
 
@@ -25,7 +25,10 @@ _CALIBRATION = 0.42
 _LEAST_CALIBRATED_BATCHES = 8
 # The trials take at most this share of nas's time. Fewer trials for each decision would find nothing.
 _SEARCH, _LEAST_TRIALS_PER_DECISION = 0.22, 3
-_TRIAL_ROWS, _TRIAL_FLOPS = 128, 4e11
+# The error of vectors varies less between rows than that of logits, so a trial needs fewer.
+_TRIAL_ROWS, _TRIAL_ROWS_OF_VECTORS, _TRIAL_FLOPS = 128, 64, 4e11
+# The short trainings that test a size for a quality take this share of the time or of the minibatches, all together.
+_TESTS = 0.3
 # A training of fewer steps has no time to try rates or to compare finalists.
 _STEPS_WITH_TIME, _STEPS_WITHOUT_TIME = 2000, 1000
 _LATE = 0.1
@@ -77,7 +80,7 @@ class Plan:
         tested = original.splits["test"].size if "test" in original.splits else 0
         weights: int = sum(one.numel() for one in original.pristine.parameters())
         rows = (2 + 2 * count) * prepared.timed_rows + 2 * count * tested
-        each = 0.7 * prepared.tracing_seconds + _SECONDS_PER_WEIGHT / 6 * weights
+        each = prepared.timer.export_seconds + 0.7 * prepared.tracing_seconds + _SECONDS_PER_WEIGHT / 6 * weights
         return count * each + rows * original.row_seconds + _SECONDS_OF_NAS * (not original.is_cheap)
 
     def calibration(self, prepared: Prepared) -> Iterator[tuple[Any, int]]:
@@ -97,8 +100,24 @@ class Plan:
 
     def trial_batches(self) -> int:
         original = self._original
-        rows = min(_TRIAL_ROWS, _TRIAL_FLOPS / max(1, original.row_flops))
+        usual = _TRIAL_ROWS if original.has_loss or original.goal.comparison.has_logits else _TRIAL_ROWS_OF_VECTORS
+        # The other rows of valid show whether a proposal has only fitted these.
+        rows = min(usual, _TRIAL_FLOPS / max(1, original.row_flops), original.splits["valid"].size / 2)
         return max(1, int(rows / original.batch_rows("valid")))
+
+    def test_of_size(self, prepared: Prepared, tests: int) -> Callable[[], Iterator[float]]:
+        """Returns a function that yields the progress of a short training."""
+        if self._request.seconds is None:
+            steps = int(_TESTS * len(self._request.bounds) * self._request.keys["finals.minibatches"] / tests)
+            return lambda: (step / steps for step in range(steps))
+        seconds = max(1e-9, _TESTS * (self.left() - self.closing(prepared)) / tests)
+
+        def progress() -> Iterator[float]:
+            began = monotonic()
+            while (done := (monotonic() - began) / seconds) < 1:
+                yield done
+
+        return progress
 
     def _step_seconds(self) -> float:
         """The original's pass, and three of the student."""
@@ -122,11 +141,12 @@ class Plan:
             original.use(dataclasses.replace(original.data, most=most))
             prepared.job.data = original.data
 
-    def trials(self, prepared: Prepared, trial_seconds: float, decisions: int) -> float:
-        """Returns how many trials the search may have. 0 leaves only the simple designs."""
+    def has_search(self, prepared: Prepared, trial_seconds: float, decisions: int) -> bool:
+        """Whether the strategy proposes architectures. Otherwise the simple designs are all."""
         least, keys = _LEAST_TRIALS_PER_DECISION * decisions, self._request.keys
+        if self._original.is_cheap or keys.keys() & {"run.strategy", "search.epochs", "search.controller-steps"}:
+            return True
         if self._request.seconds is None:
-            return 0 if self.is_brief() and keys["finals.minibatches"] < least else math.inf
+            return not self.is_brief() or keys["finals.minibatches"] >= least
         workers = keys["workers.count"] if isinstance(keys.get("workers.count"), int) else 1
-        count: float = _SEARCH * (self.left() - self.closing(prepared)) / trial_seconds * workers
-        return count if count >= least or self._original.is_cheap else 0
+        return bool(_SEARCH * (self.left() - self.closing(prepared)) / trial_seconds * workers >= least)

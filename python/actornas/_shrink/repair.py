@@ -12,8 +12,9 @@ their effect on the model's outputs, and so also estimates how much each width o
 from __future__ import annotations
 
 import dataclasses
+import functools
 import math
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Hashable, Iterable, Mapping
 from typing import Any
 
 import torch
@@ -58,11 +59,37 @@ class _Fit:
         products.diagonal().add_(added)
         return _Fit(reader, mean, products)
 
-    def weights(self, matrix: Any, kept: Any) -> tuple[Any, Any]:
-        """Returns the weights for some inputs, and the mean that the outputs then lack."""
-        rows, mean = self.products.to(matrix.device)[kept], self.mean.to(matrix.device)
-        fitted = torch.cholesky_solve(rows @ matrix.T, _root(rows[:, kept])).T
-        return fitted, matrix @ mean - fitted @ mean[kept]
+    def weights(self, weight: Any, cuts: Mapping[int, int | list[int]], known: Known) -> tuple[Any, Any]:
+        """Returns the weights for the channels that remain, and the mean that the outputs then lack."""
+        reader, device = self.reader, weight.device
+        matrix, products, mean = reader.matrix(weight), self.products.to(device), self.mean.to(device)
+        kept = _columns(_indices(cuts[reader.dim], device), math.prod(weight.shape[2:]))
+        outputs = _indices(cuts.get(1 - reader.dim, len(matrix)), device)
+        rows = products[kept]
+        if known.has_room:
+            targets = known.get(reader, lambda: (products @ matrix.T,))[0][kept][:, outputs]
+        else:
+            targets = rows @ matrix[outputs].T
+        fitted = torch.cholesky_solve(targets, _root(rows[:, kept])).T
+        return fitted, (matrix @ mean)[outputs] - fitted @ mean[kept]
+
+
+class Known:
+    """Keeps the latest results of a repair, so that a trial fits only the layers whose widths are new."""
+
+    def __init__(self, most_bytes: int = 0) -> None:
+        self.has_room = most_bytes > 0
+        self._free = most_bytes
+        self._results: dict[Hashable, tuple[Any, ...]] = {}
+
+    def get(self, key: Hashable, compute: Callable[[], tuple[Any, ...]]) -> tuple[Any, ...]:
+        if (result := self._results.pop(key, None)) is None:
+            result = compute()
+            self._free -= sum(tensor.nbytes for tensor in result)
+        self._results[key] = result
+        while self._free < 0:
+            self._free += sum(tensor.nbytes for tensor in self._results.pop(next(iter(self._results))))
+        return result
 
 
 def _root(products: Any) -> Any:
@@ -89,22 +116,22 @@ class Repair:
     fits: list[_Fit] = dataclasses.field(default_factory=list)
 
     @torch.no_grad()
-    def program(self, elastic: Elastic, whole: Network, shape: Shape) -> Program:
+    def program(self, elastic: Elastic, whole: Network, shape: Shape, known: Known | None = None) -> Program:
         """Returns an architecture on the device of the whole network. It shares the tensors that stay as they are."""
         variant = elastic.variant(shape, self.orders)
-        part = whole.part(variant)
+        part, known = whole.part(variant), known or Known()
         for fit in self.fits:
             reader = fit.reader
             cuts = dict(variant.cuts.get(reader.weight, ()))
             if reader.dim not in cuts:
                 continue
-            weight = whole.tensor(reader.weight)
-            matrix, taps = reader.matrix(weight), math.prod(weight.shape[2:])
-            if 1 - reader.dim in cuts:
-                matrix = matrix[_indices(cuts[1 - reader.dim], weight.device)]
-            fitted, lacking = fit.weights(matrix, _columns(_indices(cuts[reader.dim], weight.device), taps))
-            sliced = part.tensors[reader.weight]
-            part.tensors[reader.weight] = (fitted if reader.dim else fitted.T).reshape(sliced.shape).contiguous()
+            widths = (shape.widths[group] for group in sorted(elastic.groups_of(reader.weight)))
+            compute = functools.partial(fit.weights, whole.tensor(reader.weight), cuts, known)
+            fitted, lacking = known.get((reader, *widths), compute)
+            sliced = part.tensors[reader.weight]  # a copy, which may train
+            part.tensors[reader.weight] = torch.empty_like(sliced).copy_(
+                (fitted if reader.dim else fitted.T).reshape(sliced.shape)
+            )
             if reader.offset:
                 part.tensors[reader.offset] = part.tensors[reader.offset] + reader.sign * lacking
         return part

@@ -6,6 +6,8 @@ import dataclasses
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
+PYTORCH, ONNX_RUNTIME = "pytorch", "onnxruntime"
+
 
 @dataclasses.dataclass(frozen=True)
 class Request:
@@ -14,6 +16,8 @@ class Request:
     Attributes:
         data: `train`, and `valid` and `test` if they are given.
         measure: what the bounds are shares of: `flops`, `parameters` or `latency`.
+        bounds: with `at_least`, they only say how many models train, and about how small they are.
+        at_least: also has `agreement`.
         keys: the configuration that the arguments stand for.
         began: when the call began, by time.monotonic.
         seconds: its time, if it has any.
@@ -32,6 +36,8 @@ class Request:
     batch_size: int = 64
     collate: Callable[[list[Any]], Any] | None = None
     latency_batch_size: int | None = None
+    latency_runtime: str = PYTORCH
+    at_least: Mapping[str, float] = dataclasses.field(default_factory=dict)
     keep: Sequence[Any] = ()
     multiple_of: int | None = None
     mode: str | None = None

@@ -11,6 +11,7 @@ from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
 from .._job import front, screen, table
 from .._job.folder import LAYERS
+from . import quality
 
 
 class SmallerModel:
@@ -25,6 +26,7 @@ class SmallerModel:
         method: `searched`, or the name of the baseline model that was better, such as `uniform pruning`.
         widths: the channels or heads that each group has kept, by the name of its first layer.
         skipped: the blocks that it lacks.
+        repaired: the `loss` on `valid` before distillation, for its sizes as `chosen`, and for `uniform` ones.
     """
 
     _build: Callable[[Any], Any] | None = None
@@ -39,6 +41,7 @@ class SmallerModel:
         self.numbers = numbers
         self.widths: dict[str, int] = layers.get("channels", layers["widths"])
         self.skipped: list[str] = layers["skipped"]
+        self.repaired: dict[str, float] = {}
         self._load = load
 
     def load(self, device: Any = "cpu") -> Any:
@@ -58,7 +61,7 @@ class SmallerModel:
 
 
 class SmallerModels(list[SmallerModel]):
-    """A model for each bound, in the order of the bounds. Printing it shows the table.
+    """A model for each bound, in the order of the bounds, or the one model that has a quality. Printing it shows the table.
 
     Attributes:
         original: the numbers of the original.
@@ -115,4 +118,9 @@ def folder_of(given: Path, bound: float | None) -> Path:
         raise ConfigurationError(
             f"{given} has no model. It must be a run of shrink() or search_model(), as in runs/NAME."
         )
+    layers = json.loads((best / LAYERS).read_text(encoding="utf-8"))
+    if bound is None and layers.get("at_least") and best not in (given, given.parent):
+        entrants = json.loads((best / "finals.json").read_text(encoding="utf-8"))["entrants"]
+        winners = [(own, front.winner(entrants, layers["bounds"], own)["numbers"]) for own in layers["bounds"]]
+        bound = quality.chosen(winners, layers["at_least"])
     return front.within(best, bound, given)

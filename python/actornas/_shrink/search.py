@@ -19,17 +19,24 @@ from .._job import screen, unfinished
 from .._job.launch import Kind, Launch
 from .._supernet.recipe import Choices
 from .._supernet.torch_tensors import bytes_of
-from .designs import BY_HARM, SHALLOW, SIZES, UNIFORM
+from .designs import BY_HARM, SHALLOW, UNIFORM
 from .network import Network
 from .preparation import Prepared
+from .search_space import SIZE
 from .setup import BOUND
 
 # The module is an alias, which stored searches and older nodes have too.
 _KIND = Kind("shrink", "actornas.shrink_job")
 _TRIALS_PER_EPOCH = 20
-# More trials would fit the one batch that all of them read, and leave less time for distillation.
+# More trials would fit the rows that all of them read, and leave less time for distillation.
 _TRIALS_PER_DECISION = 10
 _MOST_EPOCHS = 30
+# The search ends after so many trials for each decision without a better one, but no sooner than after the least.
+_PATIENCE_PER_DECISION, _LEAST_PATIENCE = 3, 40
+# The most trials that run at once.
+_MOST_RUNNING = 256
+# A trial may take only milliseconds, and the workers would wait for a controller that recalls more.
+_REMEMBERED = {"first-epoch": 0, "reconstruct-from-epoch": 1, "samples-per-epoch": 256, "reconstruct-samples": 16}
 
 
 class Search:
@@ -45,16 +52,15 @@ class Search:
         scope = f"The search can narrow {groups} of channels, and skip {blocks}. {self._prepared.whole()}"
         self.launch.say("\n".join(screen.wrapped(scope, ending=" ... See result.whole.")))
 
-    def run(self, starts: Mapping[float, Mapping[str, Choices]], trials: float, seconds: float) -> Trials:
+    def run(self, starts: Mapping[float, Mapping[str, Choices]], seconds: float) -> Trials:
         """Returns when the models are distilled. A continued run keeps its own decisions and its own schedule."""
         job, request, usual = self._job, self._request, self._usual_keys()
         stem = self._stem(usual | dict(request.keys))
-        keys = {key: usual[key] for key in ("evaluation.kind", "objectives", "constraints", "finals.bounds")} | dict(
-            request.keys
-        )
+        same = ["evaluation.kind", "objectives", *["constraints", "finals.bounds"] * (not request.at_least)]
+        keys = {key: usual[key] for key in same} | dict(request.keys)
         if seconds < math.inf:
             keys["budget.time"] = timedelta(seconds=max(1, round(seconds)))
-        self.launch.fitted = usual | self._fitted_keys(starts, trials, usual["search.epochs"])
+        self.launch.fitted = usual | self._fitted_keys(starts) | self._keys_of_trials(usual["search.epochs"], starts)
         recipe = (
             f"with Adafactor at the rate {job.learning_rate:g}"
             if job.is_rate_relative
@@ -74,44 +80,62 @@ class Search:
     def _usual_keys(self) -> dict[str, Any]:
         """The name of a run has a hash of these keys, so a change strands interrupted runs."""
         job, bounds = self._job, list(self._request.bounds)
-        decisions = job.space.decisions(SIZES if job.timed else bounds)
+        original = job.space.uniform(1.0)
         return {
             "evaluation.kind": "supernet",
             "objectives": configuration.goals({"loss": "min", BOUND: "min"}),
             "constraints": configuration.limits({job.share_name: {"max": max(bounds)}}),
-            "yardstick": job.space.uniform(1.0),
+            "yardstick": original,
             "search.pretrained": True,
             "search.controller-steps": _TRIALS_PER_EPOCH,
-            "search.epochs": min(
-                _MOST_EPOCHS, len(bounds) + len(decisions) * _TRIALS_PER_DECISION // _TRIALS_PER_EPOCH
-            ),
+            "search.epochs": min(_MOST_EPOCHS, len(bounds) + len(original) * _TRIALS_PER_DECISION // _TRIALS_PER_EPOCH),
             "search.final-samples": 1 + 6 * len(bounds),
             "finals.bounds": bounds,
             "finals.candidates": 4,
             "finals.halving-share": 0.2,
         }
 
-    def _fitted_keys(self, starts: Mapping[float, Mapping[str, Choices]], trials: float, epochs: int) -> dict[str, Any]:
-        is_brief = self._job.is_brief
+    def _fitted_keys(self, starts: Mapping[float, Mapping[str, Choices]]) -> dict[str, Any]:
+        job = self._job
         designs = [
-            {**choices, "nas": {"name": name, "optional": is_brief or name not in (UNIFORM, SHALLOW)}}
+            {**choices, "nas": {"name": name, "optional": job.is_brief or name not in (UNIFORM, SHALLOW)}}
             for own in starts.values()
             for name, choices in own.items()
         ]
-        decisions = self._job.space.decisions(SIZES if self._job.timed else starts, designs)
         keys = {
             "supernet.extract": True,
+            "supernet.settings": job.stored(),
+            "supernet.bound-decision": SIZE,
+            "constraints": configuration.limits({job.share_name: {"max": max(job.bounds)}}),
+            "finals.bounds": list(job.bounds),
+            "yardstick": job.space.design(1.0),
             "start-with": designs,
-            "search-space.decisions": configuration.decisions(decisions),
+            "search-space.decisions": configuration.decisions(job.space.decisions(job.bounds)),
+            # The original and the designs are candidates. So is the best trial of each bound, and its latest proposals.
+            "search.final-samples": 1 + len(designs) + len(starts) * (3 if job.has_search else 1),
         }
-        keys["search.final-samples"] = 2 + len(designs) + 3 * len(starts)
-        if trials < epochs * _TRIALS_PER_EPOCH:
-            keys["search.epochs"] = max(1, int(trials / _TRIALS_PER_EPOCH))
-        if not trials:
-            keys["search.controller-steps"] = len(designs)
-        if is_brief:
-            keys |= {"finals.candidates": 1, "search.final-samples": 2 + len(designs) + len(starts) * bool(trials)}
-        return keys
+        return keys | ({"finals.candidates": 1} if job.is_brief else {})
+
+    def _keys_of_trials(self, epochs: int, starts: Mapping[float, Mapping[str, Choices]]) -> dict[str, Any]:
+        """All trials form one epoch, because the workers would wait for each other at the end of each."""
+        request, job = self._request, self._job
+        designs, strategy = sum(map(len, starts.values())), request.keys.get("run.strategy", "enas-memory")
+        keys: dict[str, Any] = {"run.strategy": strategy} | ({"policy.ordered": True} if "enas" in strategy else {})
+        if strategy == "enas-memory":
+            keys |= {f"memory-buffer.{key}": value for key, value in _REMEMBERED.items()}
+        if request.cluster or request.keys.get("workers.count", 1) != 1 or "workers.devices" in request.keys:
+            keys |= {
+                "search.schedule": "overlapped",
+                "policy.max-lag": _MOST_RUNNING,
+                "policy.max-staleness": _MOST_RUNNING,
+            }
+        if not job.has_search:
+            return keys | {"search.epochs": 1, "search.controller-steps": designs}
+        if request.keys.keys() & {"search.epochs", "search.controller-steps"}:
+            return keys
+        patience = max(_LEAST_PATIENCE, _PATIENCE_PER_DECISION * len(job.space.decisions(())))
+        steps = designs + epochs * _TRIALS_PER_EPOCH
+        return keys | {"search.epochs": 1, "search.controller-steps": steps, "budget.patience": patience}
 
     def _stem(self, keys: Mapping[str, Any]) -> str:
         """Returns the beginning that the names of all runs of the same call share."""

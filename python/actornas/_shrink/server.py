@@ -17,15 +17,18 @@ from .._supernet.recipe import Choices, Recipe
 from .._supernet.torch_tensors import to_device, worker_device
 from .._supernet.totals import Numbers
 from . import distillation, export
+from .data import spread
 from .distillation import Judge, Part, Teacher
 from .elastic import Shape
 from .network import Network, Variant
+from .repair import Known
 from .search_space import SIZE
 from .setup import BOUND, Setup, latency_share
 from .tracing import call_of
 
 # Batches for the statistics of batch normalization: few in a trial, and more where the numbers are reported.
 _IN_TRIALS, _IN_RESULTS = 1, 16
+_KNOWN_BYTES = 1 << 28
 
 
 class ShrinkServer(JobServer):
@@ -40,6 +43,7 @@ class ShrinkServer(JobServer):
         self._device = job.device or worker_device()
         self._teacher = Teacher(self._elastic.program, job.goal, self._device)
         self._slices = False
+        self._known = Known()
         self._held: Shape | None = None
         self._is_untrained = True
         self._latest: tuple[Choices, Shape, Variant | None] | None = None
@@ -68,6 +72,8 @@ class ShrinkServer(JobServer):
 
     def _reset(self, seed: int) -> dict[str, Any]:
         self._slices, self._latest = not self._request.get("extract"), None
+        self._job = self._job.restored(self._request.get("settings"))
+        self._known = Known(_KNOWN_BYTES if self._job.has_search and not self.choices else 0)
         self._held = self._meaning(self.choices)[0] if self.choices else None
         answer = super()._reset(seed)
         return answer if self._slices else {**answer, "facts": {**self._facts, "original": self._job.layout}}
@@ -76,7 +82,11 @@ class ShrinkServer(JobServer):
         self._is_untrained = not self._slices
         if self._slices:
             return Network(self._elastic.reordered(self._job.repair.orders))
-        return self._job.student(self._teacher.network, self._held) if self._held else torch.nn.Linear(1, 1)
+        return (
+            self._job.student(self._teacher.network, self._held, known=self._known)
+            if self._held
+            else torch.nn.Linear(1, 1)
+        )
 
     def _optimizer(self, parameters: Any) -> Any:
         job = self._job
@@ -103,8 +113,7 @@ class ShrinkServer(JobServer):
 
     def _step(self, network: Network, choices: Choices, batch: Any, optimizer: Any) -> Any:
         self._is_untrained = False
-        if self._job.rate_size:  # a smaller model has more to learn again
-            optimizer.param_groups[0]["lr"] *= (self._job.rate_size / choices[SIZE]) ** 0.5
+        optimizer.param_groups[0]["lr"] *= self._job.rate_factor(choices[SIZE])
         # The streams of slices have another order than the teacher's.
         sums = () if self._slices else self._job.sums(self._meaning(choices)[0], distillation.steps_of(optimizer))
         return self._teacher.step(self._part(network, choices, batch, sums), batch, optimizer)
@@ -138,7 +147,7 @@ class ShrinkServer(JobServer):
                 numbers = self._untrained[key] if is_known else self._measure(evaluate, "valid", batch)
             if self._is_untrained:
                 self._untrained[key] = numbers
-        share = 1.0 if is_original else self._share(shape)
+        share = 1.0 if is_original else self._share(shape, choices[SIZE])
         # Models within one bound count as equally large, so that only their loss ranks them.
         bound = min((one for one in job.bounds if share <= one), default=1.0)
         return {"numbers": {**numbers, BOUND: bound, job.share_name: share}}
@@ -151,12 +160,15 @@ class ShrinkServer(JobServer):
 
     def _measure(self, evaluate: Callable[[Any], Any], data: str, batch: int | None) -> Numbers:
         jobs = self._splits[data].jobs(self._seed, self._recipe.eval_batch_size)
-        return self._numbers(evaluate, data, jobs if batch is None else jobs[: self._job.trial_batches])
+        return self._numbers(evaluate, data, jobs if batch is None else spread(jobs, self._job.trial_batches))
 
-    def _share(self, shape: Shape) -> float:
+    def _share(self, shape: Shape, size: float) -> float:
+        """The caller has measured the latency of each layer. Only the trials of a stored run measure their own."""
         job = self._job
         if job.timed is None:
             return job.space.share(shape)
+        if job.space.measured.times:
+            return size * (job.space.share(shape) / job.space.limit(size))
         key = repr((shape.widths, sorted(shape.skipped)))
         if key not in self._shares:
             call = dataclasses.replace(job.timed.each(lambda one: one.to(self._device)), autocast=self._autocast)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 import dataclasses
 import hashlib
 import json
@@ -24,7 +25,7 @@ from .distillation import Goal
 from .elastic import Shape
 from .network import Network, Variant
 from .padding import Padding
-from .repair import Repair
+from .repair import Known, Repair
 from .search_space import SIZE, Space
 from .tracing import Program
 
@@ -56,6 +57,9 @@ class Setup:
         is_brief: whether the training has few steps.
         is_rate_relative: whether Adafactor trains, whose rate is a share of each tensor's size. Otherwise AdamW does.
         trial_batches: the batches of valid that a trial reads.
+        has_search: whether the strategy proposes architectures.
+        at_least: the numbers that the user wants, if there is no bound.
+        latency_offset: corrects the times that the trials of a stored job measure.
     """
 
     space: Space
@@ -79,6 +83,18 @@ class Setup:
     is_brief: bool = False
     is_rate_relative: bool = False
     trial_batches: int = 1
+    has_search: bool = False
+    at_least: Mapping[str, float] | None = None
+
+    def stored(self) -> str:
+        """Returns what a run must remember of this call."""
+        return json.dumps({"bounds": list(self.bounds), **self.space.stored()})
+
+    def restored(self, text: str | None) -> Setup:
+        """Returns the job of a run, which an earlier call may have begun."""
+        stored, job = json.loads(text or "{}"), copy.copy(self)
+        job.space, job.bounds = self.space.restored(stored), stored.get("bounds", self.bounds)
+        return job
 
     @property
     def goal(self) -> Goal:
@@ -95,12 +111,12 @@ class Setup:
     def share_name(self) -> str:
         return f"{'latency' if self.timed else self.space.measure}_share"
 
-    def student(self, whole: Network, shape: Shape, space: Space | None = None) -> Network:
+    def student(self, whole: Network, shape: Shape, space: Space | None = None, known: Known | None = None) -> Network:
         """Returns the repaired model of an architecture, ready to train."""
         # A long training makes up for a cut stream too. Trials would not know that if they repaired only the rest.
         space = space or self.space
         repair = Repair(self.repair.orders) if space.cuts_stream(shape) and not self.is_brief else self.repair
-        program = repair.program(space.elastic, whole, shape)
+        program = repair.program(space.elastic, whole, shape, known)
         tables = {
             name
             for step in program.steps
@@ -126,6 +142,10 @@ class Setup:
             if self.is_rate_relative
             else distillation.optimizer(parameters, rate)
         )
+
+    def rate_factor(self, size: float) -> float:
+        """A smaller model has more to learn again."""
+        return (self.rate_size / size) ** 0.5 if self.rate_size else 1
 
     def sums(self, shape: Shape, done: int) -> frozenset[str]:
         """Returns the residual sums on which an architecture trains, after some steps."""
@@ -161,6 +181,7 @@ class Setup:
             untraced = self.original["numbers"]["parameters"] - elastic.cost("parameters", elastic.full())
             described |= {
                 "bounds": list(self.bounds),
+                **({"at_least": self.at_least} if self.at_least else {}),
                 "flops": elastic.cost("flops", shape) / self.rows,
                 "parameters": round(elastic.cost("parameters", shape) + untraced),
                 "layers": {

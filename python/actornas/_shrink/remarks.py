@@ -1,0 +1,152 @@
+"""Says what the models of a call have gained and lost, and warns of their limits."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
+
+from .._client.diagnostics import warn
+from .._client.wording import counted
+from .._job.reloading import is_pretrained
+from . import quality
+from .designs import UNIFORM
+from .distance import AGREEMENT, DISTANCE, LOGITS, SIMILARITY
+from .preparation import Prepared
+from .rebuilding import member
+from .results import SmallerModel
+
+# A model is ruined if its agreement is nearer to chance than to the original's, or if its vectors are less similar.
+_LEAST_AGREEMENT, _LEAST_SIMILARITY = 0.5, 0.7
+
+
+def has_equal_layers(prepared: Prepared) -> bool:
+    """Whether only the default has given all layers of a model of transformers the same sizes."""
+    blueprint = prepared.job.blueprint
+    return bool(blueprint and blueprint["by_config"]) and prepared.original.request.equal_layers is None
+
+
+def warn_of_limits(prepared: Prepared) -> None:
+    """Says before the search what its models will not be able to do."""
+    job = prepared.job
+    if prepared.obstacle:
+        warn_of_graph(prepared, prepared.obstacle)
+    if not (job.blueprint and job.original):
+        return
+    if is_pretrained(prepared.original.pristine) and not (job.blueprint["by_config"] or job.blueprint.get("own_code")):
+        warn(
+            "The model differs from what its config builds, as after a layer was replaced. So the config of a "
+            "smaller model stays as it is, and from_pretrained cannot load it. Use actornas.restore or torch.save."
+        )
+    if prepared.change_on_reload:
+        warn_of_reload("a smaller model", prepared.change_on_reload)
+    sizes, model = job.space.elastic.sizes(job.space.elastic.groups, None), prepared.original.pristine
+    affected = (name for name in job.original["unused"] if sizes.keys() & {*member(model, name).shape})
+    if layers := list(dict.fromkeys(name.rpartition(".")[0] or name for name in affected)):
+        warn(
+            f"{'loss' if job.has_loss else 'The call of the model'} does not use "
+            f"{', '.join(layers[:4])}{' and others' * (len(layers) > 4)}. Such a layer does not "
+            "follow the channels that feed it. If you need it, name the layer before it in keep."
+        )
+
+
+def warn_of_reload(model: str, change: str) -> None:
+    warn(f"After save_pretrained and from_pretrained, {model} {change}. Use actornas.restore or torch.save.")
+
+
+def warn_of_graph(prepared: Prepared, reason: str) -> None:
+    model = prepared.original.pristine
+    warn(
+        f"load() will return a graph and no {type(model).__name__}, because {reason}. "
+        "A graph has no training mode and no other methods, and takes only the arguments of the traced call."
+        + " So it lacks generate and save_pretrained."
+        * is_pretrained(model)
+    )
+
+
+def method(prepared: Prepared, calibrated_rows: int) -> Iterator[str]:
+    """Says what was read and measured."""
+    job, original = prepared.job, prepared.original
+    if job.goal.comparison.outputs:
+        held = (
+            f", on {counted(original.splits['valid'].size, 'batch' if original.has_batches else 'row')} held out of train"
+            * bool(original.data.held_out)
+        )
+        yield f"The distance compares {job.goal.comparison.text()}{held}. The repair has read {calibrated_rows:,} rows."
+    where = "in ONNX Runtime on cpu" if prepared.timer.is_onnx else f"on {original.device}"
+    bits = ", in 32 bits" * bool(original.types)
+    yield f"FLOPs are per row. Latency is for {counted(prepared.timed_rows, 'row')} {where}{bits}."
+
+
+def gain(prepared: Prepared, model: SmallerModel) -> Iterator[str]:
+    if len(model.repaired) == 2 and model.method != UNIFORM:
+        name = "loss" if prepared.job.has_loss else DISTANCE
+        yield (
+            f"Within {model.bound:g}, the chosen sizes had the {name} {model.repaired['chosen']:#.3g} before "
+            f"distillation, and uniform sizes {model.repaired['uniform']:#.3g}."
+        )
+
+
+def _listed(numbers: Mapping[str, Any], names: Iterable[str]) -> str:
+    return " and ".join(f"{name} {math.nan if numbers.get(name) is None else numbers[name]:.4g}" for name in names)
+
+
+def trained_sizes(winners: Mapping[float, Any], at_least: Mapping[str, float]) -> str:
+    sizes = "; ".join(f"{bound:g} has {_listed(winner['numbers'], at_least)}" for bound, winner in winners.items())
+    return f"Of the trained sizes, {sizes}."
+
+
+def missed(model: SmallerModel, usual: Mapping[str, float], at_least: Mapping[str, float]) -> str:
+    closest = f"No model has {_listed(at_least, at_least)}. The closest one has {_listed(model.numbers, at_least)}."
+    if quality.shortfall(usual, at_least):
+        return f"{closest} The original has only {_listed(usual, at_least)}."
+    return f"{closest} Ask for less, or give the call more time or more rows."
+
+
+def changes(model: SmallerModel, layers: Any, kept: int | None, minibatches: int) -> Iterator[str]:
+    """Says what a model has lost, if its files list the layers, and which weights it has."""
+    if layers:
+        narrowed = sum(0 < after < before for before, after in layers.values())
+        skipped = f", and skips {counted(len(model.skipped), 'block')}" * bool(model.skipped)
+        yield f"Within {model.bound:g}, the chosen model narrows {narrowed} of {counted(len(layers), 'layer')}{skipped}."
+    if kept == 0:
+        yield f"It has the repaired weights, because {counted(minibatches, 'minibatch')} of training gave no better ones."
+    elif kept and kept < minibatches:
+        yield f"It has the best validated weights, those of minibatch {kept:,} of {minibatches:,}."
+
+
+def ruin(prepared: Prepared, numbers: dict[str, float], usual: dict[str, float], calibrated_rows: int) -> Iterator[str]:
+    """A model whose own loss is as good as the original's may differ from it."""
+    job = prepared.job
+    if job.has_loss and numbers["loss"] <= usual["loss"] + 0.1 * abs(usual["loss"]):
+        return
+    chance = 1 / max([2, *(one.channels for one in job.goal.comparison.outputs if one.kind == LOGITS)])
+    if (numbers.get(AGREEMENT, 1) - chance) / (1 - chance) < _LEAST_AGREEMENT:
+        lost = f"it agrees with the original in only {numbers[AGREEMENT]:.0%} of its answers"
+    elif numbers.get(SIMILARITY, 1) < _LEAST_SIMILARITY:
+        lost = f"its vectors have a similarity of only {numbers[SIMILARITY]:.2f} with the original's"
+    elif not (job.has_loss or {AGREEMENT, SIMILARITY} & numbers.keys()) and numbers.get(DISTANCE, 0) > 0.5:
+        lost = f"its squared error is {numbers[DISTANCE]:.0%} of the variance of the original's values"
+    else:
+        return
+    lacks_rows = calibrated_rows >= 0.9 * prepared.original.splits["train"].size
+    remedies = ["a looser bound", "more time" if prepared.original.request.seconds else "more minibatches"]
+    remedies += ["more rows in train"] * lacks_rows + ["equal_layers=False"] * has_equal_layers(prepared)
+    yield f"is probably ruined: {lost}. Try {', '.join(remedies[:-1])} or {remedies[-1]}."
+
+
+def doubts(prepared: Prepared, model: SmallerModel, early_loss: float | None) -> Iterator[str]:
+    job, numbers = prepared.job, model.numbers
+    if job.space.elastic.loses_input(frozenset(model.skipped)):
+        yield f"ignores one of its inputs, because it skips {model.skipped}. Name one of these blocks in keep."
+    if job.timed and numbers["latency_share"] > 1.05 * model.bound:
+        yield f"takes {numbers['latency_share']:.0%} of the time when it is measured again. Was the machine busy?"
+    elif numbers["latency_share"] > 1.2:
+        yield "is slower than the original. Each call has a fixed cost, and some widths suit the processor badly."
+    if not job.timed and (share := numbers[job.share_name]) < model.bound / 2:
+        yield f"has a share of only {share:.2g}, because its widths have few steps. See which channels stay whole."
+    if job.has_loss and early_loss and numbers["loss"] - early_loss > 0.1 * abs(early_loss):
+        yield (
+            f"ends with the loss {numbers['loss']:#.4g}, although a short training reached {early_loss:#.4g}. "
+            "It overfits, or the original is a poor teacher. Train for less, or pass distill=None."
+        )

@@ -1,0 +1,151 @@
+"""What the choices of shrink mean, what its trials cost, and how it meets a quality or a latency."""
+
+import json
+import unittest
+import warnings
+from unittest import mock
+
+import actornas
+import torch
+from actornas._shrink import quality, repair, steps
+from actornas._shrink.elastic import Shape
+from actornas._shrink.network import Network
+from actornas._shrink.plan import Plan
+from search_case import SearchCase
+from shrink_case import X, Y, prepare, shrink, trained
+from torch import nn
+from torch.nn import functional as F
+
+
+def loss(model, batch):
+    return F.cross_entropy(model(batch[0]), batch[1])
+
+
+def prepared_toy(**arguments):
+    return prepare(trained(), loss, (X[:64], Y[:64]), learning_rate=0.01, **arguments)
+
+
+class SpaceTest(unittest.TestCase):
+    def test_a_worker_gives_choices_the_meaning_that_the_run_has_stored(self):
+        job = prepared_toy().job
+        job.space.note(sensitivities={"1.0": 2.0, "2.0": 0.5})
+        choices, stored = job.space.design(0.5, whole=True, by_harm=True), job.stored()
+        # A later call measures something else.
+        job.space.note(sensitivities={"1.0": 0.5, "2.0": 2.0})
+        job.bounds = [0.4]
+
+        continued = job.restored(stored)
+
+        self.assertEqual(continued.space.shape(choices).widths, {"0": 32, "1.0": 48, "2.0": 8})
+        self.assertEqual(job.space.shape(choices).widths, {"0": 32, "1.0": 8, "2.0": 48})
+        self.assertEqual(continued.bounds, [0.5])
+
+    def test_a_long_training_gets_no_whole_stream_at_a_tight_bound(self):
+        prepared = prepared_toy(bounds=(0.6, 0.3))
+        space = prepared.job.space
+
+        starts, _ = steps.try_designs(prepared, Plan(prepared.original))
+
+        cut = {
+            bound: {space.cuts_stream(space.shape(design)) for design in own.values()} for bound, own in starts.items()
+        }
+        self.assertEqual(cut[0.6], {True, False})
+        self.assertNotIn("whole stream", starts[0.3])
+        self.assertTrue(space.cuts_stream(space.shape(space.design(0.3, whole=True))))
+
+    def test_a_trial_fits_only_the_layers_whose_widths_are_new(self):
+        job = prepared_toy().job
+        whole, known = Network.sharing(job.space.elastic.program), repair.Known(1 << 20)
+        first, second = (Shape({"0": 32, "1.0": 16, "2.0": width}) for width in (16, 24))
+        with torch.no_grad():
+            for weight in job.student(whole, first, known=known).parameters():
+                weight.zero_()  # training must not change what is kept
+
+        with mock.patch.object(repair, "_root", wraps=repair._root) as solved:
+            student = job.student(whole, second, known=known)
+
+        self.assertEqual(solved.call_count, 1)
+        torch.testing.assert_close(student(X), job.student(whole, second)(X), rtol=1e-3, atol=1e-3)
+
+    def test_the_oldest_fit_leaves_when_memory_is_full(self):
+        known, computed = repair.Known(8), []
+        for key in "abacab":
+            known.get(key, lambda key=key: computed.append(key) or (torch.zeros(1),))
+
+        self.assertEqual(computed, list("abcb"))
+
+
+def timed_by_layers(modules, call, _):
+    """Each linear layer has a fixed time, beside that of its FLOPs."""
+    return [
+        actornas.flops(module, *call.args) / len(call.args[0])
+        + 1500 * sum(isinstance(one, nn.Linear) for one in module.modules())
+        for module in modules
+    ]
+
+
+class LatencyTest(SearchCase):
+    @mock.patch("actornas._shrink.export.latencies", timed_by_layers)
+    def test_the_fixed_time_of_blocks_makes_the_model_skip_one(self):
+        [small] = shrink(trained(), latency=0.38, minibatches=10, learning_rate=1e-3)
+
+        self.assertTrue(small.skipped)
+        self.assertLessEqual(small.numbers["latency_share"], 0.38)
+
+    def test_onnx_runtime_times_the_rows_that_the_user_has_named(self):
+        import onnxruntime
+
+        prepared = prepared_toy(latency_runtime="onnxruntime", latency_batch_size=3)
+        usual = onnxruntime.InferenceSession.run
+
+        with mock.patch.object(onnxruntime.InferenceSession, "run", autospec=True, side_effect=usual) as run:
+            prepared.timer.seconds([])
+
+        self.assertGreater(run.call_count, 2)
+        self.assertEqual({rows.shape for call in run.call_args_list for rows in call.args[2].values()}, {(3, 8)})
+
+
+class QualityTest(SearchCase):
+    def test_the_trained_sizes_lie_around_the_least_one_that_has_passed_its_test(self):
+        self.assertEqual(quality.bounds(0.01, lambda size: size >= 0.3), [0.33, 0.26, 0.2])
+        self.assertEqual(quality.bounds(0.01, lambda size: False), [0.95, 0.81, 0.62])
+        self.assertEqual(quality.bounds(0.203, lambda size: True), [0.23, 0.21])
+
+    def test_the_smallest_model_with_the_quality_is_returned_and_restored(self):
+        def accuracy(model, batch):
+            return {"accuracy": (model(batch[0]).argmax(1) == batch[1]).float().mean()}
+
+        models = shrink(trained(), evaluate=accuracy, at_least={"accuracy": 0.85}, minibatches=100)
+
+        [small] = models
+        self.assertGreaterEqual(accuracy(small.load(), (X[1000:], Y[1000:]))["accuracy"], 0.85)
+        self.assertLess(small.numbers["flops_share"], 0.5)
+        entrants = json.loads((models.folder / "best/finals.json").read_text())["entrants"]
+        smaller = [one["numbers"] for one in entrants if one["folder"] and one["numbers"]["bound"] < small.bound]
+        self.assertEqual([numbers for numbers in smaller if numbers["accuracy"] >= 0.85], [])
+        torch.testing.assert_close(actornas.restore(models.folder, trained())(X), small.load()(X))
+
+    def test_the_closest_model_comes_with_a_warning_if_none_has_the_quality(self):
+        def accuracy(model, batch):
+            return {"accuracy": (model(batch[0]).argmax(1) == batch[1]).float().mean()}
+
+        with warnings.catch_warnings(record=True, action="always") as raised:
+            models = shrink(trained(), evaluate=accuracy, at_least={"accuracy": 1}, minibatches=20, learning_rate=1e-3)
+
+        entrants = json.loads((models.folder / "best/finals.json").read_text())["entrants"]
+        best = max(one["numbers"]["accuracy"] for one in entrants if one["folder"])
+        self.assertEqual([small.numbers["accuracy"] for small in models], [best])
+        self.assertRegex(" ".join(str(one.message) for one in raised), "No model has accuracy 1.*original has only")
+
+
+class TrialsTest(SearchCase):
+    def test_two_workers_fill_each_bound_in_turn_and_end_no_worse_than_uniform_sizes(self):
+        models = actornas.shrink(trained(), train=X, flops=[0.7, 0.5], minibatches=60, workers=2, quiet=True)
+
+        trials = [row for row in actornas.load(models.folder) if row["stage"] == "controller"]
+        sizes = [row["size"] for row in trials]
+        self.assertEqual(sizes.count(1), 1)
+        self.assertLessEqual(abs(sizes.count(0.7) - sizes.count(0.5)), 3)
+        self.assertEqual(len({row["worker"] for row in trials}), 2)
+        for small in models:
+            self.assertLessEqual(small.repaired["chosen"], small.repaired["uniform"])
