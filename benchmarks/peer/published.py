@@ -9,6 +9,7 @@ import contextlib
 import copy
 import json
 import math
+import os
 import random
 import re
 import sys
@@ -20,12 +21,14 @@ from typing import Any
 
 import actornas
 import torch
+from actornas._shrink.network import Network
+from actornas._shrink.search import Search
 from published_tasks import TASKS, Batch, Task
 from torch import Tensor, nn
 
 # The rate of each rival, and the weight of its error in the hidden states. They are the best of short calls with seed 0.
 SETTINGS = {
-    "distilbert": {"layers": (3e-4, 0.0), "torch-pruning": (1e-4, 1.0)},
+    "distilbert": {"layers": (3e-4, 0.0), "torch-pruning": (1e-4, 10.0)},
     "minilm": {"layers": (2e-3, 0.0), "torch-pruning": (1e-3, 1.0)},
     "smollm2": {"layers": (8e-4, 1.0), "torch-pruning": (8e-4, 1.0)},
     "resnet18": {"layers": (1e-3, 1.0), "torch-pruning": (3e-4, 1.0)},
@@ -227,6 +230,24 @@ def tested(task: Task, model: Any) -> Tensor:
     return outputs if order == sorted(order) else outputs[torch.tensor(order).argsort()]
 
 
+def expected(task: Task, file: Path) -> Any:
+    """Returns the original's outputs for the test rows."""
+    if not file.exists():
+        torch.save(tested(task, task.model), draft := file.with_suffix(f".{os.getpid()}"))
+        draft.replace(file)  # another call may be reading it
+    return torch.load(file, mmap=True)
+
+
+def distance_of(task: Task, own: Tensor, original: Tensor) -> float:
+    parts = zip(torch.split(own, 4), torch.split(original, 4))
+    return sum(float(task.distance(part, other)) * len(part) for part, other in parts) / len(own)
+
+
+def repaired(job: Any, choices: Any) -> Any:
+    """Returns a model of shrink as it is before its distillation."""
+    return job.student(Network.sharing(job.space.elastic.program), job.space.shape(choices))
+
+
 class Memory(threading.Thread):
     """Watches the sum of the resident memory of this process and of its children, such as nas."""
 
@@ -255,6 +276,13 @@ def main(name: str, method: str, seed: int, data: Path, folder: Path, given: lis
     if method == "shrink":
         memory = Memory(daemon=True)
         memory.start()
+        ready: list[Any] = []
+
+        def run(search: Any, *arguments: Any, usual: Any = Search.run) -> Any:
+            ready.append(copy.copy(search._job))
+            return usual(search, *arguments)
+
+        Search.run = run  # type: ignore[method-assign,assignment]
         [small] = actornas.shrink(
             task.model,
             train=task.train,
@@ -269,27 +297,23 @@ def main(name: str, method: str, seed: int, data: Path, folder: Path, given: lis
         )
         found["seconds"] = time.monotonic() - start
         found |= {"GiB": memory.peak, "design": small.method}
-        student = small.load()
+        student, [job] = small.load(), ready
+        chosen = json.loads(small.path.with_name("architecture.json").read_text(encoding="utf-8"))
+        found["trials"] = sum(row["stage"] == "controller" for row in actornas.load(small.path.parents[1]))
+        for sizes, choices in {"chosen": chosen, "uniform": job.space.design(task.bound)}.items():
+            found[sizes] = distance_of(
+                task, tested(task, repaired(job, choices)), expected(task, folder / f"{name}.pt")
+            )
     else:
         rate, streams = given[1:] or SETTINGS[name][method]
         rows = batches(task, seed)
         student, pairs = (fewer_layers if method == "layers" else torch_pruning)(task, rows)
         # The rival gets the whole time for its distillation.
         found["steps"] = distil(task, student, pairs, rows, time.monotonic() + seconds, rate, streams)
-    file = folder / f"{name}.pt"
-    if not file.exists():
-        torch.save(tested(task, task.model), draft := file.with_suffix(f".{method}{seed}"))
-        draft.replace(file)  # another call may be reading it
-    own, original = tested(task, student), torch.load(file, mmap=True)
-    parts = [
-        float(task.distance(one, other)) * len(one) for one, other in zip(torch.split(own, 4), torch.split(original, 4))
-    ]
+    own, original = tested(task, student), expected(task, folder / f"{name}.pt")
     found |= {"allowed": seconds, "flops": share(task, student, task.collate(task.test[:2]), [])}
-    print(
-        json.dumps(
-            found | {"distance": sum(parts) / len(own), "score": task.score(own), "original": task.score(original)}
-        )
-    )
+    found |= {"distance": distance_of(task, own, original), "score": task.score(own), "original": task.score(original)}
+    print(json.dumps(found))
 
 
 if __name__ == "__main__":

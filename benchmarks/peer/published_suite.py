@@ -66,6 +66,7 @@ def main(data: Path, folder: Path, is_smoke: bool) -> None:
         numbers |= {"original's score": ours["original"]} | {
             f"score of {method}": one["score"] for method, one in found.items()
         }
+        numbers |= {"trials": ours["trials"], "before distillation": ours["chosen"], "uniform sizes": ours["uniform"]}
         numbers |= {"share of the time": ours["seconds"] / ours["allowed"], "GiB": ours["GiB"]}
         print(json.dumps({"task": task, "seed": seed, "numbers": numbers}))
 

@@ -100,7 +100,7 @@ class Sentiment(Sentences):
 class Embedding(Sentences):
     """all-MiniLM-L6-v2 on STS-B (Cer et al., 2017). The score is Spearman's correlation on its test pairs."""
 
-    seconds, kind, pooled = 60, "directions", True
+    seconds, kind, pooled = 120, "directions", True
 
     def __init__(self, data: Path) -> None:
         name = "sentence-transformers/all-MiniLM-L6-v2"

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.actornas.benchmarks.harness.Result;
@@ -21,25 +22,41 @@ public final class PublishedModels {
 
   public static void measure(SupernetJobs jobs, Path data, Consumer<Result> results)
       throws IOException, InterruptedException {
-    var unused =
-        jobs.run(
-            "published",
-            SupernetJobs.python(
-                "published_suite.py", data, jobs.folder(), jobs.smoke() ? "smoke" : "all"));
-    List<String> lines = Files.readAllLines(jobs.output("published"));
+    List<JsonNode> rows = rows(jobs, "published_suite.py", data);
     double logarithms = 0;
-    for (String line : lines) {
-      JsonNode row = new JsonMapper().readTree(line);
-      Result result =
-          Result.of(
-              TITLE, "%s, seed %s".formatted(row.required("task").asText(), row.required("seed")));
-      for (var number : row.required("numbers").properties()) {
-        result = result.with(number.getKey(), number.getValue().asDouble());
-      }
-      results.accept(result);
+    for (JsonNode row : rows) {
+      String name = "%s, seed %s".formatted(row.required("task").asText(), row.required("seed"));
+      results.accept(result(TITLE, name, row));
       logarithms += Math.log(row.requiredAt("/numbers/ratio").asDouble());
     }
     results.accept(
-        Result.of(TITLE, "geometric mean").with("ratio", Math.exp(logarithms / lines.size())));
+        Result.of(TITLE, "geometric mean").with("ratio", Math.exp(logarithms / rows.size())));
+  }
+
+  /** Measures the strategies, the workers and a bound on latency, on one of the models. */
+  public static void measureSearch(SupernetJobs jobs, Path data, Consumer<Result> results)
+      throws IOException, InterruptedException {
+    for (JsonNode row : rows(jobs, "published_search.py", data)) {
+      results.accept(result(row.required("table").asText(), row.required("row").asText(), row));
+    }
+  }
+
+  private static List<JsonNode> rows(SupernetJobs jobs, String script, Path data)
+      throws IOException, InterruptedException {
+    String length = jobs.smoke() ? "smoke" : "all";
+    var unused = jobs.run("published", SupernetJobs.python(script, data, jobs.folder(), length));
+    List<JsonNode> rows = new ArrayList<>();
+    for (String line : Files.readAllLines(jobs.output("published"))) {
+      rows.add(new JsonMapper().readTree(line));
+    }
+    return rows;
+  }
+
+  private static Result result(String title, String name, JsonNode row) {
+    Result result = Result.of(title, name);
+    for (var number : row.required("numbers").properties()) {
+      result = result.with(number.getKey(), number.getValue().asDouble());
+    }
+    return result;
   }
 }
