@@ -62,7 +62,7 @@ class Searches:
         self.starts, _ = steps.try_designs(self._prepared, plan)
 
     def run(self, keys: dict[str, Any], cluster: str | None = None) -> Any:
-        usual = {"search.epochs": 1, "search.controller-steps": self.trials, "finals.budget": 0}
+        usual: dict[str, Any] = {"search.epochs": 1, "search.controller-steps": self.trials, "finals.budget": 0}
         usual |= {"evaluation.command": sys.executable} if cluster else {"run.directory": str(self.folder / "runs")}
         self._prepared.original.request = dataclasses.replace(self._request, keys=usual | keys, cluster=cluster)
         return Search(self._prepared).run(self.starts, math.inf)
@@ -73,7 +73,7 @@ class Searches:
 
 
 def strategies(searches: Searches) -> Iterator[Row]:
-    """Of a strategy's own proposals, the one counts that is best on the trials' rows or among the final candidates."""
+    """Tests the best trial that a strategy has proposed itself."""
     table, [designs] = "Strategies: distance before distillation", searches.starts.values()
     for name, choices in designs.items():
         yield table, name, {"mean": searches.distance(choices)}
@@ -82,12 +82,9 @@ def strategies(searches: Searches) -> Iterator[Row]:
         found = {}
         for seed in (1,) if searches.is_smoke else range(1, 6):
             rows = searches.run({"run.seed": seed, **keys})
-            own = [
-                (row["stage"] != "derivation", row["loss"], choices)
-                for row in rows
-                if (choices := {name: row[name] for name in names}) not in designs.values() and row["size"] < 1
-            ]
-            found[f"seed {seed}"] = searches.distance(min(own, key=lambda row: row[:2])[2])
+            trials = [row for row in rows if row["stage"] == "controller" and row["size"] < 1]
+            ranked = ({name: row[name] for name in names} for row in sorted(trials, key=lambda row: row["loss"]))
+            found[f"seed {seed}"] = searches.distance(next(own for own in ranked if own not in designs.values()))
         yield table, strategy, {"mean": statistics.mean(found.values()), **found}
 
 

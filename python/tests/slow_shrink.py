@@ -1,5 +1,6 @@
 """Shrinks models of libraries, with several workers, after an interruption, and on a cluster."""
 
+import json
 import signal
 import sys
 import threading
@@ -10,7 +11,7 @@ import actornas
 import shrink_models
 import torch
 from actornas._job.launch import Launch
-from actornas._shrink import export
+from actornas._shrink import export, quality
 from actornas._supernet.flop_counter import flops
 from cluster_case import ClusterCase
 from search_case import SearchCase
@@ -130,6 +131,32 @@ class EarlyInterruptionTest(SearchCase):
             self.assertIn("is only repaired", str(raised[-1].message))
             self.assertLessEqual(flops(small, X) / flops(model, X), bound)
             self.assertGreater((small(X).argmax(1) == model(X).argmax(1)).float().mean(), 0.85)
+
+    def test_a_call_for_a_quality_has_a_model_after_ctrl_c_and_continues_with_the_sizes_of_its_run(self):
+        def interrupt():
+            self.wait_until(lambda: any(one.stat().st_size for one in self.folder.glob("runs/*/history.jsonl")))
+            signal.pthread_kill(threading.main_thread().ident, signal.SIGINT)
+
+        model, arguments = trained().eval(), {"train": X, "agreement": 0.9, "minibatches": 100, "name": "good", "quiet": True}
+        self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, signal.default_int_handler))
+        threading.Thread(target=interrupt, daemon=True).start()
+        with mock.patch.object(quality, "bounds", return_value=[0.8, 0.7, 0.6]):
+            self.assertRaises(KeyboardInterrupt, actornas.shrink, model, **arguments)
+
+        with warnings.catch_warnings(action="ignore"):
+            self.assertGreater(flops(actornas.restore("good", model), X) / flops(model, X), 0.7)
+            [small] = actornas.shrink(model, **arguments)
+        self.assertEqual(small.bound, 0.6)
+
+
+class MoreTimeTest(SearchCase):
+    def test_more_time_trains_a_finished_run_longer_although_its_patience_has_ended(self):
+        def minibatches(seconds):
+            with warnings.catch_warnings(action="ignore"):
+                models = shrink(trained(), flops=0.5, time=seconds, name="timed", settings={"budget.patience": 5})
+            return json.loads((models.folder / "best/finals.json").read_text())["minibatches"]
+
+        self.assertLess(minibatches(10), minibatches(45))
 
 
 class EncoderDecoderTest(ModuleCase):

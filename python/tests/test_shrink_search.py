@@ -40,7 +40,7 @@ class SpaceTest(unittest.TestCase):
         self.assertEqual(job.space.shape(choices).widths, {"0": 32, "1.0": 8, "2.0": 48})
         self.assertEqual(continued.bounds, [0.5])
 
-    def test_a_long_training_gets_no_whole_stream_at_a_tight_bound(self):
+    def test_a_long_training_gets_no_design_with_a_whole_stream_at_a_tight_bound(self):
         prepared = prepared_toy(bounds=(0.6, 0.3))
         space = prepared.job.space
 
@@ -111,7 +111,12 @@ class QualityTest(SearchCase):
         self.assertEqual(quality.bounds(0.01, lambda size: False), [0.95, 0.81, 0.62])
         self.assertEqual(quality.bounds(0.203, lambda size: True), [0.23, 0.21])
 
-    def test_the_smallest_model_with_the_quality_is_returned_and_restored(self):
+    def test_the_smallest_model_that_is_good_enough_wins_or_else_the_closest(self):
+        models = [(0.5, {"f1": 0.9}), (0.4, {"f1": 0.95}), (0.3, {"f1": 0.8}), (0.2, {"f1": None})]
+
+        self.assertEqual([quality.chosen(models, {"f1": least}) for least in (0.8, 0.85, 0.99)], [0.3, 0.4, 0.4])
+
+    def test_a_much_smaller_model_with_the_quality_is_returned_and_restored(self):
         def accuracy(model, batch):
             return {"accuracy": (model(batch[0]).argmax(1) == batch[1]).float().mean()}
 
@@ -120,9 +125,6 @@ class QualityTest(SearchCase):
         [small] = models
         self.assertGreaterEqual(accuracy(small.load(), (X[1000:], Y[1000:]))["accuracy"], 0.85)
         self.assertLess(small.numbers["flops_share"], 0.5)
-        entrants = json.loads((models.folder / "best/finals.json").read_text())["entrants"]
-        smaller = [one["numbers"] for one in entrants if one["folder"] and one["numbers"]["bound"] < small.bound]
-        self.assertEqual([numbers for numbers in smaller if numbers["accuracy"] >= 0.85], [])
         torch.testing.assert_close(actornas.restore(models.folder, trained())(X), small.load()(X))
 
     def test_the_closest_model_comes_with_a_warning_if_none_has_the_quality(self):
@@ -139,7 +141,7 @@ class QualityTest(SearchCase):
 
 
 class TrialsTest(SearchCase):
-    def test_two_workers_fill_each_bound_in_turn_and_end_no_worse_than_uniform_sizes(self):
+    def test_two_workers_fill_each_bound_in_turn(self):
         models = actornas.shrink(trained(), train=X, flops=[0.7, 0.5], minibatches=60, workers=2, quiet=True)
 
         trials = [row for row in actornas.load(models.folder) if row["stage"] == "controller"]
@@ -147,5 +149,11 @@ class TrialsTest(SearchCase):
         self.assertEqual(sizes.count(1), 1)
         self.assertLessEqual(abs(sizes.count(0.7) - sizes.count(0.5)), 3)
         self.assertEqual(len({row["worker"] for row in trials}), 2)
-        for small in models:
-            self.assertLessEqual(small.repaired["chosen"], small.repaired["uniform"])
+
+    def test_the_search_ends_when_it_gains_nothing_and_the_result_has_the_gain_over_uniform_sizes(self):
+        models = actornas.shrink(trained(), train=X, flops=0.5, minibatches=20, quiet=True)
+
+        losses = [row["loss"] for row in actornas.load(models.folder) if row["stage"] == "controller"]
+        self.assertEqual(len(losses) - 1 - losses.index(min(filter(None, losses))), 40)
+        self.assertLess(models[0].repaired["chosen"], models[0].repaired["uniform"])
+        self.assertIn(f"uniform sizes {models[0].repaired['uniform']:#.3g}", " ".join(str(models).split()))

@@ -40,11 +40,13 @@ class Launch:
     Attributes:
         fitted: the keys that follow from measured times. Only a new search gets them, so a continued one keeps its own.
         folder: the run, once a search on this machine has begun.
+        is_new: whether this call has created that run.
     """
 
     def __init__(self, kind: Kind, job: Job, device: Any, quiet: bool) -> None:
         self.fitted: dict[str, Any] = {}
         self.folder: Path | None = None
+        self.is_new = False
         self._kind, self._job, self._device, self._quiet = kind, job, device, quiet
         self._raised = NasWarnings()
 
@@ -81,7 +83,8 @@ class Launch:
         self.folder = folder = runs / str(keys.pop("run.id", None) or _search.next_name(stem, runs))
         self.say(f"Searching in {relative(folder)}, {recipe}.")
         calls = functools.partial(JobCalls, job)
-        if not (folder / "config.conf").exists():
+        self.is_new = not (folder / "config.conf").exists()
+        if self.is_new:
             keys = {"run.caller": f"actornas.{self._kind.function}"} | self.fitted | keys
         elif is_named and not (folder / "best/finals.json").exists():
             warn(f"This call continues the search in {folder}. If your code or data have changed, use another name.")

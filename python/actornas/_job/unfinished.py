@@ -8,7 +8,7 @@ from typing import Any
 
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError, call
-from .folder import FETCHED
+from .folder import FETCHED, LAYERS
 from .front import bounds_in
 
 _FILE = "unfinished.json"
@@ -62,6 +62,8 @@ def _within(folder: Path, bound: float | None, given: Path) -> Path:
     bounds = sorted(bounds_in(folder), reverse=True)
     if bound is None and len(bounds) <= 1:
         return folder
+    if bound is None and (folder / LAYERS).exists() and "at_least" in _read(folder / LAYERS):
+        bound = bounds[0]  # the largest model is the likeliest to have the quality
     if bound not in bounds:
         raise ConfigurationError(f"bound is {bound}. It must be one of the bounds of {given}: {bounds}.")
     models = {_read(one / _FILE)["bracket"]: one for one in (folder, *folder.glob("front-*"))}

@@ -121,14 +121,12 @@ class Search:
         request, job = self._request, self._job
         designs, strategy = sum(map(len, starts.values())), request.keys.get("run.strategy", "enas-memory")
         keys: dict[str, Any] = {"run.strategy": strategy} | ({"policy.ordered": True} if "enas" in strategy else {})
-        if strategy == "enas-memory":
+        if strategy == "enas-memory" and not any(key.startswith("memory-buffer.") for key in request.keys):
             keys |= {f"memory-buffer.{key}": value for key, value in _REMEMBERED.items()}
-        if request.cluster or request.keys.get("workers.count", 1) != 1 or "workers.devices" in request.keys:
-            keys |= {
-                "search.schedule": "overlapped",
-                "policy.max-lag": _MOST_RUNNING,
-                "policy.max-staleness": _MOST_RUNNING,
-            }
+        free = {"search.schedule": "overlapped", "policy.max-lag": _MOST_RUNNING, "policy.max-staleness": _MOST_RUNNING}
+        has_team = request.cluster or request.keys.get("workers.count", 1) != 1 or "workers.devices" in request.keys
+        if has_team and free.keys().isdisjoint(request.keys):
+            keys |= free
         if not job.has_search:
             return keys | {"search.epochs": 1, "search.controller-steps": designs}
         if request.keys.keys() & {"search.epochs", "search.controller-steps"}:
@@ -163,7 +161,10 @@ class Search:
         """Writes the best architecture so far of each bound, as the repair gives it, unless nas has a trained model."""
         if (run / "latest").exists() or (run / "best/result.json").exists():
             return
-        job, tried = self._job, _tried(run)
+        # An earlier call has measured other things, so its choices mean something else here.
+        if not self.launch.is_new and (run / unfinished.UNTRAINED).exists():
+            return
+        job, tried = self._job, _tried(run) if self.launch.is_new else []
         whole = Network.sharing(job.space.elastic.program)
         for place, bound in enumerate(sorted(starts, reverse=True)):
             designs = starts[bound]

@@ -38,7 +38,7 @@ class ShrinkServer(JobServer):
     """
 
     def __init__(self, channel: Channel, job: Setup) -> None:
-        self._job = job
+        self._job, self._own_space = job, job.space
         self._elastic = job.space.elastic
         self._device = job.device or worker_device()
         self._teacher = Teacher(self._elastic.program, job.goal, self._device)
@@ -163,12 +163,14 @@ class ShrinkServer(JobServer):
         return self._numbers(evaluate, data, jobs if batch is None else spread(jobs, self._job.trial_batches))
 
     def _share(self, shape: Shape, size: float) -> float:
-        """The caller has measured the latency of each layer. Only the trials of a stored run measure their own."""
+        """The caller has measured the latency of each layer. Only the trials of a stored job measure their own."""
         job = self._job
         if job.timed is None:
             return job.space.share(shape)
         if job.space.measured.times:
             return size * (job.space.share(shape) / job.space.limit(size))
+        if self._own_space.measured.times:  # it continues a run whose sizes are shares of the FLOPs
+            return self._own_space.share(shape)
         key = repr((shape.widths, sorted(shape.skipped)))
         if key not in self._shares:
             call = dataclasses.replace(job.timed.each(lambda one: one.to(self._device)), autocast=self._autocast)

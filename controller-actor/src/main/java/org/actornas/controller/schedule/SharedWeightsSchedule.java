@@ -476,7 +476,8 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   /** No later epoch could be left out instead. */
   private boolean endsOnlyEpoch() {
     return settings.epochs() == 1
-        && progress.nextArchitecture() > 0
+        && phase() == Phase.CONTROLLER
+        && policy.sampledInPhase() > 0
         && spending.reached().filter(part -> part != Budget.Part.TARGET).isPresent();
   }
 

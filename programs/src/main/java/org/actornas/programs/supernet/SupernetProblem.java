@@ -184,7 +184,9 @@ public record SupernetProblem(
     return new SupernetPresentation(
         training.caller(),
         command,
-        training.caller() == Caller.SHRINK ? SupernetWords.OF_SHRINK : SupernetWords.of(search.schedule().shared()),
+        training.caller() == Caller.SHRINK
+            ? SupernetWords.OF_SHRINK
+            : SupernetWords.of(search.schedule().shared()),
         new SupernetModels.Wishes(yardstick.map(Supplier::get), limits.front().bounds(), steering));
   }
 

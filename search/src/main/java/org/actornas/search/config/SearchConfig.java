@@ -179,12 +179,12 @@ public record SearchConfig(
     return StartWith.points(this);
   }
 
-  /** The architecture with which the user wants the result compared. */
   /** Empty without {@code supernet.bound-decision}, and if that key is wrong. */
   public Optional<BoundTurns> boundTurns() {
     return BoundTurns.of(writtenSpace, boundDecision, finals.front().bounds());
   }
 
+  /** The architecture with which the user wants the result compared. */
   public Optional<StartingPoint> yardstickPoint() {
     return ownYardstick.map(choices -> StartWith.whole(space(), choices));
   }

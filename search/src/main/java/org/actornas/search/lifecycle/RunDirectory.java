@@ -300,7 +300,8 @@ public record RunDirectory(String id, Path path) {
                       one -> one.stage() == Phase.CONTROLLER && one.epoch() == run.epochs().size())
                   .min(run.objectives().bestFirst());
       Patience patience = new Patience(schedule.budget(), run.objectives());
-      patience.add(run.history());
+      // with shared weights it ends only the trials, and more time still trains the model longer
+      patience.add(schedule.usesSharedWeights() ? List.of() : run.history());
       Optional<Budget.Part> reached =
           schedule
               .reachedAtEnd(
