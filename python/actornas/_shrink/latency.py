@@ -30,7 +30,8 @@ from .request import ONNX_RUNTIME
 from .setup import Setup
 from .tracing import Step
 
-_ROUNDS, _ROUNDS_OF_STEPS, _SECONDS_OF_STEPS = 50, 9, 1
+_ROUNDS, _ROUNDS_OF_STEPS, _SECONDS_OF_STEPS = 30, 9, 1
+_WARM_CALLS, _QUICK_SECONDS = 3, 0.05
 # Measured times vary, so a design aims at this share of its bound, and is timed again while its error changes more.
 _MARGIN, _TOLERANCE, _CORRECTIONS = 0.95, 0.025, 3
 
@@ -51,7 +52,10 @@ class Timer:
         """Returns the time of the original, and of some models. Each is given as a module and as a network."""
         whole = self._whole_session if self.is_onnx else self._original.module
         runnable = [self._session(network) if self.is_onnx else module for module, network in models]
-        return export.latencies([whole, *runnable], self._call, _ROUNDS)
+        # The models take turns. A quick one first fills the caches again, as it does in the user's loop.
+        calls = _WARM_CALLS if self._original.row_seconds * len(self._call.tensors()[0]) < _QUICK_SECONDS else 1
+        repeated = [model for model in [whole, *runnable] for _ in range(calls)]
+        return export.latencies(repeated, self._call, _ROUNDS)[calls - 1 :: calls]
 
     @functools.cached_property
     def _whole_session(self) -> Callable[..., Any]:
