@@ -31,7 +31,7 @@ from .setup import Setup
 from .tracing import Step
 
 _ROUNDS, _ROUNDS_OF_STEPS, _SECONDS_OF_STEPS = 30, 9, 1
-_WARM_CALLS, _QUICK_SECONDS = 3, 0.05
+_WARM_CALLS, _QUICK_SECONDS = 10, 0.02
 # Measured times vary, so a design aims at this share of its bound, and is timed again while its error changes more.
 _MARGIN, _TOLERANCE, _CORRECTIONS = 0.95, 0.025, 3
 
