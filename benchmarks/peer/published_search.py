@@ -118,7 +118,7 @@ def workers(searches: Searches) -> Iterator[Row]:
         lines = map(json.loads, (rows.folder / "history.jsonl").read_text(encoding="utf-8").splitlines())
         trials = [line for line in lines if line["stage"] == "controller"]
         names = [line["worker"] for line in trials]
-        ends = [datetime.strptime(line["time"], "%Y-%m-%dT%H:%M:%S.%f%z") for line in trials]
+        ends = [datetime.fromisoformat(line["time"]) for line in trials]
         ends = ends[max(len(ends) // 10, *map(names.index, names)) :]
         return (len(ends) - 1) / (ends[-1] - ends[0]).total_seconds()
 
