@@ -83,3 +83,9 @@ def custom(forward, *layers, shape=(8,), **wishes):
     torch.manual_seed(0)
     data = torch.randn(32, *shape), torch.randint(3, (32,))
     return prepare(Custom(forward, *layers), lambda m, batch: F.cross_entropy(m(batch[0]), batch[1]), data, **wishes)
+
+
+def steady_steps(timer, shape, costly):
+    """Replaces the measured time of each step."""
+    flops = timer._job.space.elastic.costs("flops", shape)
+    return {step: flops[step] + 1000 for step in costly}

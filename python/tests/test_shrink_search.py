@@ -12,7 +12,7 @@ from actornas._shrink.elastic import Shape
 from actornas._shrink.network import Network
 from actornas._shrink.plan import Plan
 from search_case import SearchCase
-from shrink_case import X, Y, prepare, shrink, trained
+from shrink_case import X, Y, prepare, shrink, steady_steps, trained
 from torch import nn
 from torch.nn import functional as F
 
@@ -84,6 +84,7 @@ def timed_by_layers(modules, call, _):
     ]
 
 
+@mock.patch("actornas._shrink.latency.Timer._seconds_of_steps", steady_steps)
 class LatencyTest(SearchCase):
     @mock.patch("actornas._shrink.export.latencies", timed_by_layers)
     def test_the_fixed_time_of_blocks_makes_the_model_skip_one(self):
@@ -91,6 +92,19 @@ class LatencyTest(SearchCase):
 
         self.assertTrue(small.skipped)
         self.assertLessEqual(small.numbers["latency_share"], 0.38)
+
+    def test_each_design_meets_the_bound_although_the_time_jumps_at_a_width(self):
+        def latencies(modules, call, _):
+            times = timed_by_layers(modules, call, _)
+            return [time + 4000 * (module[-1].in_features > 16) for time, module in zip(times, modules)]
+
+        prepared = prepared_toy(bounds=(0.6,), measure="latency")
+        with mock.patch("actornas._shrink.export.latencies", latencies):
+            prepared.timer.fit_times()
+            starts, _ = steps.try_designs(prepared, Plan(prepared.original))
+            shares = prepared.timer._shares(map(prepared.job.space.shape, starts[0.6].values()))
+
+        self.assertTrue(0.45 < max(shares) <= 0.6, shares)
 
     def test_onnx_runtime_times_the_rows_that_the_user_has_named(self):
         import onnxruntime
@@ -115,6 +129,7 @@ class QualityTest(SearchCase):
         models = [(0.5, {"f1": 0.9}), (0.4, {"f1": 0.95}), (0.3, {"f1": 0.8}), (0.2, {"f1": None})]
 
         self.assertEqual([quality.chosen(models, {"f1": least}) for least in (0.8, 0.85, 0.99)], [0.3, 0.4, 0.4])
+        self.assertEqual(quality.shortfall({"f1": torch.tensor(0.95).item()}, {"f1": 0.95}), 0)
 
     def test_a_much_smaller_model_with_the_quality_is_returned_and_restored(self):
         def accuracy(model, batch):
@@ -151,7 +166,7 @@ class TrialsTest(SearchCase):
         self.assertEqual(len({row["worker"] for row in trials}), 2)
 
     def test_the_search_ends_when_it_gains_nothing_and_the_result_has_the_gain_over_uniform_sizes(self):
-        models = actornas.shrink(trained(), train=X, flops=0.5, minibatches=20, quiet=True)
+        models = actornas.shrink(trained(), train=X, flops=0.3, minibatches=20, learning_rate=1e-9, quiet=True)
 
         losses = [row["loss"] for row in actornas.load(models.folder) if row["stage"] == "controller"]
         self.assertEqual(len(losses) - 1 - losses.index(min(filter(None, losses))), 40)

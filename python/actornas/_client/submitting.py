@@ -77,6 +77,10 @@ def search(
     return trials
 
 
+def require_reachable(cluster: str) -> None:
+    _state(cluster, secrets.token_hex(8))
+
+
 def _state(cluster: str, name: str) -> str | None:
     shown = call("show", "--json", f"--core={cluster}", "--", name)
     return None if shown.returncode == _MISSING else str(json.loads(checked(shown).stdout)["state"])

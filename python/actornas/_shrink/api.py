@@ -10,6 +10,7 @@ from datetime import timedelta
 from time import monotonic
 from typing import Any
 
+from .._client import submitting
 from .._client.launcher import ConfigurationError, find
 from .._job import arguments
 from .quality import RUNGS
@@ -110,7 +111,8 @@ def shrink(
     positive = {"batch_size": batch_size, "latency_batch_size": latency_batch_size, "minibatches": minibatches}
     functions = {"loss": loss, "evaluate": evaluate, "outputs": outputs if callable(outputs) else None}
     given = {name: one for name, one in functions.items() if one is not None}
-    arguments.check(given, positive | {"multiple_of": multiple_of}, learning_rate)
+    counted = {"workers": workers} if isinstance(workers, int) else {}
+    arguments.check(given, positive | counted | {"multiple_of": multiple_of}, learning_rate)
     _check_comparison(loss, outputs, distill, mask)
     if mode not in ("eval", None) and (mode != "train" or loss is None):
         raise ConfigurationError(f'mode is {mode!r}. It must be "eval" or None, or with loss also "train".')
@@ -121,6 +123,8 @@ def shrink(
     arguments.require_length(keys, has_time=bool(seconds))
     find()
     arguments.require_pytorch("shrink")
+    if cluster is not None:  # the calibration would be lost
+        submitting.require_reachable(cluster)
 
     from .._job.copies import own_generators
     from . import steps
@@ -191,7 +195,9 @@ def _check_runtime(runtime: Any) -> None:
 
 def _least_values(agreement: Any, at_least: Any) -> dict[str, float]:
     if agreement is not None and not (isinstance(agreement, numbers.Real) and 0 < float(agreement) <= 1):
-        raise ConfigurationError(f"agreement is {agreement!r:.80}. It must be above 0 and at most 1, as in 0.97.")
+        raise ConfigurationError(
+            f"agreement is {agreement!r:.80}. It must be one number above 0 and at most 1, as in 0.97."
+        )
     if at_least is not None and not (
         isinstance(at_least, Mapping)
         and at_least

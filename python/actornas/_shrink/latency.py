@@ -10,7 +10,7 @@ import logging
 import statistics
 import tempfile
 import warnings
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from pathlib import Path
 from time import monotonic, perf_counter
 from typing import Any
@@ -32,8 +32,10 @@ from .tracing import Step
 
 _ROUNDS, _ROUNDS_OF_STEPS, _SECONDS_OF_STEPS = 30, 9, 1
 _WARM_CALLS, _QUICK_SECONDS = 10, 0.02
-# Measured times vary, so a design aims at this share of its bound, and is timed again while its error changes more.
-_MARGIN, _TOLERANCE, _CORRECTIONS = 0.95, 0.025, 3
+# Measured times vary, so a design aims at this share of its bound, and may be off by the tolerance.
+_MARGIN, _TOLERANCE = 0.95, 0.025
+# If an export takes longer, only the best design is timed, and less often.
+_QUICK_EXPORT_SECONDS, _CORRECTIONS, _CORRECTIONS_OF_SLOW_EXPORTS = 2, 6, 2
 
 
 class Timer:
@@ -105,31 +107,33 @@ class Timer:
     def fit_times(self) -> None:
         """Gives the space the time of each layer. The trace shows how the time divides, and the runtime how long it is."""
         space = self._job.space
-        elastic = space.elastic
-        shapes = [elastic.full(), space.narrowest(()), space.narrowest(space.dispensable)]
-        wide, narrow, shallow = (elastic.costs("flops", shape) for shape in shapes)
-        slow, fast = (self._seconds_of_steps(shape, wide) for shape in shapes[:2])
-        slopes = {step: max(0, slow[step] - fast[step]) / (wide[step] - narrow[step] or 1) for step in wide}
+        flops = functools.partial(space.elastic.costs, "flops")
+        ends = space.elastic.full(), space.narrowest(())
+        wide, narrow = map(flops, ends)
+        slow, fast = (self._seconds_of_steps(shape, wide) for shape in ends)
         # A step that cannot shrink has no slope. The tiny one keeps the order of sizes if noise hides all differences.
         least = 0.01 * sum(slow.values()) / sum(wide.values())
-        slopes = {step: max(least, slope) if wide[step] > narrow[step] else 0 for step, slope in slopes.items()}
-
-        def growth(flops: Mapping[str, float]) -> float:
-            return sum(slopes[step] * (flops[step] - narrow[step]) for step in flops)
-
-        of_narrow, *of_shallow = self._shares(shapes[1 : 3 if space.dispensable else 2])
-        of_narrow = min(of_narrow, 0.99)
-        per_growth = (1 - of_narrow) / (growth(wide) or 1)
-        in_blocks = sum(fast[step] for step in wide if step not in shallow)
-        per_block = max(0, of_narrow - of_shallow[0]) / in_blocks if in_blocks else 0
-        times = {
-            step: [
-                per_block * fast[step] * (step not in shallow) - per_growth * slopes[step] * narrow[step],
-                per_growth * slopes[step],
-            ]
+        slopes = {
+            step: max(least, (slow[step] - fast[step]) / saved) if (saved := wide[step] - narrow[step]) > 0 else 0
             for step in wide
         }
-        space.note(times=times | {"": [of_narrow - per_block * in_blocks, 0]})
+
+        def growth(shape: Shape) -> float:
+            return sum(slopes[step] * (own - narrow[step]) for step, own in flops(shape).items())
+
+        # A stream of a few channels runs other kernels, and says little about the time of a block.
+        whole = growth(space.narrowest((), whole_streams=True)) < growth(ends[0]) / 2
+        deep, shallow = (space.narrowest(skipped, whole) for skipped in ((), space.dispensable))
+        shares = self._shares([deep, shallow] if space.dispensable else [deep])
+        of_deep, remaining = min(shares[0], 0.99), flops(shallow)
+        per_growth = (1 - of_deep) / (growth(ends[0]) - growth(deep) or 1)
+        in_blocks = sum(fast[step] for step in wide if step not in remaining)
+        of_blocks = max(0, of_deep - shares[-1] - per_growth * (growth(deep) - growth(shallow)))
+        fixed = {step: of_blocks * fast[step] / in_blocks if step not in remaining else 0 for step in wide}
+        times = {
+            step: [fixed[step] - per_growth * slopes[step] * narrow[step], per_growth * slopes[step]] for step in wide
+        }
+        space.note(times=times | {"": [of_deep - of_blocks - per_growth * growth(deep), 0]})
 
     @torch.no_grad()
     def _seconds_of_steps(self, shape: Shape, costly: Mapping[str, float]) -> dict[str, float]:
@@ -151,22 +155,33 @@ class Timer:
                 seconds[name] += end - start
         return {step: statistics.median(seconds[step] for seconds in rounds[1:]) for step in costly}
 
-    def correct(self, bound: float, designs: Callable[[float], Sequence[Choices]]) -> None:
-        """Changes what a bound may fill until its designs meet it when they are timed. The first one matters most."""
+    def corrected(self, bound: float, designs: Callable[[float], dict[str, Choices]]) -> dict[str, Choices]:
+        """Changes what a bound may fill until its best design meets it. Returns the designs that are not too slow.
+
+        Args:
+            designs: returns those of a bound, beginning with the best.
+        """
         space = self._job.space
-        least = space.share(space.narrowest(space.dispensable))
+        least, is_slow = space.share(space.narrowest(space.dispensable)), self.export_seconds > _QUICK_EXPORT_SECONDS
+        target, tolerance = _MARGIN * bound, _TOLERANCE * bound
 
-        def aim(error: float) -> None:
-            space.note(limits={**space.measured.limits, repr(bound): max(least, _MARGIN * bound - error)})
+        def fill(limit: float) -> dict[str, Choices]:
+            space.note(limits={**space.measured.limits, repr(bound): max(least, limit)})
+            return designs(bound)
 
-        aim(error := 0.0)
-        for _ in range(_CORRECTIONS - self.is_onnx):  # an export takes seconds
-            shapes = [space.shape(choices) for choices in designs(bound)[: 1 if self.is_onnx else None]]
-            found = max(share - space.share(shape) for shape, share in zip(shapes, self._shares(shapes)))
-            aim(found)
-            if abs(found - error) <= _TOLERANCE * bound:
-                return
-            error = found
+        found = fill(target)
+        for done in range(_CORRECTIONS_OF_SLOW_EXPORTS if is_slow else _CORRECTIONS):
+            best = space.shape(next(iter(found.values())))
+            [share] = self._shares([best])
+            # A lower limit may have ruled out a slow design, so only the first correction may raise it.
+            if share <= target + tolerance and (done or share >= target - tolerance):
+                break
+            found = fill(target - share + space.share(best))
+        _, *others = found
+        if is_slow or not others:
+            return found
+        shares = dict(zip(others, self._shares(space.shape(found[name]) for name in others)))
+        return {name: choices for name, choices in found.items() if shares.get(name, 0) <= bound}
 
 
 @contextlib.contextmanager

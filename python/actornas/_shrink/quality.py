@@ -7,12 +7,15 @@ import math
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
+from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
 
 # The sizes that train, as multiples of the least one that has had the quality in a test. The training gains some more.
 RUNGS = (1.1, 0.85, 0.65)
 LARGEST, _STEP = 0.95, 0.88
 TESTS = 5
+# With 32 bits, 950 of 1,000 are less than 0.95.
+_ROUNDING = 1e-6
 
 
 def least_values(given: Mapping[str, float], original: Mapping[str, float]) -> dict[str, float]:
@@ -24,13 +27,16 @@ def least_values(given: Mapping[str, float], original: Mapping[str, float]) -> d
             f"shrink() cannot require {unknown[0]}, because this call has only the numbers {known} that should be high. "
             "Name one of these in at_least, or return the number from evaluate."
         )
-    return {names[name]: value for name, value in given.items()}
+    wanted = {names[name]: value for name, value in given.items()}
+    for name in (name for name, least in wanted.items() if shortfall(original, {name: least})):
+        warn(f"The call asks for {name} {wanted[name]:g}, but the original has only {original[name]:.4g} on valid.")
+    return wanted
 
 
 def shortfall(numbers: Mapping[str, Any], at_least: Mapping[str, float]) -> float:
     """Returns 0 if a model has all wanted numbers."""
     values = {name: -math.inf if numbers.get(name) is None else numbers[name] for name in at_least}
-    return sum(max(0, least - values[name]) / (abs(least) or 1) for name, least in at_least.items())
+    return sum(max(0, (least - values[name]) / (abs(least) or 1) - _ROUNDING) for name, least in at_least.items())
 
 
 def bounds(smallest: float, is_enough: Callable[[float], bool]) -> list[float]:

@@ -93,7 +93,8 @@ def _listed(numbers: Mapping[str, Any], names: Iterable[str]) -> str:
 
 def trained_sizes(winners: Mapping[float, Any], at_least: Mapping[str, float]) -> str:
     sizes = "; ".join(f"{bound:g} has {_listed(winner['numbers'], at_least)}" for bound, winner in winners.items())
-    return f"Of the trained sizes, {sizes}."
+    is_least = not quality.shortfall(winners[min(winners)]["numbers"], at_least)
+    return f"Of the trained sizes, {sizes}." + " To try a smaller one, pass flops." * is_least
 
 
 def missed(model: SmallerModel, usual: Mapping[str, float], at_least: Mapping[str, float]) -> str:
@@ -140,7 +141,10 @@ def doubts(prepared: Prepared, model: SmallerModel, early_loss: float | None) ->
     if job.space.elastic.loses_input(frozenset(model.skipped)):
         yield f"ignores one of its inputs, because it skips {model.skipped}. Name one of these blocks in keep."
     if job.timed and numbers["latency_share"] > 1.05 * model.bound:
-        yield f"takes {numbers['latency_share']:.0%} of the time when it is measured again. Was the machine busy?"
+        yield (
+            f"takes {numbers['latency_share']:.0%} of the time when it is measured again. Its estimate was too low, "
+            "or the machine was busy. Try a lower bound."
+        )
     elif numbers["latency_share"] > 1.2:
         yield "is slower than the original. Each call has a fixed cost, and some widths suit the processor badly."
     if not job.timed and (share := numbers[job.share_name]) < model.bound / 2:

@@ -110,10 +110,14 @@ def try_designs(prepared: Prepared, plan: Plan) -> tuple[dict[float, dict[str, C
     _choose_training(prepared, plan, designs)
     if job.at_least:
         _choose_bounds(prepared, plan, designs)
-    for bound in job.bounds if job.timed else ():
-        prepared.timer.correct(bound, lambda size: [*designs.best_first(designs.within(size)).values()])
+
+    def within(bound: float) -> dict[str, Choices]:
+        if job.timed:
+            return prepared.timer.corrected(bound, lambda size: designs.best_first(designs.within(size)))
+        return designs.within(bound)
+
     middle = statistics.median_low(job.bounds)
-    starts = {bound: designs.within(bound) for bound in dict.fromkeys([middle, *job.bounds])}
+    starts = {bound: within(bound) for bound in dict.fromkeys([middle, *job.bounds])}
     notes = _gain_of_unequal_layers(prepared, designs, starts[middle], middle)
 
     rows = min(job.trial_batches * original.batch_rows("valid"), original.splits["valid"].size)

@@ -24,13 +24,15 @@ public final class SmallerModelFiles {
    * @param bounds those of the whole run. Empty if the file has only the widths of the groups
    * @param flops for one row
    * @param layers the width of each layer in the original and in this model. 0 means skipped
+   * @param atLeast the numbers that the call has asked for in the place of a bound
    */
   public record Layers(
       List<Double> bounds,
       double flops,
       double parameters,
       Map<String, List<Long>> layers,
-      Original original) {}
+      Original original,
+      Map<String, Double> atLeast) {}
 
   public record Original(Map<String, Double> numbers) {}
 

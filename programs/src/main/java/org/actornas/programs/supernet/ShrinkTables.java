@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.analysis.evidence.FinalsTable.Chart;
 import org.actornas.analysis.evidence.FinalsTable.Dot;
@@ -36,11 +37,25 @@ final class ShrinkTables {
     }
     FinalsResult finals = FinalsResult.read(run).orElseThrow();
     ResultTable numbers =
-        numbers(models, SupernetWinner.keptWeights(finals)).with(qualityByCost(models));
+        numbers(models, wanted(models) + SupernetWinner.keptWeights(finals))
+            .with(qualityByCost(models));
     ResultTable dropped = dropped(finals, models.get(0).layers().bounds());
     return dropped.rows().isEmpty()
         ? List.of(numbers, widths(models))
         : List.of(numbers, widths(models), dropped);
+  }
+
+  private static String wanted(List<Model> models) {
+    Map<String, Double> atLeast = models.get(0).layers().atLeast();
+    return atLeast.isEmpty()
+        ? ""
+        : atLeast.entrySet().stream()
+            .map(least -> least.getKey() + " " + number(least.getValue()))
+            .collect(
+                Collectors.joining(
+                    " and ",
+                    "shrink returns the smallest model with at least ",
+                    ", or else the closest one. "));
   }
 
   /** Draws the number that users know best against the cost that they have bounded. */
@@ -48,7 +63,12 @@ final class ShrinkTables {
     Map<String, Double> first = models.get(0).entrant().numbers();
     Map<String, Double> original = models.get(0).layers().original().numbers();
     String quality =
-        Stream.of("agreement", "similarity").filter(first::containsKey).findFirst().orElse("loss");
+        Stream.concat(
+                models.get(0).layers().atLeast().keySet().stream(),
+                Stream.of("agreement", "similarity"))
+            .filter(first::containsKey)
+            .findFirst()
+            .orElse("loss");
     String cost =
         Stream.of("latency", PARAMETERS)
             .filter(name -> first.containsKey(name + "_share"))
@@ -57,7 +77,13 @@ final class ShrinkTables {
     List<Dot> smaller = new ArrayList<>();
     for (Model model : models) {
       Map<String, Double> numbers = model.entrant().numbers();
-      dot(numbers.get(cost + "_share"), numbers.get(quality), title(model)).ifPresent(smaller::add);
+      Double share =
+          model
+              .latency()
+              .filter(any -> cost.equals("latency")) // the search's own number is an estimate
+              .map(timed -> timed.ms() / timed.originalMs())
+              .orElse(numbers.get(cost + "_share"));
+      dot(share, numbers.get(quality), title(model)).ifPresent(smaller::add);
     }
     List<Group> groups =
         List.of(
@@ -67,10 +93,10 @@ final class ShrinkTables {
                 true,
                 dot(1.0, original.get(quality), "original").stream().toList()),
             new Group("smaller models", false, true, smaller));
-    String share = "share of the " + (cost.equals(FLOPS) ? "FLOPs" : cost);
+    String axis = "share of the " + (cost.equals(FLOPS) ? "FLOPs" : cost);
     return groups.stream().anyMatch(group -> group.dots().isEmpty())
         ? List.of()
-        : List.of(new Chart("Quality against cost", share, quality, groups));
+        : List.of(new Chart("Quality against cost", axis, quality, groups));
   }
 
   private static Optional<Dot> dot(@Nullable Double cost, @Nullable Double quality, String label) {
@@ -104,7 +130,8 @@ final class ShrinkTables {
   }
 
   private static ResultTable numbers(List<Model> models, String note) {
-    Optional<Latency> timed = models.get(0).latency();
+    Optional<Latency> timed =
+        models.stream().flatMap(model -> model.latency().stream()).findFirst();
     Map<String, Double> given = models.get(0).layers().original().numbers();
     Map<String, Double> original =
         withCosts(

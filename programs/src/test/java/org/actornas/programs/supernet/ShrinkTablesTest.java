@@ -73,6 +73,21 @@ class ShrinkTablesTest {
   }
 
   @Test
+  void a_run_for_a_quality_names_it_and_has_the_latency_of_the_returned_model() throws IOException {
+    for (String folder : List.of("best", "best/front-2")) {
+      write(
+          folder + "/layers.json",
+          layers(1e6, 900, 9).replace("{\"bounds", "{\"at_least\": {\"f1\": 0.9}, \"bounds"));
+    }
+    write("best/front-2/latency.json", "{\"rows\": 8, \"original_ms\": 10.0, \"ms\": 2}");
+
+    ResultTable table = ShrinkTables.read(run).get(0);
+
+    assertThat(table.caption()).contains("at least f1 0.9000");
+    assertThat(table.rows()).map(row -> row.get(5)).containsExactly("10 (100%)", "-", "2 (20%)");
+  }
+
+  @Test
   void a_latency_from_evaluate_stands_beside_the_measured_one() throws IOException {
     for (String folder : List.of("best", "best/front-2")) {
       write(folder + "/layers.json", layers(1e6, 900, 9).replace("test_loss", "latency_ms"));
