@@ -15,7 +15,7 @@ from actornas._shrink import export, quality
 from actornas._supernet.flop_counter import flops
 from cluster_case import ClusterCase
 from search_case import SearchCase
-from shrink_case import X, shrink, trained
+from shrink_case import X, shrink, steady_steps, trained
 from test_shrink_modules import ModuleCase
 from torch.utils.data import DataLoader, TensorDataset
 

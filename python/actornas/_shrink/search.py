@@ -119,16 +119,18 @@ class Search:
     def _keys_of_trials(self, epochs: int, starts: Mapping[float, Mapping[str, Choices]]) -> dict[str, Any]:
         """All trials form one epoch, because the workers would wait for each other at the end of each."""
         request, job = self._request, self._job
-        designs, strategy = sum(map(len, starts.values())), request.keys.get("run.strategy", "enas-memory")
-        keys: dict[str, Any] = {"run.strategy": strategy} | ({"policy.ordered": True} if "enas" in strategy else {})
-        if strategy == "enas-memory" and not any(key.startswith("memory-buffer.") for key in request.keys):
-            keys |= {f"memory-buffer.{key}": value for key, value in _REMEMBERED.items()}
+        designs, keys = sum(map(len, starts.values())), dict[str, Any]()
         free = {"search.schedule": "overlapped", "policy.max-lag": _MOST_RUNNING, "policy.max-staleness": _MOST_RUNNING}
         has_team = request.cluster or request.keys.get("workers.count", 1) != 1 or "workers.devices" in request.keys
         if has_team and free.keys().isdisjoint(request.keys):
             keys |= free
-        if not job.has_search:
+        if not job.has_search:  # a controller would only take memory
             return keys | {"search.epochs": 1, "search.controller-steps": designs}
+        keys["run.strategy"] = strategy = request.keys.get("run.strategy", "enas-memory")
+        if "enas" in strategy:
+            keys["policy.ordered"] = True
+        if strategy == "enas-memory" and not any(key.startswith("memory-buffer.") for key in request.keys):
+            keys |= {f"memory-buffer.{key}": value for key, value in _REMEMBERED.items()}
         if request.keys.keys() & {"search.epochs", "search.controller-steps"}:
             return keys
         patience = max(_LEAST_PATIENCE, _PATIENCE_PER_DECISION * len(job.space.decisions(())))

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.RunFile;
@@ -32,7 +33,11 @@ public final class SmallerModelFiles {
       double parameters,
       Map<String, List<Long>> layers,
       Original original,
-      Map<String, Double> atLeast) {}
+      Map<String, Double> atLeast) {
+    public Layers {
+      atLeast = Objects.requireNonNullElse(atLeast, Map.of());
+    }
+  }
 
   public record Original(Map<String, Double> numbers) {}
 
