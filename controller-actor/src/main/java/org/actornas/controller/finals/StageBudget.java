@@ -71,8 +71,7 @@ public final class StageBudget {
   /**
    * Notes the cost of the search so far, and the workers that are present.
    *
-   * @param sampled the number of architectures that the search has sampled, without those that cost
-   *     no time
+   * @param sampled the number of trials that the search has begun, without those that cost no time
    */
   public void review(Effort spent, int present, long sampled) {
     architectures = sampled;

@@ -452,10 +452,9 @@ public final class SharedWeightsSchedule implements SearchSchedule {
 
   @Override
   public Optional<Budget.Part> reviewBudget(Effort spent, int workers) {
+    // not all samples, because those for the memory buffer take no time
     stageBudget.review(
-        spent,
-        workers,
-        ownWeights.map(ShortTrainings::trained).orElse(progress.nextArchitecture()));
+        spent, workers, ownWeights.map(ShortTrainings::trained).orElse(spending.trials()));
     boolean isWarmingUp = epoch() == 1 && phase() == Phase.SHARED;
     spending.review(spent.time(), coldStart.without(spent, isWarmingUp), progress.best());
     endStepsIfDone();

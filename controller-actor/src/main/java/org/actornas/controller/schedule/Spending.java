@@ -35,6 +35,10 @@ final class Spending {
     started += trials;
   }
 
+  long trials() {
+    return started;
+  }
+
   void ended(List<Trial> trials) {
     patience.add(trials);
   }
