@@ -276,10 +276,11 @@ def main(name: str, method: str, seed: int, data: Path, folder: Path, given: lis
     if method == "shrink":
         memory = Memory(daemon=True)
         memory.start()
-        ready: list[Any] = []
+        ready, fits = list[Any](), folder / f"{name}-{seed}.fits"
 
         def run(search: Any, *arguments: Any, usual: Any = Search.run) -> Any:
-            ready.append(copy.copy(search._job))
+            ready.append(search._job)
+            torch.save(search._job.repair, fits)  # the call frees them, and memory is measured
             return usual(search, *arguments)
 
         Search.run = run  # type: ignore[method-assign,assignment]
@@ -298,6 +299,8 @@ def main(name: str, method: str, seed: int, data: Path, folder: Path, given: lis
         found["seconds"] = time.monotonic() - start
         found |= {"GiB": memory.peak, "design": small.method}
         student, [job] = small.load(), ready
+        job.repair = torch.load(fits, weights_only=False)
+        fits.unlink()
         chosen = json.loads(small.path.with_name("architecture.json").read_text(encoding="utf-8"))
         found["trials"] = sum(row["stage"] == "controller" for row in actornas.load(small.path.parents[1]))
         for sizes, choices in {"chosen": chosen, "uniform": job.space.design(task.bound)}.items():
