@@ -31,7 +31,8 @@ from .setup import Setup
 from .tracing import Step
 
 _ROUNDS, _ROUNDS_OF_STEPS, _SECONDS_OF_STEPS = 30, 9, 1
-_WARM_CALLS, _QUICK_SECONDS = 10, 0.02
+# After more calls, a model that just fits into the caches would be faster than it is on other rows.
+_WARM_CALLS, _QUICK_SECONDS = 5, 0.02
 # Measured times vary, so a design aims at this share of its bound, and may be off by the tolerance.
 _MARGIN, _TOLERANCE = 0.95, 0.025
 # If an export takes longer, only the best design is timed, and less often.
