@@ -145,7 +145,7 @@ class Timer:
 
         def watch(step: Step, _: Any) -> None:
             wait_for(device)
-            ends.append((step.name if step.name in costly or not ends else ends[-1][0], perf_counter()))
+            ends.append((step.name if step.name in costly else ends[-1][0], perf_counter()))
 
         rounds, began = list[dict[str, float]](), monotonic()
         while len(rounds) < 2 or (len(rounds) < _ROUNDS_OF_STEPS and monotonic() - began < _SECONDS_OF_STEPS):
