@@ -113,7 +113,8 @@ class PartsRunTest {
 
     String summary = nas("run", "--text", book, "--time=40s", "--out", home, "--run-id=run");
 
-    assertThat(summary).contains("Chosen for this text", "bits per byte");
+    // whether the searched model beats the LSTM depends on how far the time lets both train
+    assertThat(summary).contains("chosen model", "bits per byte");
     assertThat(
             ConfigFactory.parseFile(run.resolve("plan.conf").toFile()).getList("nas.finals.rounds"))
         .isNotEmpty();
