@@ -208,7 +208,7 @@ class TransformersTest(ModuleCase):
         prepared = prepare(*gemma(), bounds=[0.1])
 
         self.assertIsNone(prepared.obstacle)
-        self.assertRegex(prepared.change_on_reload, "does not save model.embed_tokens.embed_scale. With flops=0")
+        self.assertRegex(prepared.fault_in_use, "does not save model.embed_tokens.embed_scale. .* With flops=0")
 
     def test_a_translator_without_cross_attention_has_lost_an_input(self):
         model, loss, data = marian()

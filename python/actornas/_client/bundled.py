@@ -17,4 +17,4 @@ def main() -> None:
     for ignored in (signal.SIGPIPE, signal.SIGXFSZ):
         signal.signal(ignored, signal.SIG_DFL)
     nas = str(HOME / "bin/nas")
-    os.execve(nas, [nas, *sys.argv[1:]], {**os.environ, "NAS_PROGRAM": sys.argv[0]})
+    os.execve(nas, [nas, *sys.argv[1:]], {**os.environ, "NAS_PROGRAM": sys.argv[0], "NAS_INSTALLED_IN": sys.executable})

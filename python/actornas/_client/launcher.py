@@ -52,6 +52,8 @@ def close_in_forks(process: subprocess.Popen[bytes]) -> None:
 class SearchError(RuntimeError):
     """nas has failed, or cannot be found."""
 
+    _exit_code: int | None = None
+
 
 class ConfigurationError(SearchError, ValueError):
     """The settings of a search are wrong."""
@@ -87,7 +89,9 @@ def failure(code: int, stderr: str) -> SearchError:
         first = message.partition("\n")[0]
         cause = first + " " if "NAS_JAVA_OPTS" in first else ""
         message = f"{cause}nas was ended by signal {abs(code) % 128}. Repeat the call to continue."
-    return (ConfigurationError if code in _WRONG_SETTINGS else SearchError)(message or f"nas ended with code {code}.")
+    error = (ConfigurationError if code in _WRONG_SETTINGS else SearchError)(message or f"nas ended with code {code}.")
+    error._exit_code = 128 - code if code < 0 else code
+    return error
 
 
 def call(*arguments: str) -> subprocess.CompletedProcess[str]:

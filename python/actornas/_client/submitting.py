@@ -31,6 +31,8 @@ _OPEN = ("queued", "running", "paused")
 class StoppedError(SearchError):
     """The search has ended by nas stop."""
 
+    _exit_code = _STOPPED
+
 
 def search(
     cluster: str,

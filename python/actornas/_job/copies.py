@@ -33,6 +33,19 @@ def tensors_in(model: Any) -> Iterator[Any]:
     return (one for module in model.modules() for one in pytree.tree_leaves(vars(module)) if torch.is_tensor(one))
 
 
+def member(owner: Any, path: str) -> Any:
+    """Returns the attribute at a path such as `layers.0.weight`, or None."""
+    return functools.reduce(lambda found, name: getattr(found, name, None), filter(None, path.split(".")), owner)
+
+
+def replaced(model: Any, path: str, new: Any) -> Any:
+    """Puts another module at a path, and wherever else the model has the same one. Returns the model."""
+    old = member(model, path)
+    for children in [module._modules for module in model.modules()]:
+        children.update({name: new for name, child in children.items() if child is old})
+    return model if path else new
+
+
 def identity_of(tensor: Any) -> Any:
     """Returns a value that tied tensors share."""
     return (tensor.data_ptr(), tensor.shape, tensor.stride()) if tensor.layout == torch.strided else id(tensor)
@@ -45,10 +58,16 @@ def like(original: Any, values: Any) -> Any:
     return values.detach().clone()
 
 
-def copy_of(model: Any, values: Callable[[Any], Any] = lambda tensor: tensor) -> Any:
-    """Returns a copy in evaluation mode, in which a function gives the values of each tensor."""
+def copy_of(model: Any, values: Callable[[Any], Any] = lambda tensor: tensor, shares_tokenizers: bool = True) -> Any:
+    """Returns a copy in evaluation mode, in which a function gives the values of each tensor.
+
+    Args:
+        shares_tokenizers: whether it keeps those of the model. A large one takes a second to copy.
+    """
     # deepcopy itself rejects a tensor that has a gradient function, such as a stored attention map.
     memo = {id(one): like(one, values(one.detach())) for one in tensors_in(model)}
+    attributes = (one for module in model.modules() for one in vars(module).values()) if shares_tokenizers else ()
+    memo |= {id(one): one for one in attributes if hasattr(type(one), "batch_decode")}
     with torch.no_grad():
         return deep_copy(model, memo).eval()
 

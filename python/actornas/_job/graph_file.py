@@ -22,11 +22,20 @@ _FACTORIES = {
 
 
 def write(module: Any, args: tuple[Any, ...], kwargs: dict[str, Any], shapes: Any, path: str) -> None:
+    save(traced(module, args, kwargs, shapes), path)
+
+
+def traced(module: Any, args: tuple[Any, ...], kwargs: dict[str, Any], shapes: Any) -> Any:
     with warnings.catch_warnings(), _any_length():
         warnings.simplefilter("ignore")
-        exported = torch.export.export(module, args, kwargs, dynamic_shapes=shapes, strict=False)
+        return with_real_operations(torch.export.export(module, args, kwargs, dynamic_shapes=shapes, strict=False))
+
+
+def save(exported: Any, path: str) -> None:
+    with warnings.catch_warnings(), _any_length():
+        warnings.simplefilter("ignore")
         exported.example_inputs = None  # they are the user's data
-        torch.export.save(_movable(with_real_operations(exported)), path)
+        torch.export.save(_movable(exported), path)
 
 
 def _movable(exported: Any) -> Any:
@@ -96,5 +105,7 @@ def plain_result(value: Any) -> Any:
         return {key: plain_result(part) for key, part in value.items()}
     if isinstance(value, (list, tuple)):
         return [*map(plain_result, value)] if isinstance(value, list) else (*map(plain_result, value),)
+    if isinstance(value, str):  # PyTorch would write it, but cannot read it
+        return None
     leaves = pytree.tree_leaves(value)
     return value if len(leaves) == 1 and leaves[0] is value else tuple(leaves)

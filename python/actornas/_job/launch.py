@@ -9,6 +9,7 @@ import re
 import shutil
 import sys
 import tempfile
+from collections.abc import Callable
 from datetime import timedelta
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -41,18 +42,20 @@ class Launch:
         fitted: the keys that follow from measured times. Only a new search gets them, so a continued one keeps its own.
         folder: the run, once a search on this machine has begun.
         is_new: whether this call has created that run.
+        wording: changes each line that it prints.
     """
 
     def __init__(self, kind: Kind, job: Job, device: Any, quiet: bool) -> None:
         self.fitted: dict[str, Any] = {}
         self.folder: Path | None = None
         self.is_new = False
+        self.wording: Callable[[str], str] = str
         self._kind, self._job, self._device, self._quiet = kind, job, device, quiet
         self._raised = NasWarnings()
 
     def say(self, text: str) -> None:
         if not self._quiet:
-            print(text, file=sys.stderr, flush=True)
+            print(self.wording(text), file=sys.stderr, flush=True)
 
     def search(self, keys: dict[str, Any], stem: str, cluster: str | None, recipe: str) -> Trials:
         """Returns when the search has ended. The names of all runs of the same call begin with the stem."""

@@ -13,7 +13,7 @@ from typing import Any
 import torch
 
 from .calls import Call
-from .copies import copy_of
+from .copies import copy_of, member, replaced
 from .outputs import agree, outputs
 
 
@@ -32,18 +32,25 @@ def unsaved(model: Any) -> set[str]:
 
 
 def difference(
-    module: Any, call: Call, as_traced: Callable[[Any], Any], load: Callable[[Any, str], Any] | None = None
+    module: Any,
+    call: Call,
+    as_traced: Callable[[Any], Any],
+    load: Callable[[Any, str], Any] | None = None,
+    path: str = "",
 ) -> str | None:
     """Saves and loads a module on the CPU. Returns what has changed, if anything.
 
     Args:
-        load: (module, folder) -> the loaded module, if its class cannot load it.
+        load: (model, folder) -> the loaded model, if its class cannot load it.
+        path: where the model of transformers is, if the module only holds it.
     """
     try:
         with tempfile.TemporaryDirectory(prefix="actornas-") as folder, silence():
-            copy_of(module).save_pretrained(folder)  # it changes the config
-            attention = module.config._attn_implementation
-            loaded = load(module, folder) if load else type(module).from_pretrained(folder, attn_implementation=attention)
+            model = member(copy := copy_of(module), path)
+            model.save_pretrained(folder)  # it changes the config
+            attention = model.config._attn_implementation
+            loaded = load(model, folder) if load else type(model).from_pretrained(folder, attn_implementation=attention)
+            loaded = replaced(copy, path, loaded)
             if agree(outputs(as_traced(loaded), call), outputs(as_traced(module), call)):
                 return None
             ours, theirs = _tensors(module), _tensors(loaded)

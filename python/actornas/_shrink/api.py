@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import importlib.util
 import math
 import numbers
 from collections.abc import Callable, Mapping, Sequence
@@ -13,6 +12,7 @@ from typing import Any
 from .._client import submitting
 from .._client.launcher import ConfigurationError, find
 from .._job import arguments
+from . import packages
 from .quality import RUNGS
 from .request import ONNX_RUNTIME, PYTORCH, Request
 from .results import SmallerModels
@@ -60,7 +60,7 @@ def shrink(
 
     Args:
         model: A trained torch.nn.Module. It stays unchanged.
-        train: A DataLoader, a Dataset, a tensor, or a tuple, dict or dataclass of tensors. It needs no labels.
+        train: A list of rows, a DataLoader, a Dataset, a tensor, or a tuple, dict or dataclass of tensors. It needs no labels.
         valid: The data that ranks architectures. The default is a part of `train`.
         loss: (model, batch) -> a tensor to minimize beside the distance from the original. It then ranks the
             architectures. Without it, a dict is passed to the model as keyword arguments, and a tuple as positional ones.
@@ -104,8 +104,8 @@ def shrink(
         SearchError: The search has failed.
     """
     began = monotonic()
-    least = _least_values(agreement, at_least)
-    measure, bounds = _bounds({"flops": flops, "parameters": parameters, "latency": latency}, bool(least))
+    least = least_values(agreement, at_least)
+    measure, bounds = bounds_of({"flops": flops, "parameters": parameters, "latency": latency}, bool(least))
     _check_runtime(latency_runtime)
     seconds = None if time is None else arguments.seconds(time)
     positive = {"batch_size": batch_size, "latency_batch_size": latency_batch_size, "minibatches": minibatches}
@@ -158,7 +158,10 @@ def shrink(
         cluster=cluster,
     )
     with own_generators():
-        return steps.shrink(request)
+        models = steps.shrink(request)
+    if not quiet:
+        print(models._text(warnings=()), flush=True)  # they have just been raised
+    return models
 
 
 def _check_comparison(loss: Any, outputs: Any, distill: Any, mask: Any) -> None:
@@ -187,13 +190,10 @@ def _check_comparison(loss: Any, outputs: Any, distill: Any, mask: Any) -> None:
 def _check_runtime(runtime: Any) -> None:
     if runtime not in (PYTORCH, ONNX_RUNTIME):
         raise ConfigurationError(f'latency_runtime is {runtime!r:.80}. It must be "{PYTORCH}" or "{ONNX_RUNTIME}".')
-    if runtime == ONNX_RUNTIME and not all(map(importlib.util.find_spec, ("onnxruntime", "onnxscript"))):
-        raise ConfigurationError(
-            f'latency_runtime is "{runtime}", which needs two packages: pip install onnxruntime onnxscript'
-        )
+    packages.require(f'latency_runtime="{runtime}"', *packages.ONNX * (runtime == ONNX_RUNTIME))
 
 
-def _least_values(agreement: Any, at_least: Any) -> dict[str, float]:
+def least_values(agreement: Any, at_least: Any) -> dict[str, float]:
     if agreement is not None and not (isinstance(agreement, numbers.Real) and 0 < float(agreement) <= 1):
         raise ConfigurationError(
             f"agreement is {agreement!r:.80}. It must be one number above 0 and at most 1, as in 0.97."
@@ -208,7 +208,7 @@ def _least_values(agreement: Any, at_least: Any) -> dict[str, float]:
     return {str(name): float(value) for name, value in given.items()}
 
 
-def _bounds(given: Mapping[str, Any], has_quality: bool) -> tuple[str, list[float]]:
+def bounds_of(given: Mapping[str, Any], has_quality: bool) -> tuple[str, list[float]]:
     named = [(measure, value) for measure, value in given.items() if value is not None]
     if len(named) + has_quality != 1:
         raise ConfigurationError(

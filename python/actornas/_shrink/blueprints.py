@@ -6,6 +6,7 @@ A blueprint travels to workers that lack the model's code, so it has only plain 
     removals    for each block, what becomes of its modules
     by_config   whether the class builds the model from its config
     own_code    whether a model of transformers has sizes that its config lacks, and is saved with code for them
+    tables      the factorized tables of embeddings, if there are any
 """
 
 from __future__ import annotations
@@ -23,6 +24,11 @@ def empty() -> Blueprint:
     return {"slots": [], "removals": {}, "by_config": False}
 
 
+def has_configs(blueprint: Blueprint) -> bool:
+    """Whether the configs of transformers follow a blueprint or a recipe."""
+    return bool(blueprint["by_config"] or blueprint.get("own_code"))
+
+
 def recipe(blueprint: Blueprint, shape: Shape) -> dict[str, Any]:
     """Returns the recipe of one architecture, as rebuilding.py reads it."""
     sizes: dict[str, Any] = {}
@@ -36,4 +42,5 @@ def recipe(blueprint: Blueprint, shape: Shape) -> dict[str, Any]:
             sizes.setdefault(path, list(original))[place] = size
     removals = (blueprint["removals"].get(block, {}) for block in sorted(shape.skipped))
     replaced = {path: how for one in removals for path, how in one.items()}
-    return {"sizes": sizes, "replaced": replaced, "by_config": blueprint["by_config"], "own_code": blueprint.get("own_code", False)}
+    way = {"by_config": blueprint["by_config"], "own_code": blueprint.get("own_code", False)}
+    return {"sizes": sizes, "replaced": replaced, **way} | ({"tables": blueprint["tables"]} if "tables" in blueprint else {})

@@ -11,20 +11,21 @@ from typing import Any
 
 from .._client.diagnostics import warn
 from .._client.results import Trials
-from .._client.wording import counted
+from .._client.wording import counted, relative
 from .._job import front
 from .._job.folder import GRAPH, LAYERS, write_latency
 from .._job.launch import Launch
 from .._job.outputs import agree, outputs
 from .._job.table import with_shares
 from .._supernet.flop_counter import flops
-from . import blueprints, export, expressible, quality, remarks
+from . import blueprints, export, libraries, quality, remarks
 from .data import widened
 from .elastic import Shape
 from .network import Network
 from .preparation import Prepared
 from .restoring import read_module, read_tensors_in
 from .results import SmallerModel, SmallerModels
+from .saving import Saver
 
 
 def models(prepared: Prepared, launch: Launch, trials: Trials, calibrated_rows: int, notes: list[str]) -> SmallerModels:
@@ -48,9 +49,11 @@ def models(prepared: Prepared, launch: Launch, trials: Trials, calibrated_rows: 
     usual = with_shares(
         {**{name: stored.get(name, one) for name, one in prepared.quality.items()}, **costs[0]}, costs[0]
     )
+    saver = Saver(prepared, usual, functools.partial(_traced, prepared))
     for bound, winner, path, cost, (build, _) in zip(bounds, winners, paths, costs[1:], built):
         numbers = with_shares({**winner["numbers"], **cost}, costs[0])
         found.append(model := SmallerModel(bound, path, winner.get("name") or "searched", numbers, read))
+        model._save = saver.save
         if build:
             model._build = build
         write_latency(path.parent, prepared.timed_rows, costs[0]["latency_ms"], cost["latency_ms"])
@@ -99,7 +102,7 @@ def _shape(folder: Path) -> Shape:
 
 def _costs(prepared: Prepared, modules: list[Any], folders: list[Path]) -> list[dict[str, float]]:
     """Returns the costs of the original, and of some results."""
-    timer = prepared.timer
+    timer, original = prepared.timer, prepared.original
     networks = (_traced(prepared, folder) if timer.is_onnx else module for module, folder in zip(modules, folders))
     return [
         {
@@ -107,7 +110,7 @@ def _costs(prepared: Prepared, modules: list[Any], folders: list[Path]) -> list[
             "parameters": sum(one.numel() for one in module.parameters()),
             "latency_ms": 1000 * seconds,
         }
-        for module, seconds in zip([prepared.original.module, *modules], timer.seconds(zip(modules, networks)))
+        for module, seconds in zip([original.usual(), *modules], timer.seconds(zip(modules, networks)))
     ]
 
 
@@ -130,15 +133,17 @@ def _module(prepared: Prepared, folder: Path) -> tuple[Callable[[Any], Any], Any
     if prepared.obstacle:
         return None
     recipe = layers.get("module") or blueprints.recipe(prepared.job.blueprint or blueprints.empty(), _shape(folder))
-    build = functools.partial(read_module, folder, original.pristine, recipe)
+    build = functools.partial(read_module, folder, original.given, recipe)
     try:
         module = build("cpu")
         copy = original.as_traced(module, original.device)
         if agree(outputs(copy, prepared.small), outputs(_traced(prepared, folder), prepared.small)):
-            checks = (recipe["by_config"] or recipe.get("own_code")) and not prepared.change_on_reload
-            call = prepared.small.each(lambda one: one.cpu())
-            if checks and (change := expressible.reloaded(module, call, original.as_traced, recipe)):
-                remarks.warn_of_reload(f"the model in {folder}", change)
+            call, name = prepared.small.each(lambda one: one.cpu()), f"the model in {relative(folder)}"
+            has_configs = blueprints.has_configs(recipe)
+            if not prepared.fault_in_use and (
+                fault := libraries.fault(module, original.given, call, original.as_traced, has_configs, name)
+            ):
+                warn(f"{fault}.")
             return build, copy
         fault = "computes something else"
     except Exception as error:  # noqa: BLE001 - a wrong size may raise anything in the user's code

@@ -155,6 +155,16 @@ class Comparison:
         )
 
 
+def mean_of(batches: Sequence[Mapping[str, tuple[float, int]]]) -> dict[str, float | None]:
+    """Combines what `Comparison.numbers` has returned for each batch."""
+    found: dict[str, float | None] = {}
+    for name in dict.fromkeys(name for batch in batches for name in batch):
+        each = [batch[name] for batch in batches if name in batch]
+        mean = sum(value * count for value, count in each) / sum(count for _, count in each)
+        found[name] = mean if math.isfinite(mean) else None
+    return found
+
+
 def floats_in(result: Any) -> dict[str, Any]:
     """Returns the outputs that have floats and are no single number, such as a loss."""
     return {name: one for name, one in named(result) if one.is_floating_point() and one.dim()}

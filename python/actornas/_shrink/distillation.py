@@ -22,7 +22,8 @@ from .._supernet import split
 from .._supernet.torch_tensors import bytes_of
 from .._supernet.totals import Numbers
 from .data import widened
-from .distance import DISTANCE, Comparison
+from .distance import DISTANCE, Comparison, mean_of
+from .mappings import plain_call
 from .network import Network, Variant
 from .padding import Masks, Padding
 from .tracing import Program, Step
@@ -105,7 +106,7 @@ class Part(_StandIn):
         self.passes: list[Pass] = []
 
     def forward(self, *args: Any, **kwargs: Any) -> Any:
-        call = Call(args, kwargs)
+        call = plain_call(args, kwargs)
         for earlier in self.passes:  # loss and evaluate need only one pass
             if earlier.call.form() == call.form() and all(
                 a is b for a, b in zip(earlier.call.tensors(), call.tensors())
@@ -132,7 +133,7 @@ class _Answer(_StandIn):
         self._known = [leaves]
 
     def forward(self, *args: Any, **kwargs: Any) -> Any:
-        network, call = self.network, _for(self.network, Call(args, kwargs))
+        network, call = self.network, _for(self.network, plain_call(args, kwargs))
         return network.result(self._known.pop() if self._known else network.run(network.whole, call, True))
 
 
@@ -290,12 +291,7 @@ class Judge(Scorer):
             numbers = super().numbers(score, data, jobs, only_loss)
         finally:
             self._batches = None
-        batches = batches[-len(jobs) :]  # a replay that fails reads them twice
-        own: Numbers = {}
-        for name in dict.fromkeys(name for batch in batches for name in batch):
-            each = [batch[name] for batch in batches if name in batch]
-            mean = sum(value * count for value, count in each) / sum(count for _, count in each)
-            own[name] = mean if math.isfinite(mean) else None
+        own = mean_of(batches[-len(jobs) :])  # a replay that fails reads them twice
         if not self._teacher.goal.has_loss:
             numbers["loss"] = own.get(DISTANCE)
         return numbers | {name: value for name, value in own.items() if name not in numbers}

@@ -14,9 +14,10 @@ import torch
 from torch.export.passes import move_to_device_pass
 from torch.utils import _pytree as pytree
 
+from .._job import graph_file
 from .._job.calls import Call
-from .._job.graph_file import plain_result, write
 from .._job.timing import seconds_of
+from .mappings import plain_call
 from .network import Network
 from .tracing import Program
 
@@ -25,6 +26,11 @@ _TIMED_SECONDS = 2
 
 def save(network: Network, program: Program, call: Call, path: str) -> None:
     """Writes a file for the CPU. Its result has plain dicts and tuples, so it loads with PyTorch alone."""
+    graph_file.save(traced(network, program, call), path)
+
+
+def traced(network: Network, program: Program, call: Call) -> Any:
+    """Returns the network as a program of torch.export."""
     example = call.each(lambda one: one.cpu().clone())
     dims = iter(program.dynamic)
     kwargs = dict(sorted(example.kwargs.items()))
@@ -36,11 +42,11 @@ def save(network: Network, program: Program, call: Call, path: str) -> None:
     names = [*(f"input_{place}" for place in range(len(example.args))), *kwargs]
 
     def forward(*args: Any, **kwargs: Any) -> Any:
-        return plain_result(Network.forward(network, *args, **kwargs))
+        return graph_file.plain_result(Network.forward(network, *args, **kwargs))
 
     vars(forward)["__signature__"] = Signature([Parameter(name, Parameter.POSITIONAL_OR_KEYWORD) for name in names])
     vars(network.cpu())["forward"] = forward
-    write(network, example.args, kwargs, shapes, path)
+    return graph_file.traced(network, example.args, kwargs, shapes)
 
 
 def load(path: str | os.PathLike[str], output_form: Any, attributes: Mapping[str, Any], device: Any) -> Any:
@@ -53,11 +59,17 @@ def load(path: str | os.PathLike[str], output_form: Any, attributes: Mapping[str
     vars(module).pop("eval", None)
     vars(module).update(train=MethodType(_train, module), _apply=MethodType(_apply, module))
     module.eval()
+    module.register_forward_pre_hook(_with_dicts, with_kwargs=True, prepend=True)
     module.register_forward_hook(lambda _, args, result: pytree.tree_unflatten(pytree.tree_leaves(result), output_form))
     for name, value in attributes.items():
         if not hasattr(module, name):
             setattr(module, name, value)
     return module
+
+
+def _with_dicts(_: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
+    call = plain_call(args, kwargs)
+    return call.args, call.kwargs
 
 
 def _train(graph: Any, mode: bool = True) -> Any:

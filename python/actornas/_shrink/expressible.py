@@ -21,24 +21,22 @@ import torch
 from torch import nn
 from torch.utils import _pytree as pytree
 
-from .._job import reloading
 from .._job.calls import Call
-from .._job.copies import copy_of
+from .._job.copies import copy_of, member
 from .._job.outputs import agree, outputs
 from .._supernet.flop_counter import flops
-from . import blueprints, unequal_layers
+from . import blueprints, libraries
 from .blueprints import Blueprint, Slot
 from .elastic import Shape
 from .equivalence import failing
 from .layers import untraced
+from .libraries import configs, unequal_layers
 from .network import Network
 from .rebuilding import (
     DELETED,
     IDENTITY,
     ZERO,
     correct_sizes,
-    explicit,
-    member,
     rebuild,
 )
 from .search_space import Space
@@ -64,44 +62,40 @@ class Subject:
     Attributes:
         as_traced: returns a copy of a module that runs as the traced one did.
         as_used: returns a copy that runs as in the user's code.
-        has_equal_layers: whether the config of a model of transformers must describe each smaller one.
+        start: the blueprint with which the experiments begin. It says how models of transformers are described.
     """
 
     model: Any
     call: Call
     as_traced: Callable[[Any], Any]
     as_used: Callable[[Any], Any]
-    has_equal_layers: bool
+    start: Blueprint
 
 
 def restrict(space: Space, subject: Subject, reloads: bool = False) -> tuple[Space, Blueprint, str | None] | str:
-    """Returns a part of a space, the blueprint of its modules, and what from_pretrained changes in a small one.
+    """Returns a part of a space, the blueprint of its modules, and what a library cannot do with a small one.
 
     If no copy works, it returns the reason instead.
 
     Args:
-        reloads: whether each copy must also survive from_pretrained, which takes longer.
+        reloads: whether each copy must also survive from_pretrained and its other uses, which takes longer.
     """
     with torch.no_grad(), warnings.catch_warnings():
         warnings.simplefilter("ignore")
         experiments = _Experiments(dataclasses.replace(space, elastic=space.elastic.copy()), subject)
-        if fault := experiments.choose_way():
+        if fault := experiments.fault_of_copy():
             return f"a copy of it {fault}"
         experiments.reloads = reloads
         experiments.fit_widths()
         experiments.fit_blocks()
-        return experiments.space, experiments.blueprint, experiments.change_on_reload()
-
-
-def reloaded(module: Any, call: Call, as_traced: Callable[[Any], Any], recipe: Mapping[str, Any]) -> str | None:
-    """Saves and loads a model of transformers. Returns what has changed, if anything."""
-    return reloading.difference(module, call, as_traced, unequal_layers.load if recipe.get("own_code") else None)
+        return experiments.space, experiments.blueprint, experiments.fault_in_use()
 
 
 class _Experiments:
     def __init__(self, space: Space, subject: Subject) -> None:
         self.space, self._elastic, self._subject = space, space.elastic, subject
-        self.blueprint = blueprints.empty()
+        self.blueprint = dict(subject.start)
+        self._roots = configs.roots(subject.model) if blueprints.has_configs(self.blueprint) else []
         self.reloads = False
         self._network = Network(self._elastic.program).eval()
         # Small or zero weights would hide a wrong size, such as that of the heads in a nearly uniform attention.
@@ -152,19 +146,22 @@ class _Experiments:
                 return "still computes a skipped block"
         except Exception as error:  # noqa: BLE001 - a wrong size may raise anything
             return f"fails with {error!r:.200}"
-        return reloaded(module, subject.call, subject.as_traced, self.blueprint) if self.reloads else None
+        if not self.reloads:
+            return None
+        return libraries.fault(module, subject.model, subject.call, subject.as_traced, bool(self._roots))
 
     def _build(self, shape: Shape, **changes: Any) -> Any:
         tensors = {name: tensor.contiguous() for name, tensor in self._network.cut(self._elastic.variant(shape))}
         recipe = blueprints.recipe({**self.blueprint, **changes}, shape)
         module = rebuild(self._subject.model, tensors, recipe)
         if recipe["own_code"] and (shape.skipped or shape == self._elastic.full()):
-            unequal_layers.sizes_of(module)  # the config must build the same layers
+            for root in self._roots:
+                unequal_layers.sizes_of(member(module, root))  # the config must build the same layers
         return module
 
-    def change_on_reload(self) -> str | None:
-        """Saves and loads a model that is narrower everywhere, and lacks its last block."""
-        if not self._is_pretrained:
+    def fault_in_use(self) -> str | None:
+        """Saves, loads and uses a model that is narrower everywhere, and lacks its last block."""
+        if not any(libraries.models_in(self._subject.model)):
             return None
         narrow = self._narrowed(self.space.units().values())
         self.reloads = True
@@ -186,17 +183,12 @@ class _Experiments:
     def _usual_surplus(self) -> float:
         return max(0, self._surplus(self._subject.model, self._elastic.full()))
 
-    def choose_way(self) -> str | None:
-        """Prefers a model that its config describes. Returns what is wrong if not even a plain copy works."""
-        way = "by_config" if self._subject.has_equal_layers else "own_code"
-        if reloading.is_pretrained(self._subject.model) and not self._fault(self._elastic.full(), **{way: True}):
-            self.blueprint[way] = True
-            return None
+    def fault_of_copy(self) -> str | None:
         return self._fault(self._elastic.full())
 
-    @property
-    def _is_pretrained(self) -> bool:
-        return bool(self.blueprint["by_config"] or self.blueprint.get("own_code"))
+    def _has_config(self, path: str) -> bool:
+        """Whether a module or a tensor belongs to a model of transformers whose config follows its changes."""
+        return any(configs.is_within(path, root) for root in self._roots)
 
     # ---- widths
 
@@ -272,9 +264,9 @@ class _Experiments:
         """Returns the attributes that equal a size of some groups, by their class and name."""
         found: dict[Any, list[Slot]] = {}
         for path, holder, module in self._holders:
-            sizes = self._elastic.sizes(unit, module)
+            sizes, is_config = self._elastic.sizes(unit, module), self.blueprint["by_config"] and self._has_config(path)
             for name, value in vars(holder).items():
-                if _NO_WIDTH.search(name) or (self.blueprint["by_config"] and _NO_WIDTH_OF_A_CONFIG.search(name)):
+                if _NO_WIDTH.search(name) or (is_config and _NO_WIDTH_OF_A_CONFIG.search(name)):
                     continue
                 for place, one in enumerate(value) if isinstance(value, (list, tuple)) else [(None, value)]:
                     if type(one) is int and one in sizes:
@@ -287,11 +279,13 @@ class _Experiments:
     def _holders(self) -> list[tuple[str, Any, str | None]]:
         """The objects that may have sizes, each with its path and its module. None is a module without tensors."""
         model = copy_of(self._subject.model)
-        if self.blueprint["by_config"]:
-            return [("config", explicit(model.config), "")]
         found: list[tuple[str, Any, str | None]] = []
+        for root in self._roots if self.blueprint["by_config"] else ():
+            for name, config in configs.parts(member(model, root).config).items():
+                configs.make_explicit(config)
+                found.append((f"{root}.{name}".lstrip("."), config, root))
         for path, module in model.named_modules():
-            if not correct_sizes(module, module):
+            if not (self.blueprint["by_config"] and self._has_config(path)) and not correct_sizes(module, module):
                 owner = path if self._tensors(path) else None
                 if owner is not None or not type(module).__module__.startswith("torch.nn.modules.pooling"):
                     found.append((path, module, owner))
@@ -299,7 +293,7 @@ class _Experiments:
                     (f"{path}.{name}", value, owner)
                     for name, value in vars(module).items()
                     if hasattr(value, "__dict__") and not callable(value) and not torch.is_tensor(value)
-                    if not (name.endswith("config") and self._is_pretrained)
+                    if not (name.endswith("config") and self._roots)
                 )
         return found
 
@@ -382,7 +376,7 @@ class _Experiments:
         last = max(outermost, key=lambda path: max(map(read.index, self._tensors(path))))
         nested = [path for path in inside if self._tensors(path) == self._tensors(last)]
         others = {path: IDENTITY for path in outermost if path != last}
-        for how in [DELETED] if self._is_pretrained else [ZERO] if others else [IDENTITY, DELETED, ZERO]:
+        for how in [DELETED] if self._has_config(last) else [ZERO] if others else [IDENTITY, DELETED, ZERO]:
             for path in reversed(nested):
                 if how != DELETED or isinstance(member(self._subject.model, path.rpartition(".")[0]), nn.ModuleList):
                     yield {**others, path: how}

@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-import contextlib
 import functools
-import io
 import itertools
-import logging
 import statistics
 import tempfile
-import warnings
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 from time import monotonic, perf_counter
 from typing import Any
@@ -24,11 +20,12 @@ from .._supernet.recipe import Choices
 from . import blueprints, export
 from .elastic import Shape
 from .network import Network
+from .onnx_files import Format, Session
 from .original import Original
 from .rebuilding import rebuild
 from .request import ONNX_RUNTIME
 from .setup import Setup
-from .tracing import Step
+from .tracing import Program, Step
 
 _ROUNDS, _ROUNDS_OF_STEPS, _SECONDS_OF_STEPS = 30, 9, 1
 # After more calls, a model that just fits into the caches would be faster than it is on other rows.
@@ -46,23 +43,36 @@ class Timer:
         export_seconds: the time that the latest export to ONNX has taken.
     """
 
-    def __init__(self, original: Original, job: Setup, call: Call) -> None:
+    def __init__(self, original: Original, job: Setup, call: Call, whole: Program) -> None:
+        """`whole` is the original's trace, whose tables are not factorized."""
+        self._whole = whole
         self.export_seconds = 0.0
         self.is_onnx = original.request.latency_runtime == ONNX_RUNTIME
         self._original, self._job, self._call = original, job, call
 
     def seconds(self, models: Iterable[tuple[Any, Network]]) -> list[float]:
         """Returns the time of the original, and of some models. Each is given as a module and as a network."""
-        whole = self._whole_session if self.is_onnx else self._original.module
+        whole = self._whole_session if self.is_onnx else self._original.usual()
         runnable = [self._session(network) if self.is_onnx else module for module, network in models]
-        # The models take turns. A quick one first fills the caches again, as it does in the user's loop.
-        calls = _WARM_CALLS if self._original.row_seconds * len(self._call.tensors()[0]) < _QUICK_SECONDS else 1
-        repeated = [model for model in [whole, *runnable] for _ in range(calls)]
-        return export.latencies(repeated, self._call, _ROUNDS)[calls - 1 :: calls]
+        return self.in_turns([whole, *runnable], self._call)
+
+    def in_turns(self, models: list[Any], call: Call) -> list[float]:
+        """Returns the time of each model. A quick one first fills the caches again, as it does in the user's loop."""
+        calls = _WARM_CALLS if self._original.row_seconds * len(call.tensors()[0]) < _QUICK_SECONDS else 1
+        return export.latencies([model for model in models for _ in range(calls)], call, _ROUNDS)[calls - 1 :: calls]
+
+    @functools.cached_property
+    def format(self) -> Format:
+        network = Network.sharing(self._job.space.elastic.program, self._original.device)
+        return Format(self._job, network.run(network.whole, self._original.call(self._original.rows(2))))
+
+    def unchanged(self) -> Network:
+        """Returns the trace of the original, with its tables as the user has them."""
+        return Network.sharing(self._whole)
 
     @functools.cached_property
     def _whole_session(self) -> Callable[..., Any]:
-        return self._session(Network.sharing(self._job.space.elastic.program))
+        return self._session(self.unchanged())
 
     def _shares(self, shapes: Iterable[Shape]) -> list[float]:
         whole, *others = self.seconds(map(self._sliced, shapes))
@@ -79,29 +89,18 @@ class Timer:
         return original.as_traced(module, original.device), network
 
     def _session(self, network: Network) -> Callable[..., Any]:
-        """Returns a function that runs the timed call in ONNX Runtime, whatever its arguments are."""
-        import onnxruntime  # type: ignore[import-not-found,import-untyped,unused-ignore]
-
-        began, job, call = monotonic(), self._job, self._call.each(torch.Tensor.cpu)
-        options = onnxruntime.SessionOptions()
-        options.intra_op_num_threads, options.log_severity_level = torch.get_num_threads(), 3
-        # Sessions take turns, and the waiting threads of one would slow the next.
-        options.add_session_config_entry("session.force_spinning_stop", "1")
+        began = monotonic()
         try:
-            with tempfile.TemporaryDirectory() as folder, _silenced():
-                graph, file = str(Path(folder, "model.pt2")), str(Path(folder, "model.onnx"))
-                export.save(network.extract(network.whole), job.space.elastic.program, job.example, graph)
-                torch.onnx.export(torch.export.load(graph), f=file, dynamo=True, verbose=False)
-                session = onnxruntime.InferenceSession(file, options, providers=["CPUExecutionProvider"])
-                inputs = {given.name: tensor.numpy() for given, tensor in zip(session.get_inputs(), call.tensors())}
-                session.run(None, inputs)
+            with tempfile.TemporaryDirectory() as folder:
+                self.format.write(network, file := Path(folder, "model.onnx"))
+                self._call.repeat(session := Session(self.format, file))
         except Exception as error:
             raise ConfigurationError(
                 f'latency_runtime is "{ONNX_RUNTIME}", but the model cannot be exported to it or run in it: '
                 f"{error!r:.300}. Leave out latency_runtime to time it in PyTorch."
             ) from error
         self.export_seconds = monotonic() - began
-        return lambda *args, **kwargs: session.run(None, inputs)
+        return session
 
     # ---- estimates
 
@@ -183,16 +182,3 @@ class Timer:
             return found
         shares = dict(zip(others, self._shares(space.shape(found[name]) for name in others)))
         return {name: choices for name, choices in found.items() if shares.get(name, 0) <= bound}
-
-
-@contextlib.contextmanager
-def _silenced() -> Iterator[None]:
-    """The exporter reports each of its steps."""
-    before = logging.root.manager.disable
-    logging.disable(logging.WARNING)
-    try:
-        with warnings.catch_warnings(), contextlib.redirect_stdout(io.StringIO()):
-            warnings.simplefilter("ignore")
-            yield
-    finally:
-        logging.disable(before)

@@ -11,8 +11,7 @@ from torch import nn
 
 from .._client.launcher import ConfigurationError
 from .._job.checks import only_device
-from .._job.copies import identity_of
-from .rebuilding import member
+from .._job.copies import identity_of, member
 
 
 def paths_of(model: Any, keep: Sequence[Any]) -> list[str]:

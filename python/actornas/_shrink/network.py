@@ -12,6 +12,7 @@ from torch.utils import _pytree as pytree
 
 from .._job.calls import Call
 from .._job.packing import RECURRENT, traced_as
+from .mappings import plain_call
 from .padding import Masks
 from .tracing import BATCH_NORM, Program, Step, names_in, substitute
 
@@ -86,7 +87,7 @@ class Network(torch.nn.Module):
         return table[key]
 
     def forward(self, *args: Any, **kwargs: Any) -> Any:
-        return self.result(self.run(self.whole, Call(args, kwargs)))
+        return self.result(self.run(self.whole, plain_call(args, kwargs)))
 
     def result(self, leaves: list[Any]) -> Any:
         return pytree.tree_unflatten(leaves, self._program.output_form)

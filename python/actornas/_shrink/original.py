@@ -23,10 +23,11 @@ from .._job.task import Task
 from .._job.timing import wait_for
 from .._supernet.flop_counter import counted
 from .._supernet.torch_tensors import to_device
-from . import distance, layers, modes, padding
+from . import distance, layers, modes, padding, word_tables
 from .data import COARSE, Rows, widened
 from .distance import LOGITS, VALUES, Comparison, Output
 from .distillation import Goal
+from .mappings import own_mappings
 from .request import Request
 from .tracing import call_of
 
@@ -40,6 +41,7 @@ _HELD_ROWS, _HELD_POSITIONS, _HELD_FLOPS_PER_SECOND, _LEAST_HELD = 768, 1024, 1.
 _USUAL_SECONDS = 300
 _SHARED_ELEMENTS = 100_000
 _SAMPLES, _TYPICAL = 4, 9
+_BATCHES_OF_WORDS = 200
 
 
 def call_with(model: Any, batch: Any) -> Any:
@@ -53,7 +55,9 @@ class Original:
     """Runs the model as the trace will, in 32 bits.
 
     Attributes:
-        pristine: a copy of the model on the CPU. It may share the model's large tensors.
+        given: a copy of the model on the CPU. It may share the model's large tensors.
+        pristine: the same, but with two factors in the place of some tables of embeddings.
+        tables: the paths of these.
         types: the tensors that have 16 bits in the user's model, each with the name of that type.
         training: the classes whose modules run in training mode.
         row_flops: the FLOPs of a row, with the padding of its batch.
@@ -67,9 +71,11 @@ class Original:
         tensors = (*model.named_parameters(remove_duplicate=False), *model.named_buffers(remove_duplicate=False))
         self.types = {name: str(one.dtype).removeprefix("torch.") for name, one in tensors if one.dtype in COARSE}
         changes_itself = any(getattr(one, "max_norm", None) for one in model.modules())
-        self.pristine = copy_of(
+        self.given = self.pristine = copy_of(
             model, lambda one: widened(one.to("cpu", copy=changes_itself or one.numel() < _SHARED_ELEMENTS))
         )
+        self.tables: list[str] = []
+        self._protect = own_mappings()
         self._read = request.outputs if callable(request.outputs) else None
         self.has_loss = request.loss is not None
         self.task = Task(request.loss or self._read or call_with, request.evaluate, request.distill_name)
@@ -82,24 +88,39 @@ class Original:
         except ValueError as error:
             raise ConfigurationError(str(error)) from error
 
+    def factorize(self, paths: list[str]) -> None:
+        """Lets these tables shrink, and no others."""
+        self.pristine = self.given
+        vars(self).pop("module", None)
+        calls = [*map(self.call, self.batches("train", range(_BATCHES_OF_WORDS if paths else 0)))]
+        counts = {path: word_tables.counts(self.module, path, calls) for path in paths}
+        self.pristine, self.tables = word_tables.factorized(self.given, counts), paths
+        kinds = {path: self.types[name] for path in paths if (name := f"{path}.weight") in self.types}
+        self.types |= {f"{path}.{factor}.weight": kind for path, kind in kinds.items() for factor in (0, 1)}
+        vars(self).pop("module", None)
+
     @functools.cached_property
     def module(self) -> Any:
         """A copy on the model's device that runs as the traced model does."""
         return self.as_traced(self.pristine, self.device)
 
+    def usual(self) -> Any:
+        """Returns such a copy with the tables that the user's model has."""
+        return self.as_traced(self.given, self.device) if self.tables else self.module
+
     def as_traced(self, module: Any, device: Any = None) -> Any:
         """Returns a copy of a module that runs as the traced model does. Without a device, it is on the CPU."""
         copy = working_copy(copy_of(module, widened) if self.types else module, self.training, device or "cpu")
-        return self._widening(copy if device or self.device.type == "cpu" else on_cpu(copy))
+        return self._adapted(copy if device or self.device.type == "cpu" else on_cpu(copy))
 
-    def _widening(self, copy: Any) -> Any:
+    def _adapted(self, copy: Any) -> Any:
         """The user's functions may give the inputs the 16 bits that the model has had."""
         if self.types:
             copy.register_forward_pre_hook(_widen, with_kwargs=True)
-        return copy
+        return self._protect(copy)
 
     def as_used(self, module: Any) -> Any:
-        return copy_of(module) if self.device.type == "cpu" else on_cpu(copy_of(module))
+        return self._protect(copy_of(module) if self.device.type == "cpu" else on_cpu(copy_of(module)))
 
     # ---- batches
 
@@ -165,7 +186,7 @@ class Original:
         taken = min(2 * _FEW_ROWS, self.batch_rows())
         if self.has_loss:
             self.training = modes.training_classes(
-                self.pristine, lambda copy: self.task.loss(self._widening(copy), batch), self.device, self.request.mode
+                self.pristine, lambda copy: self.task.loss(self._adapted(copy), batch), self.device, self.request.mode
             )
             vars(self).pop("module", None)
         with self.with_causes():

@@ -16,6 +16,8 @@ from .preparation import Prepared
 
 # What starting, tracing, checking and delivering take on one core: at least, for each module, and for each weight.
 _FIXED_SECONDS, _SECONDS_PER_MODULE, _SECONDS_PER_WEIGHT = 8, 0.06, 2.5e-7
+# A folder takes so long, and its files of ONNX so many times as long as the tracing and checking.
+_SECONDS_OF_A_FOLDER, _EXPORTS = 4, 1
 # nas reserves time for its own start and end, but the files of a costly model take longer.
 _SECONDS_OF_NAS = 3
 # The rows that the checks read, and the passes over valid and over a batch that even the shortest call makes.
@@ -48,15 +50,14 @@ class Plan:
     def require_time(self) -> None:
         """Says at once if the time is too short. A call with a loss goes on, and takes longer."""
         original, request = self._original, self._request
-        each = _SECONDS_PER_MODULE * len([*original.pristine.modules()])
-        each += _SECONDS_PER_WEIGHT * sum(one.numel() for one in original.pristine.parameters())
         rows = _CHECKED_ROWS + _PASSES_OVER_A_BATCH * original.batch_rows()
         rows += sum(
             split.size * (_PASSES_OVER_VALID if name == "valid" else 3)
             for name, split in original.splits.items()
             if name != "train"
         )
-        needed = _FIXED_SECONDS + (each + rows * original.row_seconds) * (1 + len(request.bounds)) / 2
+        needed = _FIXED_SECONDS + self.saving()
+        needed += (self._model_seconds() + rows * original.row_seconds) * (1 + len(request.bounds)) / 2
         if request.seconds is not None and needed > self.left():
             # The next call measures again, and must not be rejected too.
             least = 5 * math.ceil(1.25 * (needed + monotonic() - request.began) / 5)
@@ -81,7 +82,21 @@ class Plan:
         weights: int = sum(one.numel() for one in original.pristine.parameters())
         rows = (2 + 2 * count) * prepared.timed_rows + 2 * count * tested
         each = prepared.timer.export_seconds + 0.7 * prepared.tracing_seconds + _SECONDS_PER_WEIGHT / 6 * weights
-        return count * each + rows * original.row_seconds + _SECONDS_OF_NAS * (not original.is_cheap)
+        delivery = count * each + rows * original.row_seconds + _SECONDS_OF_NAS * (not original.is_cheap)
+        return delivery + self.saving()
+
+    def saving(self) -> float:
+        """Returns the time in which nas shrink writes and measures its folders."""
+        original, formats = self._original, self._request.formats
+        exports = _EXPORTS * (formats > 1) * self._model_seconds()
+        measured = (original.splits["valid"].size * (formats > 1) + 2 * original.batch_rows()) * original.row_seconds
+        folders = 1 if self._request.at_least else len(self._request.bounds)
+        return folders * (_SECONDS_OF_A_FOLDER + exports + 2 * measured) if formats else 0
+
+    def _model_seconds(self) -> float:
+        model = self._original.pristine
+        weights: int = sum(one.numel() for one in model.parameters())
+        return _SECONDS_PER_MODULE * len([*model.modules()]) + _SECONDS_PER_WEIGHT * weights
 
     def calibration(self, prepared: Prepared) -> Iterator[tuple[Any, int]]:
         """Yields the batches for which there is time, at most one pass. Each comes with its rows."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import dataclasses
 import functools
 import math
@@ -16,7 +17,7 @@ import torch
 from .._client.launcher import ConfigurationError
 from .._job import reloading
 from .._job.calls import Call
-from .._job.copies import tensors_in, unwrapped, without_fast_path
+from .._job.copies import member, tensors_in, unwrapped, without_fast_path
 from .._job.folder import GRAPH
 from .._job.outputs import outputs
 from . import (
@@ -25,15 +26,21 @@ from . import (
     equivalence,
     export,
     layers,
+    word_tables,
 )
 from .elastic import Elastic
 from .goal_check import checked_goal
 from .job import Job
 from .latency import Timer
-from .module_space import ModuleSpace, free_space, whole_layers, whole_text
+from .module_space import (
+    ModuleSpace,
+    free_space,
+    needs_smaller_tables,
+    whole_layers,
+    whole_text,
+)
 from .network import Network
 from .original import Original
-from .rebuilding import member
 from .request import PYTORCH
 from .search_space import Space
 from .tracing import trace
@@ -51,7 +58,7 @@ class Prepared:
         small: a call of few rows.
         distinctions: what else tells this call from others that have the same decisions.
         obstacle: why the results are only graphs, if they are.
-        change_on_reload: what from_pretrained does to a smaller model, if it does not load the same one.
+        fault_in_use: what the libraries of the model can do only with the original, if anything.
     """
 
     original: Original
@@ -65,7 +72,7 @@ class Prepared:
     tracing_seconds: float
     distinctions: list[Any]
     obstacle: str | None
-    change_on_reload: str | None
+    fault_in_use: str | None
 
     def whole(self) -> str:
         return whole_text(self.original.pristine, self.job.space.elastic)
@@ -88,6 +95,9 @@ def _prepare(original: Original) -> Prepared:
     began = monotonic()
     elastic, small = _traced(original, example, samples)
     seconds = monotonic() - began
+    whole = elastic.program
+    if needs_smaller_tables(original, free_space(original, elastic.copy())):
+        elastic = _with_smaller_tables(original, elastic, example, samples)
     goal = checked_goal(original, elastic)
     free = free_space(original, elastic)
     choice = ModuleSpace(original, free, small)
@@ -119,12 +129,12 @@ def _prepare(original: Original) -> Prepared:
         original.numbers(),
         timed,
         original.rows_in(timed, request.latency_batch_size or rows),
-        Timer(original, job, timed),
+        Timer(original, job, timed, whole),
         small,
         seconds,
         distinctions,
         choice.obstacle,
-        choice.change_on_reload,
+        choice.fault_in_use,
     )
     _describe(prepared)
     _try_result(prepared, samples)
@@ -162,18 +172,30 @@ def _traced(original: Original, example: Call, samples: Mapping[str, Call]) -> t
     return elastic, calls[3]
 
 
+def _with_smaller_tables(original: Original, whole: Elastic, example: Call, samples: Mapping[str, Call]) -> Elastic:
+    """Traces the model again with its large tables factorized, unless its code reads their weights itself."""
+    if paths := word_tables.candidates(original.pristine, whole.program.parameters - whole.kept - whole.program.frozen):
+        original.factorize(paths)
+        with contextlib.suppress(ConfigurationError, AttributeError):
+            return _traced(original, example, samples)[0]
+        original.factorize([])
+    return whole
+
+
 def _describe(prepared: Prepared) -> None:
     """Gives the job what layers.json says about the original."""
-    job, model = prepared.job, prepared.original.pristine
+    job, model, given = prepared.job, prepared.original.pristine, prepared.original.given
     elastic, program = job.space.elastic, job.space.elastic.program
     costs = {
         "flops": elastic.cost("flops", elastic.full()) / job.rows,
-        "parameters": sum(one.numel() for one in model.parameters()),
+        "parameters": sum(one.numel() for one in given.parameters()),
     }
-    shapes = {name: list(one.shape) for name, one in model.named_parameters() if name in program.tensors}
+    traced = {*program.tensors, *(f"{path}.weight" for path in prepared.original.tables)}
+    shapes = {name: list(one.shape) for name, one in given.named_parameters() if name in traced}
     finite = {name: value for name, value in prepared.quality.items() if math.isfinite(value)}
     unused = {name: layers.digest(one) for name, one in layers.untraced(model, program.tensors).items()}
     job.original = {"numbers": finite | costs, "shapes": shapes, "unused": unused}
+    job.added = sum(one.numel() for one in model.parameters()) - round(costs["parameters"])
     job.layers = dict(layers.widths(model, program.tensors))
 
 

@@ -7,13 +7,16 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from .._client.diagnostics import warn
+from .._client.launcher import ConfigurationError
 from .._client.wording import counted
+from .._job.copies import member
+from .._job.outputs import outputs
 from .._job.reloading import is_pretrained
-from . import quality
+from . import blueprints, quality
 from .designs import UNIFORM
 from .distance import AGREEMENT, DISTANCE, LOGITS, SIMILARITY
+from .libraries import configs
 from .preparation import Prepared
-from .rebuilding import member
 from .results import SmallerModel
 
 # A model is ruined if its agreement is nearer to chance than to the original's, or if its vectors are less similar.
@@ -26,6 +29,19 @@ def has_equal_layers(prepared: Prepared) -> bool:
     return bool(blueprint and blueprint["by_config"]) and prepared.original.request.equal_layers is None
 
 
+def require_folder(prepared: Prepared) -> None:
+    """Rejects a search whose models the library of the original could not load or use."""
+    blueprint, request = prepared.job.blueprint, prepared.original.request
+    is_described = blueprint and (blueprints.has_configs(blueprint) or not configs.roots(request.model))
+    if prepared.obstacle or prepared.fault_in_use or not is_described:
+        reason = prepared.fault_in_use or "Its config cannot describe a model of that size"
+        remedy = " or no --equal-layers" * bool(request.equal_layers)
+        raise ConfigurationError(
+            f"No {type(request.model).__name__} within this bound would load from a folder. {reason}. "
+            f"Try a looser bound{remedy}. In Python, actornas.shrink can return a graph."
+        )
+
+
 def warn_of_limits(prepared: Prepared) -> None:
     """Says before the search what its models will not be able to do."""
     job = prepared.job
@@ -33,15 +49,23 @@ def warn_of_limits(prepared: Prepared) -> None:
         warn_of_graph(prepared, prepared.obstacle)
     if not (job.blueprint and job.original):
         return
-    if is_pretrained(prepared.original.pristine) and not (job.blueprint["by_config"] or job.blueprint.get("own_code")):
+    if configs.roots(prepared.original.pristine) and not blueprints.has_configs(job.blueprint):
         warn(
-            "The model differs from what its config builds, as after a layer was replaced. So the config of a "
-            "smaller model stays as it is, and from_pretrained cannot load it. Use actornas.restore or torch.save."
+            "The model differs from what its config builds, as after a layer was replaced, or the bound needs that. "
+            "So the config of a smaller model stays as it is, and from_pretrained cannot load it. "
+            "Use actornas.restore or torch.save."
         )
-    if prepared.change_on_reload:
-        warn_of_reload("a smaller model", prepared.change_on_reload)
+    elif job.blueprint.get("own_code") and prepared.original.request.wants_equal_layers:
+        warn(
+            "No config describes a model within this bound, so its layers get sizes of their own. "
+            "After saving, load it by an Auto class with trust_remote_code=True."
+        )
+    if prepared.fault_in_use:
+        warn(f"{prepared.fault_in_use}.")
     sizes, model = job.space.elastic.sizes(job.space.elastic.groups, None), prepared.original.pristine
-    affected = (name for name in job.original["unused"] if sizes.keys() & {*member(model, name).shape})
+    affected = [name for name in job.original["unused"] if sizes.keys() & {*member(model, name).shape}]
+    # The experiments have shown that a layer which runs, such as a pooler, fits the smaller ones before it.
+    affected = [name for name in affected if not _runs(prepared, name.rpartition(".")[0])]
     if layers := list(dict.fromkeys(name.rpartition(".")[0] or name for name in affected)):
         warn(
             f"{'loss' if job.has_loss else 'The call of the model'} does not use "
@@ -50,8 +74,11 @@ def warn_of_limits(prepared: Prepared) -> None:
         )
 
 
-def warn_of_reload(model: str, change: str) -> None:
-    warn(f"After save_pretrained and from_pretrained, {model} {change}. Use actornas.restore or torch.save.")
+def _runs(prepared: Prepared, layer: str) -> bool:
+    module, calls = prepared.original.module, list[None]()
+    with member(module, layer).register_forward_pre_hook(lambda *_: calls.append(None)):
+        outputs(module, prepared.small)
+    return bool(calls) and not [*member(module, layer).children()]
 
 
 def warn_of_graph(prepared: Prepared, reason: str) -> None:

@@ -21,6 +21,9 @@ class Request:
         keys: the configuration that the arguments stand for.
         began: when the call began, by time.monotonic.
         seconds: its time, if it has any.
+        origin: the name or the folder from which nas shrink has loaded the model.
+        formats: the files of each model that nas shrink writes and measures within the time.
+        wording: changes what the call says, for the users of that command.
     """
 
     model: Any
@@ -48,6 +51,9 @@ class Request:
     seconds: float | None = None
     quiet: bool = True
     cluster: str | None = None
+    origin: str | None = None
+    formats: int = 0
+    wording: Callable[[str], str] = str
 
     @property
     def output_names(self) -> list[str] | None:

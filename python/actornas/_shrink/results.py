@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
 from typing import Any
@@ -12,6 +13,7 @@ from .._client.launcher import ConfigurationError
 from .._job import front, screen, table
 from .._job.folder import LAYERS
 from . import quality
+from .card import SavedModel
 
 
 class SmallerModel:
@@ -30,6 +32,7 @@ class SmallerModel:
     """
 
     _build: Callable[[Any], Any] | None = None
+    _save: Callable[..., SavedModel] | None = None
 
     def __init__(
         self, bound: float, path: Path, method: str, numbers: dict[str, float], load: Callable[..., Any]
@@ -52,9 +55,26 @@ class SmallerModel:
             warn("A pickled result loads only the graph. For a module of your class, use actornas.restore.")
         return self._load(self.path, device=device)
 
+    def save(
+        self, folder: str | os.PathLike[str], processor: Any = None, *, onnx: bool = False, overwrite: bool = False
+    ) -> SavedModel:
+        """Writes a folder that loads without actornas, with a model card. Returns its files, as loaded and measured.
+
+        Args:
+            folder: A new or empty folder.
+            processor: The tokenizer or the processor of a model of transformers, which is saved beside it.
+            onnx: Whether to add ONNX files with 32 and with 8 bits.
+            overwrite: Whether to replace a model that `save` has written there.
+        """
+        if self._save is None:
+            raise ConfigurationError("A pickled result cannot save. Repeat the call of shrink() with the run's name.")
+        if not (processor is None or hasattr(processor, "save_pretrained")):
+            raise ConfigurationError(f"processor is {processor!r:.80}. It must be a tokenizer or processor, or None.")
+        return self._save(self, Path(folder), processor, bool(onnx), overwrite)
+
     def __getstate__(self) -> dict[str, Any]:
         # The original model may be large, and its class may have no name to pickle.
-        return {name: None if name == "_build" else value for name, value in vars(self).items()}
+        return {name: None if name in ("_build", "_save") else value for name, value in vars(self).items()}
 
     def __repr__(self) -> str:
         return f"<model within {self.bound:g} in {self.path}: {self.numbers}>"
@@ -90,14 +110,17 @@ class SmallerModels(list[SmallerModel]):
     def __repr__(self) -> str:
         return self._text(self._warnings)
 
-    def _text(self, warnings: Sequence[str]) -> str:
+    def _table(self) -> list[str]:
         models = [([f"{one.bound:g}", one.method], one.numbers) for one in self]
         hidden = () if self._has_loss else ("loss", "test_loss")  # they repeat the distance
         rows = [
             (names, {name: value for name, value in numbers.items() if name not in hidden})
             for names, numbers in [(["", "original"], self.original), *models]
         ]
-        lines = table.of_models(["bound", "model"], rows, "loss" if self._has_loss else "distance")
+        return table.of_models(["bound", "model"], rows, "loss" if self._has_loss else "distance")
+
+    def _text(self, warnings: Sequence[str]) -> str:
+        lines = self._table()
         steps = [
             "",
             "Load a model:    result[0].load(), or torch.export.load(result[0].path)",

@@ -45,6 +45,7 @@ class Search:
     def __init__(self, prepared: Prepared) -> None:
         self._prepared, self._job, self._request = prepared, prepared.job, prepared.original.request
         self.launch = Launch(_KIND, self._job, prepared.original.device, self._request.quiet)
+        self.launch.wording = self._request.wording
 
     def announce(self) -> None:
         elastic = self._job.space.elastic
@@ -155,7 +156,7 @@ class Search:
         digest = hashlib.sha256(repr((call, job.data.batch_size, *self._prepared.distinctions, *further)).encode())
         for split in original.splits.values():
             digest.update(split.fingerprint().encode())
-        for tensor in original.pristine.parameters():
+        for tensor in original.given.parameters():
             digest.update(bytes_of(tensor))
         return f"shrink-{digest.hexdigest()[:8]}-"
 

@@ -59,6 +59,7 @@ class Setup:
         trial_batches: the batches of valid that a trial reads.
         has_search: whether the strategy proposes architectures.
         at_least: the numbers that the user wants, if there is no bound.
+        added: the parameters that the factors of tables have beyond the tables themselves.
         latency_offset: corrects the times that the trials of a stored job measure.
     """
 
@@ -85,6 +86,7 @@ class Setup:
     trial_batches: int = 1
     has_search: bool = False
     at_least: Mapping[str, float] | None = None
+    added: int = 0
 
     def stored(self) -> str:
         """Returns what a run must remember of this call."""
@@ -178,7 +180,7 @@ class Setup:
         described: dict[str, Any] = {"widths": widths, "skipped": sorted(shape.skipped)}
         described["channels"] = {group: elastic.channels(group, width) for group, width in widths.items()}
         if self.original:
-            untraced = self.original["numbers"]["parameters"] - elastic.cost("parameters", elastic.full())
+            untraced = self.original["numbers"]["parameters"] + self.added - elastic.cost("parameters", elastic.full())
             described |= {
                 "bounds": list(self.bounds),
                 **({"at_least": self.at_least} if self.at_least else {}),

@@ -11,7 +11,7 @@ from typing import Any
 from .._client.status_line import step
 from .._job.copies import return_memory
 from .._supernet.recipe import Choices
-from . import delivery, quality, remarks, repair
+from . import delivery, libraries, quality, remarks, repair
 from .calibration import Calibration
 from .designs import Designs
 from .distance import DISTANCE
@@ -38,6 +38,8 @@ def shrink(request: Request) -> SmallerModels:
     quiet = request.quiet
     with step("tracing and measuring the model", quiet):
         prepared, plan = trace(request)
+    if request.formats:
+        remarks.require_folder(prepared)
     remarks.warn_of_limits(prepared)
     search = Search(prepared)
     search.announce()
@@ -56,14 +58,13 @@ def shrink(request: Request) -> SmallerModels:
         prepared.job.repair = repair.Repair()
         models = delivery.models(prepared, search.launch, found, rows, notes)
     plan.warn_if_late()
-    if not quiet:
-        print(models._text(warnings=()), flush=True)  # they have just been raised
     return models
 
 
 def trace(request: Request) -> tuple[Prepared, Plan]:
     """Finds what can shrink, and each fault of the call that shows before the calibration."""
-    original = Original(request)
+    library = libraries.of(request.model)
+    original = Original(library.with_defaults(request) if library else request)
     original.check()
     plan = Plan(original)
     plan.require_time()

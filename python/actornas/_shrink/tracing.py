@@ -20,6 +20,7 @@ from .._client.launcher import ConfigurationError
 from .._job import packing
 from .._job.calls import Call, calls_of
 from .._job.copies import identity_of
+from .mappings import plain_call
 
 BATCH_NORM = "batch_norm"
 _PLAIN = (bool, int, float, str, type(None), torch.dtype)
@@ -119,13 +120,14 @@ def call_of(model: Any, function: Callable[[Any, Any], Any], batch: Any) -> Call
         function(model, batch)
     if not calls:
         raise ConfigurationError("loss or outputs does not call model(...). Only that call is traced, and no other method.")
-    for leaf in pytree.tree_leaves((calls[0].args, calls[0].kwargs), packing.is_sequence):
+    call = dataclasses.replace(plain_call(calls[0].args, calls[0].kwargs), autocast=calls[0].autocast)
+    for leaf in pytree.tree_leaves((call.args, call.kwargs), packing.is_sequence):
         if not torch.is_tensor(leaf) and not isinstance(leaf, _PLAIN):
             raise ConfigurationError(
                 f"The model is called with a {type(leaf).__name__}. "
                 "A traced model takes tensors, plain values, and tuples, lists or dicts of them."
             )
-    return calls[0]
+    return call
 
 
 class _Flat(torch.nn.Module):

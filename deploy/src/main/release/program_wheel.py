@@ -84,6 +84,9 @@ def _metadata(project: Mapping[str, Any]) -> Iterator[str]:
     yield f"Requires-Python: {project['requires-python']}"
     yield from (f"Classifier: {one}" for one in project["classifiers"])
     yield from (f"Requires-Dist: {one}" for one in project.get("dependencies", ()))
+    for extra, packages in project.get("optional-dependencies", {}).items():
+        yield f"Provides-Extra: {extra}"
+        yield from (f'Requires-Dist: {one}; extra == "{extra}"' for one in packages)
 
 
 def _files(distribution: Path) -> Iterator[tuple[str, Path]]:

@@ -12,7 +12,7 @@ final class CommandGroups implements IHelpSectionRenderer {
 
   private static final List<Group> GROUPS =
       List.of(
-          new Group("Search on this machine", List.of("run", "resume", "study")),
+          new Group("Search on this machine", List.of("run", "resume", "study", "shrink")),
           new Group(
               "Inspect and delete runs", List.of("ls", "show", "logs", "web", "report", "rm")),
           new Group("Use a result", List.of("train", "generate", "score", "serve", "export")),

@@ -22,7 +22,7 @@ public enum ExitCode {
   CORPUS(4),
   /** The search, or the training from scratch, failed. */
   SEARCH_FAILED(5),
-  /** {@code nas doctor} found that this machine cannot run a search. */
+  /** {@code nas doctor} or {@code nas shrink} found that this machine cannot run a search. */
   UNFIT_MACHINE(6),
   /** A file of a run is missing or damaged. */
   UNREADABLE_RUN(7),

@@ -24,7 +24,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 @Command(
     name = "nas",
     description = {
-      "Search for a language model of your text and train it, on one machine or a cluster. Or tune the hyperparameters of any program.",
+      "Search for a language model of your text and train it, on one machine or a cluster. Or make a published model smaller, or tune the hyperparameters of any program.",
       "",
       "  nas run book.txt --time 10m    make a model of a text",
       "  nas run                        try the demo",
@@ -45,7 +45,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
       "3:wrong configuration",
       "4:unusable corpus",
       "5:search failed",
-      "6:unfit machine (doctor)",
+      "6:unfit machine (doctor, shrink)",
       "7:unreadable run or checkpoint",
       "8:format cannot express the model (export)",
       "9:cluster removed the node (node)",
@@ -141,6 +141,7 @@ public final class Nas {
     commands.put("run", () -> new RunCommand(runner, out, err));
     commands.put("resume", () -> new ResumeCommand(words -> execute(runner, out, err, words), out));
     commands.put("study", () -> new StudyCommand(runner, out, err));
+    commands.put("shrink", ShrinkCommand::new);
     commands.put("ls", ListCommand::new);
     commands.put("show", ShowCommand::new);
     commands.put("logs", LogsCommand::new);

@@ -85,7 +85,7 @@ final class RawFile {
   }
 
   /** In a folder, a .json file is source code, and so is a table without the column of the text. */
-  private static Optional<Records> records(
+  static Optional<Records> records(
       Path file, String start, boolean isNamed, Reading reading, Consumer<String> doubts)
       throws IOException {
     if (reading.textField().isEmpty()) {

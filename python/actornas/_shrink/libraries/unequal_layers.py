@@ -16,33 +16,29 @@ from typing import Any
 
 import torch
 
+from . import differences
+
 _MODULE = "modeling_smaller"
-_CODE = '''"""The classes of a model whose layers have sizes of their own. config.json lists them in layer_sizes."""
+_CODE = '''
 
-import torch
-import transformers
-
-
-def resize(model):
-    """Gives the layers their sizes, before from_pretrained fills them. Another head keeps the sizes of its own."""
+def resize_all(model):
+    """Gives the layers their sizes, before from_pretrained fills them. A new head follows the width of the base."""
     sizes = model.config.layer_sizes
-    own = type(model).__name__ == "Smaller" + sizes["class"]
-    for root, changes in [(model.base_model, sizes["base"]), (model, sizes["head"] if own else {})]:
-        for path, size in changes.items():
-            owner, _, name = path.rpartition(".")
-            layer = root.get_submodule(owner)
-            before = getattr(layer, name)
-            if isinstance(before, torch.nn.Parameter):
-                before.data = torch.nn.init.normal_(before.new_empty(size), std=0.02)
-            else:
-                setattr(layer, name, before.new_zeros(size) if torch.is_tensor(before) else type(before)(size))
+    resize(model.base_model, sizes["base"])
+    if type(model).__name__ == "Smaller" + sizes["class"]:
+        resize(model, sizes["head"])
+    else:
+        usual, own = sizes["width"]
+        base = {id(one) for name, one in model.base_model.named_parameters() if not name.startswith("pooler.")}
+        new = {name: one.shape for name, one in model.named_parameters() if id(one) not in base}
+        resize(model, {name: [own if size == usual else size for size in shape] for name, shape in new.items()})
 '''
 _CLASS = """
 
 class Smaller{0}(transformers.{0}):
     def __init__(self, config, *args, **kwargs):
         super().__init__(config, *args, **kwargs)
-        resize(self)
+        resize_all(self)
 """
 
 
@@ -67,50 +63,40 @@ def sizes_of(model: Any) -> dict[str, Any]:
     if type(model).__name__ not in (kind.__name__, f"Smaller{kind.__name__}"):
         raise ValueError(f"{type(model).__name__} is no class of transformers.")
     with torch.device("meta"):
-        built = dict(kind(model.config).named_modules())
-    layers = dict(model.named_modules())
-    if missing := [path for path, layer in built.items() if layer._parameters and path not in layers]:
-        raise ValueError(f"The config builds {missing[0]}, which the model lacks.")
+        built = kind(model.config)
+    sizes: dict[str, Any] = {"class": kind.__name__, "width": [_width(built), _width(model)], "base": {}, "head": {}}
     start = "" if model.base_model is model else f"{model.base_model_prefix}."
-    sizes: dict[str, Any] = {"class": kind.__name__, "base": {}, "head": {}}
-    for path, layer in layers.items():
-        if path not in built:
-            raise ValueError(f"The config does not build {path}.")
-        usual = _sizes(built[path])
-        for name, size in _sizes(layer).items():
-            if size != usual.get(name, size):
-                whole = f"{path}.{name}".lstrip(".")
-                sizes["base" if whole.startswith(start) else "head"][whole.removeprefix(start)] = size
+    for path, size in differences.between(built, model).items():
+        sizes["base" if path.startswith(start) else "head"][path.removeprefix(start)] = size
     return sizes
 
 
-def _sizes(layer: Any) -> dict[str, Any]:
-    found: dict[str, Any] = {}
-    for name, value in (vars(layer) | layer._parameters | layer._buffers).items():
-        if torch.is_tensor(value):
-            found[name] = list(value.shape)
-        elif type(value) is int and not name.startswith("_"):
-            found[name] = value
-        elif isinstance(value, (list, tuple)) and value and all(type(one) is int for one in value):
-            found[name] = list(value)
-    return found
+def _width(model: Any) -> int:
+    """Returns the width that a head reads, which is that of the base's last vector."""
+    tensors = (one for name, one in model.base_model.named_parameters() if not name.startswith("pooler."))
+    return [0, *(len(one) for one in tensors if one.dim() == 1)][-1]
 
 
-def _classes(model: Any) -> dict[str, str]:
-    """Returns the class that each Auto class of transformers builds for the model's config."""
-    library, config = sys.modules["transformers"], type(model.config)
-    found = {}
+def auto_classes_of(config: type) -> dict[str, list[str]]:
+    """Returns the classes that each Auto class of transformers may build for a class of configs."""
+    library, found = sys.modules["transformers"], {}
     for name in (name for name in dir(library) if name.startswith("AutoModel")):
         known = getattr(getattr(library, name), "_model_mapping", None)
         if known is not None and config in known:
             options = known[config] if isinstance(known[config], (list, tuple)) else [known[config]]
-            found[name] = (_library_class(model) if _library_class(model) in options else options[0]).__name__
+            found[name] = [option.__name__ for option in options]
     return found
+
+
+def _classes(model: Any) -> dict[str, str]:
+    own = _library_class(model).__name__
+    return {auto: own if own in names else names[0] for auto, names in auto_classes_of(type(model.config)).items()}
 
 
 def _code(model: Any) -> str:
     names = dict.fromkeys([_library_class(model).__name__, *_classes(model).values()])
-    return _CODE + "".join(map(_CLASS.format, names))
+    start = differences.code().replace("import torch\n", "import torch\nimport transformers\n")
+    return start + _CODE + "".join(map(_CLASS.format, names))
 
 
 def _save(model: Any, save_directory: str | os.PathLike[str], *args: Any, **kwargs: Any) -> Any:
@@ -128,14 +114,14 @@ def _save(model: Any, save_directory: str | os.PathLike[str], *args: Any, **kwar
 
 def load(model: Any, folder: str) -> Any:
     """Loads a folder that the model has just written. Unlike trust_remote_code, it leaves no copy of the code in a cache."""
-    kind, file = _library_class(model), Path(folder, f"{_MODULE}.py")
+    file = Path(folder, f"{_MODULE}.py")
     if not file.exists():
-        return kind.from_pretrained(folder, attn_implementation=model.config._attn_implementation)
+        return type(model).from_pretrained(folder, attn_implementation=model.config._attn_implementation)
     module = sys.modules[_MODULE] = types.ModuleType(_MODULE)  # transformers reads the source of a model's class
     try:
         module.__file__ = str(file)
         exec(compile(file.read_text(encoding="utf-8"), file, "exec"), vars(module))  # noqa: S102 - it is our own
-        own = getattr(module, f"Smaller{kind.__name__}")
+        own = getattr(module, f"Smaller{_library_class(model).__name__}")
         return own.from_pretrained(folder, attn_implementation=model.config._attn_implementation)
     finally:
         del sys.modules[_MODULE]

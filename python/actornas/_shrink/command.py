@@ -1,0 +1,255 @@
+"""The Python side of nas shrink. It reads the options and the rows as a line of JSON, and stops when its input ends."""
+
+from __future__ import annotations
+
+import contextlib
+import functools
+import json
+import os
+import re
+import shlex
+import signal
+import sys
+import threading
+import time
+import warnings
+from collections.abc import Mapping
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from .._client import status_line, submitting
+from .._client.diagnostics import warn
+from .._client.launcher import ConfigurationError, SearchError
+from .._client.wording import relative
+from .._job import arguments, screen
+from . import api, destination, packages
+from .packages import UnfitMachineError
+from .request import Request
+
+if TYPE_CHECKING:
+    from .libraries.library import Published
+
+# The exit codes of nas.
+_CONFIGURATION, _FAILED, _INTERRUPTED = 3, 5, 130
+_LEAST_ROWS = 8
+# Python with its libraries and nas, and the copies, gradients and covariances for each weight.
+_FIXED_BYTES, _BYTES_PER_WEIGHT = 1.2e9, 20
+_QUIET_LIBRARIES = {
+    "TRANSFORMERS_VERBOSITY": "error",
+    "HF_HUB_VERBOSITY": "error",
+    "HF_HUB_DISABLE_PROGRESS_BARS": "1",
+    "TOKENIZERS_PARALLELISM": "false",
+}
+_WORDING = {
+    r'\btime="(\w+)"': r"--time \1",
+    r'pass about "(\w+)"': r"pass about \1",
+    r"\btime is\b": "--time is",
+    r"\b(flops|parameters|latency|agreement)(?: is|=) ?(?=[\[\d-])": r"--\1 ",
+    r"\bpass (flops)\b": r"pass --\1",
+    r"overwrite=True": "--overwrite",
+    r"(With|pass|or) equal_layers=False": r"\1 no --equal-layers",
+    r"held out of train": "held out of the data",
+    r"more rows in train": "more rows",
+    r" See result\.whole\.": "",
+    r"[Rr]epeat the call( of shrink\(\))?": "repeat the command",
+    r" actornas\.restore loads any model so far\.| Use actornas\.restore or torch\.save\.?": "",
+    r"\b([Tt]h(?:e|is)) call\b(?! of the model)": r"\1 command",
+}
+
+
+class _UsageError(ConfigurationError):
+    _exit_code = 2
+
+
+class _DataError(ConfigurationError):
+    _exit_code = 4
+
+
+def worded(text: str) -> str:
+    """Names the command's options in the place of the arguments of shrink()."""
+    return functools.reduce(lambda found, pair: re.sub(pair[0], pair[1], found), _WORDING.items(), text)
+
+
+def run(options: Mapping[str, Any], warned: list[str]) -> None:
+    measure, bounds, least, seconds = _checked(options)
+    out = Path(options["out"])
+    folders = [out] if least or len(bounds) == 1 else [out / f"{measure}-{bound:g}" for bound in bounds]
+    for folder in folders:
+        destination.require_free(folder, options["overwrite"])
+    packages.require("nas shrink", "torch", "huggingface_hub", *["cloudpickle"] * bool(options["core"]))
+    packages.require("ONNX", *packages.ONNX * (options["onnx"] or options["latency_runtime"] != "pytorch"))
+    if options["core"]:
+        submitting.require_reachable(options["core"])
+    with status_line.step("loading the model", options["quiet"]):
+        published = _load(options)
+        rows, given = _rows(options, published)
+
+    from .._job.copies import own_generators
+    from . import steps
+
+    keys = arguments.keys(options["workers"], options["strategy"], options["seed"], options["run_id"], None)
+    request = Request(
+        published.model,
+        {"train": rows},
+        measure,
+        bounds,
+        **given | ({"batch_size": options["batch_size"]} if options["batch_size"] else {}),
+        **{name: options[name] for name in ("latency_batch_size", "latency_runtime", "equal_layers", "seed", "quiet")},
+        at_least=least,
+        keys=keys,
+        began=time.monotonic(),
+        seconds=seconds,
+        cluster=options["core"],
+        origin=options["model"],
+        formats=1 + 3 * options["onnx"],
+        wording=worded,
+    )
+    with own_generators():
+        models = steps.shrink(request)
+    saved = []
+    try:
+        for model, folder in zip(models, folders):
+            with status_line.step(f"writing and measuring {folder}", options["quiet"]):
+                saved.append(
+                    model.save(folder, published.processor, onnx=options["onnx"], overwrite=options["overwrite"])
+                )
+    except BaseException:
+        again = shlex.join(["--run-id", models.folder.name, "--overwrite"])
+        print(f"To write the folder without another search, repeat the command with {again}", file=sys.stderr)
+        raise
+    if options["json"]:
+        records = [
+            {
+                "folder": str(one.folder),
+                "lines": one.lines,
+                **json.loads((one.folder / destination.RECORD).read_bytes()),
+            }
+            for one in saved
+        ]
+        print(json.dumps({"run": relative(models.folder), "models": records, "warnings": warned}))
+        return
+    notes = screen.first([*map(worded, models._notes)], screen.HEIGHT // 3, "note")
+    files = (f"\nThe model is in {one.folder}, with its card README.md.\n{one}" for one in saved)
+    print(
+        *models._table(),
+        *notes,
+        *files,
+        f"\nSee all layers: {screen.show_command(models.folder, models._cluster)}",
+        sep="\n",
+    )
+
+
+def _checked(options: Mapping[str, Any]) -> tuple[str, list[float], dict[str, float], float]:
+    try:
+        least = api.least_values(options["agreement"], None)
+        shares = {name: options[name] or None for name in ("flops", "parameters", "latency")}
+        return *api.bounds_of(shares, bool(least)), least, arguments.seconds(options["time"])
+    except ConfigurationError as error:
+        raise _UsageError(str(error).replace("seconds above 0, or a text", "a time")) from error
+
+
+def _load(options: Mapping[str, Any]) -> Published:
+    arguments.require_pytorch("nas shrink")
+
+    import torch
+
+    from . import libraries
+    from .libraries.source import Source
+
+    source = Source(options["model"], options["trust_remote_code"])
+    library = next((one for one in libraries.ALL if source.config and one.publishes(source)), None)
+    if library is None:
+        raise ConfigurationError(f"config.json of {source.name} is not that of transformers or timm.")
+    packages.require(source.name, library.name, *["pillow", "torchvision"] * ("pictures" in options))
+    if (needed := _FIXED_BYTES + _BYTES_PER_WEIGHT * source.weights()) > options["memory"]:
+        raise UnfitMachineError(
+            f"{source.name} has about {source.weights() / 1e6:,.0f} million weights, for which shrinking needs "
+            f"{needed / 1e9:.1f} GB of memory. This machine has {options['memory'] / 1e9:.1f} GB."
+        )
+    try:
+        torch.empty(1, device=options["device"])
+    except Exception as error:
+        raise UnfitMachineError(f"--device is {options['device']}, which PyTorch cannot use: {error!s:.200}") from error
+    try:
+        published = library.open(source, options["max_tokens"])
+    except ConfigurationError:
+        raise
+    except Exception as error:
+        raise ConfigurationError(f"{library.name} cannot load {source.name}: {error!s:.400}") from error
+    published.model.to(options["device"])
+    return published
+
+
+def _rows(options: Mapping[str, Any], published: Published) -> tuple[list[Any], dict[str, Any]]:
+    """Returns the rows of `train`, and the arguments of shrink() that read them."""
+    from .libraries.library import PAIRS, PICTURES, TEXTS
+
+    kind = next(kind for kind in (TEXTS, PAIRS, PICTURES) if kind in options)
+    wanted = {
+        TEXTS: "texts. Name a file with lines of text, a table or JSON lines",
+        PAIRS: "pairs of texts. Name their two columns or fields with --text-field and --pair-field",
+        PICTURES: "pictures. Name a folder with JPEG, PNG or WebP files",
+    }[published.reads[0]]
+    if kind not in published.reads:
+        raise _DataError(f"{options['data']} has {kind}, but {options['model']} reads {wanted}.")
+    if kind != published.reads[0] == PAIRS:
+        warn(f"If {options['model']} is a reranker, it needs {wanted}.")
+    rows, given = options[kind], dict(published.arguments)
+    if kind == PICTURES:
+        from . import pictures
+
+        rows = pictures.rows(rows, travels=bool(options["core"]))
+        given["collate"] = functools.partial(pictures.collate, given["collate"])
+    rows = published.arranged(rows) if rows else rows
+    if len(rows) < _LEAST_ROWS:
+        raise _DataError(
+            f"{options['data']} is too short: it gives {len(rows)} of the {_LEAST_ROWS} rows that the model needs at "
+            "least. A good result needs a few thousand texts, or a few hundred pictures.",
+        )
+    return rows, given
+
+
+def _stop_with_nas() -> None:
+    """A terminal sends Ctrl-C to nas and to this process, so only the first signal counts."""
+    first, pid = threading.Lock(), os.getpid()
+
+    def interrupt(*_: Any) -> None:
+        if first.acquire(blocking=False):
+            raise KeyboardInterrupt
+
+    def watch(descriptor: int) -> None:
+        os.read(descriptor, 1)
+        os.kill(pid, signal.SIGINT)
+
+    for one in signal.SIGINT, signal.SIGHUP:
+        signal.signal(one, interrupt)
+    threading.Thread(target=watch, args=(os.dup(0),), daemon=True).start()
+    os.dup2(os.open(os.devnull, os.O_RDONLY), 0)  # a library must not wait for an answer
+
+
+def main() -> int:
+    warned: list[str] = []
+
+    def show(message: Warning | str, category: type[Warning], file: str, *_: Any, **__: Any) -> None:
+        if category is UserWarning and "runpy" in file:  # warn() names the first caller outside this package
+            warned.append(worded(str(message)))
+            print(f"warning: {warned[-1]}", file=sys.stderr, flush=True)
+
+    warnings.showwarning = show
+    os.environ.update(_QUIET_LIBRARIES | os.environ)
+    try:
+        options = json.loads(sys.stdin.buffer.readline())
+        _stop_with_nas()
+        run(options, warned)
+    except KeyboardInterrupt:
+        return _INTERRUPTED
+    except (SearchError, OSError) as error:
+        with contextlib.suppress(OSError):
+            print(f"nas: {worded(str(error))}", file=sys.stderr)
+        usual = _CONFIGURATION if isinstance(error, ConfigurationError) else _FAILED
+        return getattr(error, "_exit_code", None) or usual
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,58 @@
+"""The folder that receives a model. Nothing in it changes unasked, and a stop leaves no half of a file."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import tempfile
+from collections.abc import Iterator
+from pathlib import Path
+
+from .._client.launcher import ConfigurationError
+
+RECORD = "shrink.json"
+
+
+def require_free(folder: Path, overwrite: bool) -> None:
+    existing = next(one for one in (folder.absolute(), *folder.absolute().parents) if os.path.lexists(one))
+    if not existing.is_dir():
+        raise ConfigurationError(f"{existing} exists, and is no folder. Name another folder.")
+    if not os.access(existing, os.W_OK | os.X_OK):
+        raise ConfigurationError(f"You may not write in {existing}. Name another folder.")
+    if folder.is_dir() and any(not one.name.startswith(".") for one in folder.iterdir()):
+        if not (folder / RECORD).exists():
+            raise ConfigurationError(f"{folder} has files, and they are no smaller model. Name a new folder.")
+        if not overwrite:
+            raise ConfigurationError(f"{folder} has a model already. Name another folder, or pass overwrite=True.")
+
+
+@contextlib.contextmanager
+def staging(folder: Path) -> Iterator[Path]:
+    """Yields an empty folder of the same name, on the same disk."""
+    folder.mkdir(parents=True, exist_ok=True)
+    with tempfile.TemporaryDirectory(prefix=".partial-", dir=folder) as scratch:
+        (made := Path(scratch, folder.resolve().name)).mkdir()
+        yield made
+
+
+def files_in(folder: Path) -> list[str]:
+    found = (one for one in folder.rglob("*") if one.is_file() and "__pycache__" not in one.parts)
+    return sorted(one.relative_to(folder).as_posix() for one in found)
+
+
+def remove_model(folder: Path) -> None:
+    """Deletes the files of an earlier model, and no others."""
+    with contextlib.suppress(FileNotFoundError, ValueError, KeyError):
+        for name in {*json.loads((folder / RECORD).read_bytes())["contents"]} & {*files_in(folder)} - {RECORD}:
+            (folder / name).unlink()
+
+
+def move(staged: Path, folder: Path) -> None:
+    """The record comes first, so that overwriting can mend a move that was killed."""
+    for name in sorted(files_in(staged), key=lambda name: name != RECORD):
+        (folder / name).parent.mkdir(exist_ok=True, parents=True)
+        (staged / name).chmod(
+            (staged / RECORD if name == RECORD else folder / RECORD).stat().st_mode
+        )  # safetensors is private
+        (staged / name).replace(folder / name)

@@ -1,0 +1,91 @@
+"""Models of sentence-transformers: a model of transformers, its tokenizer, and what pools its result."""
+
+from __future__ import annotations
+
+import dataclasses
+import functools
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+from ..._job.calls import Call
+from ..._job.copies import copy_of, member
+from ..request import Request
+from . import configs, transformers
+from .library import TEXTS, Library, Published, has_class_of
+from .source import Source
+
+_TEXTS = ["A short text.", "And one that is a little longer than the first."]
+
+
+class SentenceTransformers(Library):
+    name = "sentence-transformers"
+
+    def owns(self, module: Any) -> bool:
+        return has_class_of(module, "sentence_transformers") and (_embeds(module) or hasattr(module, "predict"))
+
+    def with_defaults(self, request: Request) -> Request:
+        model, train = request.model, request.data["train"]
+        if request.loss or callable(request.outputs) or not (_embeds(model) or hasattr(model, "preprocess")):
+            return request
+        collate = request.collate
+        if not collate and isinstance(train, list) and train and isinstance(train[0], (str, tuple, list)):
+            # Workers get this copy, which has no weights.
+            collate = functools.partial(_features, copy_of(model, lambda tensor: tensor.to("meta")))
+        names = request.output_names or ["sentence_embedding" if _embeds(model) else "scores"]
+        kind = ("directions" if _embeds(model) else "values") if request.distill == "auto" else request.distill
+        return dataclasses.replace(request, collate=collate, outputs=functools.partial(_outputs, names), distill=kind)
+
+    def settle(self, smaller: Any, original: Any) -> None:
+        for layer in smaller.children():
+            if hasattr(layer, "linear") and hasattr(layer, "in_features"):
+                layer.out_features, layer.in_features = layer.linear.weight.shape
+
+    def uses(self, module: Any, call: Call) -> dict[str, Callable[[], object]]:
+        if _embeds(module):
+            return {"encode": lambda: module.encode(_TEXTS, show_progress_bar=False)}
+        return {"predict": lambda: module.predict([_TEXTS], show_progress_bar=False)}
+
+    def origin(self, module: Any) -> str | None:
+        return next((str(member(module, path).name_or_path) for path in configs.roots(module)), None)
+
+    def save(self, module: Any, folder: Path) -> None:
+        module.save(str(folder), create_model_card=False)
+
+    def lines(self, module: Any, folder: Path, shown: str) -> list[str]:
+        kind = next(one for one in type(module).__mro__ if one.__module__.startswith("sentence_transformers")).__name__
+        return [f"from sentence_transformers import {kind}", f"model = {kind}({shown}{transformers.trust(folder)})"]
+
+    def publishes(self, source: Source) -> bool:
+        kind = (source.json("config_sentence_transformers.json") or {}).get("model_type", "SentenceTransformer")
+        if kind not in ("SentenceTransformer", "CrossEncoder"):
+            raise transformers.unsupported(source)
+        return kind == "SentenceTransformer" and source.json("modules.json") is not None
+
+    def open(self, source: Source, tokens: int | None) -> Published:
+        from sentence_transformers import SentenceTransformer
+
+        if not all(one["type"].startswith("sentence_transformers.") for one in source.json("modules.json")):
+            source.require_trust()
+        transformers.require_known_code(source)
+        if "vision_config" in source.config:
+            raise transformers.unsupported(source)
+        model = SentenceTransformer(source.name, device="cpu", trust_remote_code=source.trusts_code).eval()
+        reader = copy_of(model, lambda tensor: tensor.to("meta"), shares_tokenizers=False)
+        reader.max_seq_length = min(reader.max_seq_length, tokens or reader.max_seq_length)
+        return Published(model, (TEXTS,), {"collate": functools.partial(_features, reader), "batch_size": 16})
+
+
+def _embeds(module: Any) -> bool:
+    return hasattr(module, "encode")
+
+
+def _features(reader: Any, rows: list[Any]) -> dict[str, Any]:
+    if prompt := getattr(reader, "prompts", {}).get(getattr(reader, "default_prompt_name", None)):
+        rows = [prompt + row if isinstance(row, str) else row for row in rows]
+    return dict((getattr(reader, "preprocess", None) or reader.tokenize)(rows))
+
+
+def _outputs(names: list[str], model: Any, batch: Any) -> dict[str, Any]:
+    result = model(batch)
+    return {name: result[name] for name in names}

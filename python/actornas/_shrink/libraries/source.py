@@ -1,0 +1,128 @@
+"""A published model before it is loaded: a name on a model hub, or a folder."""
+
+from __future__ import annotations
+
+import contextlib
+import dataclasses
+import functools
+import json
+import os
+import re
+from pathlib import Path
+from typing import Any
+
+from ..._client.launcher import ConfigurationError
+
+_WEIGHTS = "model.safetensors", "pytorch_model.bin"
+_LICENCE_FILES = "LICENSE", "LICENSE.txt", "LICENSE.md", "NOTICE"
+
+
+@dataclasses.dataclass(frozen=True)
+class Source:
+    """Reads the small files of a model. With `trusts_code`, the model's own code may run."""
+
+    name: str
+    trusts_code: bool = False
+
+    @property
+    def is_folder(self) -> bool:
+        return os.path.isdir(self.name)
+
+    @property
+    def is_here(self) -> bool:
+        """Whether the model is a folder, or has been downloaded."""
+        with contextlib.suppress(Exception):
+            import huggingface_hub
+
+            return self.is_folder or isinstance(huggingface_hub.try_to_load_from_cache(self.name, "config.json"), str)
+        return False
+
+    @functools.cached_property
+    def config(self) -> dict[str, Any]:
+        """The file config.json. Reading it finds out whether the model is there."""
+        if not self.is_folder and (os.path.exists(self.name) or not re.fullmatch(r"\w[\w.-]*(/[\w.-]+)?", self.name)):
+            raise ConfigurationError(
+                f"{self.name} is no folder, and no name on a model hub, such as distilbert/distilgpt2."
+            )
+        if (config := self.json("config.json")) is None:
+            raise ConfigurationError(
+                f"{self.name} has no config.json. It must be a whole model of transformers, sentence-transformers or "
+                "timm, in the format of PyTorch. Merge an adapter into its model first."
+            )
+        return dict(config)
+
+    def json(self, name: str) -> Any:
+        try:
+            return json.loads(file.read_bytes()) if (file := self.file(name)) else None
+        except ValueError as error:
+            raise ConfigurationError(f"{name} of {self.name} is no valid JSON: {error}") from error
+
+    def file(self, name: str) -> Path | None:
+        """Returns a small file, if the model has it."""
+        if self.is_folder:
+            return file if (file := Path(self.name, name)).is_file() else None
+        import huggingface_hub
+
+        try:
+            return Path(huggingface_hub.hf_hub_download(self.name, name))
+        except Exception as error:
+            is_missing = _status(error) == 404 and "Repository" not in type(error).__name__
+            if name != "config.json" or is_missing:  # without a network, the cache does not know what is missing
+                return None
+            raise ConfigurationError(self._refusal(error)) from error
+
+    def _refusal(self, error: BaseException) -> str:
+        if "Gated" in type(error).__name__:
+            return f"{self.name} is gated. Accept its terms on its page of the model hub, and run: hf auth login"
+        if _status(error) in (401, 403, 404):
+            return (
+                f"There is no folder {self.name}, and the model hub offers you no model of that name. "
+                "Check its spelling. For a private or gated model, run: hf auth login"
+            )
+        return (
+            f"There is no folder {self.name}, no such model is in the cache, and the model hub cannot be reached "
+            f"({error.__cause__ or error!r:.120}). Check the network and HF_HUB_OFFLINE, or name a folder with the model."
+        )
+
+    def weights(self) -> int:
+        """Estimates the number of weights without downloading them. It is 0 if the files do not tell."""
+        width = 2 if "16" in str(self.config.get("dtype") or self.config.get("torch_dtype")) else 4
+        for name in _WEIGHTS:
+            with contextlib.suppress(Exception):
+                return self._size(name) // width
+            with contextlib.suppress(Exception):
+                return int(self.json(f"{name}.index.json")["metadata"]["total_size"]) // width
+        return 0
+
+    def _size(self, name: str) -> int:
+        if self.is_folder:
+            return Path(self.name, name).stat().st_size
+        import huggingface_hub as hub
+
+        if isinstance(cached := hub.try_to_load_from_cache(self.name, name), str):
+            return os.path.getsize(cached)
+        return hub.get_hf_file_metadata(hub.hf_hub_url(self.name, name)).size or 0
+
+    def require_trust(self) -> None:
+        if not self.trusts_code:
+            raise ConfigurationError(
+                f"{self.name} has Python code of its own, which would run on this machine. "
+                "Read that code, and if you trust it, add --trust-remote-code."
+            )
+
+    def licence(self) -> dict[str, str]:
+        """Returns the fields of the model card that name the licence."""
+        card = self.file("README.md")
+        head = re.match(r"\s*---\n(.*?)\n---", card.read_text("utf-8-sig", "replace") if card else "", re.DOTALL)
+        fields = re.findall(r"(?m)^(license(?:_name|_link)?):\s*(?:- +)?(\S.*)", head[1] if head else "")
+        return {name: value.strip("\"' ") for name, value in fields}
+
+    def licence_files(self) -> list[Path]:
+        return [file for name in _LICENCE_FILES if (file := self.file(name))]
+
+
+def _status(error: BaseException | None) -> int | None:
+    """Returns the HTTP status that has caused an error, if any."""
+    if error is None:
+        return None
+    return getattr(getattr(error, "response", None), "status_code", None) or _status(error.__cause__)

@@ -1,0 +1,121 @@
+"""Models of timm. A folder has the weights, the config of the original, and a hubconf.py that resizes its layers."""
+
+from __future__ import annotations
+
+import functools
+import json
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import torch
+
+from ..._client.launcher import ConfigurationError
+from ..._job.calls import Call
+from ..._job.copies import copy_of, member
+from . import differences
+from .library import PICTURES, Library, Published, has_class_of
+from .source import Source
+
+_WIDTHS = "num_features", "head_hidden_size", "embed_dim", "head.in_features", "head.num_features"
+_ENTRY = '''
+
+def model():
+    """Returns the model in evaluation mode."""
+    import json
+    from pathlib import Path
+
+    import timm
+    from safetensors.torch import load_model
+
+    folder = Path(__file__).parent
+    config = json.loads((folder / "config.json").read_bytes())
+    labels = {name: config[name] for name in ("label_names", "label_descriptions") if name in config}
+    arguments = {**config.get("model_args", {}), "num_classes": config["num_classes"]}
+    built = timm.create_model(config["architecture"], **arguments)
+    built.pretrained_cfg = built.default_cfg = config["pretrained_cfg"] | labels | {"architecture": config["architecture"]}
+    resize(built, config["layer_sizes"])
+    load_model(built, folder / "model.safetensors")
+    return built.eval()
+'''
+
+
+class Timm(Library):
+    name = "timm"
+
+    def owns(self, module: Any) -> bool:
+        return has_class_of(module, "timm") and hasattr(module, "reset_classifier")
+
+    def settle(self, smaller: Any, original: Any) -> None:
+        after, before = (_first_matrix(one.get_classifier()) for one in (smaller, original))
+        for path in _WIDTHS if after is not None and before is not None else ():
+            if member(smaller, path) == before.shape[1]:
+                owner, _, name = path.rpartition(".")
+                setattr(member(smaller, owner), name, after.shape[1])
+
+    def uses(self, module: Any, call: Call) -> dict[str, Callable[[], object]]:
+        def take_head() -> None:
+            copy = copy_of(module)
+            copy.reset_classifier(3)
+            copy(next(one for one in call.tensors() if one.dim() == 4))
+
+        return {"take a new head": take_head}
+
+    def origin(self, module: Any) -> str | None:
+        config = getattr(module, "pretrained_cfg", {})
+        return str(config.get("hf_hub_id") or config.get("file") or "") or None
+
+    def save(self, module: Any, folder: Path) -> None:
+        import timm
+        from safetensors.torch import save_model
+        from timm.models._hub import save_config_for_hf
+
+        if "architecture" not in getattr(module, "pretrained_cfg", {}):
+            raise ConfigurationError("Only a model from timm.create_model has a config to save. Use torch.save.")
+        file = folder / "config.json"
+        labels = {name: own for name, own in module.pretrained_cfg.items() if name.startswith("label_") and own}
+        arguments = {"global_pool": pool} if isinstance(pool := getattr(module, "global_pool", None), str) else {}
+        given = (Source(origin).config if (origin := self.origin(module)) and Source(origin).is_here else {}).get
+        save_config_for_hf(module, str(file), labels, given("model_args", {}) | arguments)
+        config = json.loads(file.read_bytes())
+        with torch.device("meta"):
+            arguments = {**config.get("model_args", {}), "num_classes": config["num_classes"]}
+            built = timm.create_model(config["architecture"], **arguments)
+        config["layer_sizes"] = differences.between(built, module)
+        file.write_text(json.dumps(config, indent=2) + "\n", encoding="utf-8")
+        (folder / "hubconf.py").write_text(differences.code() + _ENTRY, encoding="utf-8")
+        save_model(module, str(folder / "model.safetensors"))
+
+    def lines(self, module: Any, folder: Path, shown: str) -> list[str]:
+        return [
+            "import timm, torch",
+            f'model = torch.hub.load({shown}, "model", source="local")',
+            "transform = timm.data.create_transform(**timm.data.resolve_model_data_config(model))",
+        ]
+
+    def publishes(self, source: Source) -> bool:
+        return "architecture" in source.config and "model_type" not in source.config
+
+    def open(self, source: Source, tokens: int | None) -> Published:
+        import timm
+
+        if "layer_sizes" in source.config:
+            source.require_trust()
+            load: Any = torch.hub.load
+            model = load(source.name, "model", source="local")
+        else:
+            model = timm.create_model(f"{'local-dir' if source.is_folder else 'hf-hub'}:{source.name}", pretrained=True)
+        data: Any = timm.data
+        transform = data.create_transform(**data.resolve_model_data_config(model))
+        kind = "logits" if model.num_classes else "directions"
+        arguments = {"collate": functools.partial(_pixels, transform), "batch_size": 8, "distill": kind}
+        return Published(model.eval(), (PICTURES,), arguments)
+
+
+def _first_matrix(classifier: Any) -> Any:
+    layer = classifier[0] if isinstance(classifier, tuple) else classifier
+    return next((one for one in layer.parameters() if one.dim() > 1), None)
+
+
+def _pixels(transform: Callable[[Any], Any], pictures: list[Any]) -> Any:
+    return torch.stack([transform(picture) for picture in pictures])

@@ -1,0 +1,171 @@
+"""Models of transformers. configs.py and unequal_layers.py describe their sizes."""
+
+from __future__ import annotations
+
+import functools
+import json
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import torch
+
+from ..._client.diagnostics import warn
+from ..._client.launcher import ConfigurationError
+from ..._job.calls import Call
+from ..._job.reloading import is_pretrained
+from . import unequal_layers
+from .library import PAIRS, PICTURES, TEXTS, Library, Published
+from .source import Source
+
+_MOST_TOKENS, _TOKENS_OF_A_DECODER = 512, 128
+_MOST_CHARACTERS = 8_000_000
+_HIDDEN_WORDS = 0.15
+_TASKS = "SequenceClassification", "TokenClassification", "QuestionAnswering", "MaskedLM", "CausalLM"
+_AUTO_CLASSES = [*(f"AutoModelFor{task}" for task in (*_TASKS, "ImageClassification")), "AutoModel"]
+
+
+class Transformers(Library):
+    name = "transformers"
+
+    def owns(self, module: Any) -> bool:
+        return is_pretrained(module)
+
+    def uses(self, module: Any, call: Call) -> dict[str, Callable[[], object]]:
+        return {"generate": functools.partial(_generate, module, call)} if module.can_generate() else {}
+
+    def origin(self, module: Any) -> str | None:
+        return str(module.name_or_path) or None
+
+    def save(self, module: Any, folder: Path) -> None:
+        module.save_pretrained(folder)
+
+    def lines(self, module: Any, folder: Path, shown: str) -> list[str]:
+        config = json.loads((folder / "config.json").read_bytes())
+        auto = _auto_class(config, unequal_layers.auto_classes_of(type(module.config)))
+        kind, has = auto or type(module).__name__, lambda name: (folder / f"{name}_config.json").exists()
+        readers = {"tokenizer": "AutoTokenizer"} if has("tokenizer") else {}
+        if has("preprocessor") or has("processor"):
+            readers = {"processor": "AutoProcessor" if readers or has("processor") else "AutoImageProcessor"}
+        return [
+            f"from transformers import {', '.join([kind, *readers.values()])}",
+            f"model = {kind}.from_pretrained({shown}{trust(folder)})",
+            *(f"{name} = {reader}.from_pretrained({shown})" for name, reader in readers.items()),
+        ]
+
+    def publishes(self, source: Source) -> bool:
+        return "model_type" in source.config
+
+    def open(self, source: Source, tokens: int | None) -> Published:
+        import transformers
+
+        require_known_code(source)
+        trusted = {"trust_remote_code": source.trusts_code}
+        config = transformers.AutoConfig.from_pretrained(source.name, **trusted)
+        auto = _auto_class(source.config, unequal_layers.auto_classes_of(type(config)))
+        if (
+            getattr(config, "is_encoder_decoder", False)
+            or hasattr(config, "vision_config")
+            or auto not in _AUTO_CLASSES
+        ):
+            raise unsupported(source)
+        model = getattr(transformers, auto).from_pretrained(source.name, config=config, dtype="auto", **trusted).eval()
+        if model.main_input_name == "pixel_values":
+            processor = transformers.AutoImageProcessor.from_pretrained(source.name, **trusted)
+            arguments = {"collate": functools.partial(_pixels, processor), "batch_size": 8}
+            return Published(model, (PICTURES,), arguments, processor)
+        if model.main_input_name != "input_ids":
+            raise unsupported(source)
+        tokenizer = transformers.AutoTokenizer.from_pretrained(source.name, **trusted)
+        if len(tokenizer) <= len(tokenizer.all_special_tokens):
+            raise ConfigurationError(f"{source.name} has no tokenizer. Save it into the same folder as the model.")
+        longest = min(tokenizer.model_max_length, getattr(config, "max_position_embeddings", None) or _MOST_TOKENS)
+        if auto.endswith("CausalLM") or tokenizer.pad_token is None:
+            passages = functools.partial(_passages, tokenizer, min(longest, tokens or _TOKENS_OF_A_DECODER))
+            return Published(model, (TEXTS,), {"collate": _stacked, "batch_size": 2}, tokenizer, passages)
+        collate = functools.partial(_tokens, tokenizer, min(longest, tokens or _MOST_TOKENS), auto.endswith("MaskedLM"))
+        has_scores = auto.endswith("SequenceClassification") and (
+            config.num_labels == 1 or config.problem_type in ("regression", "multi_label_classification")
+        )
+        reads = (PAIRS,) if auto.endswith("QuestionAnswering") else (TEXTS, PAIRS)
+        reads = reads[::-1] if has_scores and config.num_labels == 1 else reads
+        arguments = {"collate": collate, "batch_size": 16, "distill": "values" if has_scores else "auto"}
+        return Published(model, reads, arguments, tokenizer)
+
+
+def trust(folder: Path) -> str:
+    """Returns the argument with which a folder's code may run, if it has any."""
+    return ", trust_remote_code=True" * any(folder.glob("*.py"))
+
+
+def require_known_code(source: Source) -> None:
+    import transformers
+
+    config = source.config
+    is_known = config.get("model_type") in transformers.CONFIG_MAPPING
+    has_class = all(hasattr(transformers, name) for name in config.get("architectures") or ())
+    if config.get("auto_map") and (not (is_known and has_class) or "layer_sizes" in config):
+        source.require_trust()
+    elif not is_known:
+        raise ConfigurationError(
+            f"{source.name} has the model type {config.get('model_type')}, which transformers "
+            f"{transformers.__version__} does not know. A newer version may know it."
+        )
+    elif config.get("auto_map") and not source.trusts_code:
+        warn(f"{source.name} has code of its own, but the class of transformers runs in its place.")
+    if config.get("quantization_config"):
+        raise ConfigurationError(f"{source.name} is quantized. Shrink the model with 16 or 32 bits, and then quantize.")
+
+
+def unsupported(source: Source) -> ConfigurationError:
+    kind = (source.config.get("architectures") or [source.config.get("model_type")])[0]
+    return ConfigurationError(
+        f"{source.name} is a {kind}. The command covers encoders and decoders of text, and models that classify or "
+        "embed pictures. For any other model, call actornas.shrink in Python, as docs/shrink.md shows."
+    )
+
+
+def _auto_class(config: dict[str, Any], known: dict[str, list[str]]) -> str | None:
+    """Returns the Auto class that builds the model which a config.json names."""
+    own = {auto: [str(path).rpartition(".")[2]] for auto, path in config.get("auto_map", {}).items()}
+    wanted = set(config.get("architectures") or ())
+    found = [auto for table in (own, known) for auto, names in table.items() if wanted & {*names} or not wanted]
+    usual = [auto for auto in _AUTO_CLASSES if auto in found]
+    return next(iter(usual + found), None) if wanted else "AutoModel"
+
+
+@torch.no_grad()
+def _generate(model: Any, call: Call) -> None:
+    given = torch.tensor([[5, 6, 7]])
+    if model.main_input_name != "input_ids":
+        given = next(one for one in call.tensors() if one.is_floating_point() and one.dim() > 1)[:1]
+    options = {"min_new_tokens": 3, "max_new_tokens": 3, "do_sample": False, "num_beams": 1, "min_length": 0}
+    if not torch.equal(*(model.generate(given, use_cache=has_cache, **options) for has_cache in (True, False))):
+        raise ValueError("The cache changes the tokens.")
+
+
+def _pixels(processor: Any, pictures: list[Any]) -> dict[str, Any]:
+    return {"pixel_values": processor(pictures, return_tensors="pt")["pixel_values"]}
+
+
+def _tokens(tokenizer: Any, longest: int, hides_words: bool, rows: list[Any]) -> dict[str, Any]:
+    texts = [rows] if isinstance(rows[0], str) else map(list, zip(*rows))
+    batch = dict(tokenizer(*texts, padding=True, truncation=True, max_length=longest, return_tensors="pt"))
+    if hides_words:  # with all words visible, such a model only repeats them
+        ids = batch["input_ids"]
+        is_word = ~torch.isin(ids, torch.tensor(tokenizer.all_special_ids))
+        batch["input_ids"] = ids.masked_fill(is_word & (torch.rand(ids.shape) < _HIDDEN_WORDS), tokenizer.mask_token_id)
+    return batch
+
+
+def _passages(tokenizer: Any, length: int, texts: list[str]) -> list[Any]:
+    """Joins the texts, and cuts them into rows of one length. Each begins as a prompt does."""
+    start = tokenizer("a").input_ids[:1] if tokenizer("a").input_ids[0] == tokenizer.bos_token_id else []
+    texts = texts[:: 1 + sum(map(len, texts)) // _MOST_CHARACTERS]
+    rows = tokenizer([f"{text}\n" for text in texts], add_special_tokens=False, verbose=False).input_ids
+    ids, step = [token for row in rows for token in row], max(1, length - len(start))
+    return [torch.tensor(start + ids[place : place + step]) for place in range(0, len(ids) - step + 1, step)]
+
+
+def _stacked(rows: list[Any]) -> dict[str, Any]:
+    return {"input_ids": torch.stack(rows)}

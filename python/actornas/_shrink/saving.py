@@ -1,0 +1,220 @@
+"""Writes a smaller model as a folder that works without this package, loads it again, and measures each file."""
+
+from __future__ import annotations
+
+import dataclasses
+import json
+import math
+import os
+import shutil
+import tempfile
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import torch
+
+from .._client.diagnostics import warn
+from .._client.launcher import SearchError
+from .._client.wording import counted
+from .._job import reloading
+from .._job.copies import own_generators
+from .._job.folder import GRAPH
+from .._job.outputs import agree, outputs
+from .._supernet.torch_tensors import to_device
+from . import card, destination, libraries, packages
+from .card import SavedModel
+from .distance import mean_of
+from .distillation import Teacher
+from .libraries.source import Source
+from .network import Network
+from .onnx_files import Session
+from .preparation import Prepared
+from .results import SmallerModel
+
+_ONNX, _ONNX_8 = "onnx/model.onnx", "onnx/model_int8.onnx"
+_BATCHES_OF_RANGES = 4
+_ORIGINAL, _SMALLER = "original", "smaller"
+
+
+@dataclasses.dataclass(frozen=True)
+class _File:
+    """A model in one format, which is called like the original."""
+
+    model: str
+    format: str
+    file: str | None
+    bytes: int
+    run: Any
+    numbers: dict[str, Any]
+
+
+class Saver:
+    """Saves the models of one call."""
+
+    def __init__(self, prepared: Prepared, usual: dict[str, float], traced: Callable[[Path], Network]) -> None:
+        """`traced` returns the network in a model's folder of the run."""
+        self._prepared, self._original, self._usual, self._traced = prepared, prepared.original, usual, traced
+        self._library = libraries.of(self._original.given)
+
+    def save(self, model: SmallerModel, folder: Path, processor: Any, onnx: bool, overwrite: bool) -> SavedModel:
+        destination.require_free(folder, overwrite)
+        packages.require("ONNX", *packages.ONNX * onnx)
+        with own_generators(), torch.no_grad(), destination.staging(folder) as staged:
+            lines, smaller = self._write(model, staged, processor)
+            given = self._original.request.model
+            size = sum(one.nbytes for one in given.parameters())
+            files = [_File(_ORIGINAL, "PyTorch", None, size, self._original.usual(), self._usual), smaller]
+            record = self._record(model, staged)
+
+            def publish(lines_of: Callable[[str], list[str]]) -> SavedModel:
+                contents = {*record["contents"], *destination.files_in(staged), "README.md", destination.RECORD}
+                record.update(files=self._timed(files), contents=sorted(contents))
+                (staged / "README.md").write_text(card.card(record, lines_of(staged.name)), encoding="utf-8")
+                (staged / destination.RECORD).write_text(json.dumps(record, indent=2) + "\n", encoding="utf-8")
+                destination.move(staged, folder)
+                return SavedModel(folder, record["files"], lines_of(str(folder)))
+
+            destination.remove_model(folder)
+            saved = publish(lines)  # a failure or a stop of the export must not lose the model
+            if not onnx:
+                return saved
+            try:
+                files += self._write_onnx(model, staged)
+            except Exception as error:
+                raise SearchError(f"{folder} has the model, but its export to ONNX fails: {error!r:.300}") from error
+            record["onnx"] = {
+                "inputs": files[-1].run.inputs,
+                "outputs": [*self._prepared.timer.format.outputs.values()],
+            }
+            files.sort(key=lambda file: file.model)
+            session = "session = onnxruntime.InferenceSession({})"
+            return publish(lambda at: [*lines(at), "import onnxruntime", session.format(_quoted(f"{at}/{_ONNX_8}"))])
+
+    # ---- PyTorch
+
+    def _write(self, model: SmallerModel, staged: Path, processor: Any) -> tuple[Callable[[str], list[str]], _File]:
+        """Returns the lines that load the folder at any path, and what they have loaded."""
+        module, place = model.load(), "<folder>"
+
+        def checked(lines: list[str]) -> tuple[Callable[[str], list[str]], Any]:
+            names: dict[str, Any] = {}
+
+            def lines_of(at: str) -> list[str]:
+                return [line.replace(place, _quoted(at)[1:-1]) for line in lines]
+
+            exec("\n".join(lines_of(str(staged))), names)  # noqa: S102 - they are our own
+            return lines_of, names["model"]
+
+        if self._library and model._build:
+            try:
+                with reloading.silence():
+                    self._library.save(module, staged)
+                    _save_processor(processor, staged)
+                    lines, loaded = checked(self._library.lines(module, staged, f'"{place}"'))
+                found, expected = (self._original.as_traced(one, self._original.device) for one in (loaded, module))
+                if not agree(outputs(found, self._prepared.small), outputs(expected, self._prepared.small)):
+                    raise ValueError("The loaded model computes something else.")
+                size = sum(file.stat().st_size for file in staged.rglob("*.safetensors"))
+                return lines, _File(_SMALLER, "PyTorch", "model.safetensors", size, found, model.numbers)
+            except Exception as error:  # noqa: BLE001 - a library may raise anything
+                warn(
+                    f"{self._library.name} cannot save and load the model, so the folder has its graph: {error!r:.300}"
+                )
+                shutil.rmtree(staged)
+                staged.mkdir()
+        shutil.copyfile(model.path, staged / GRAPH)
+        _save_processor(processor, staged)
+        with reloading.silence():
+            lines, _ = checked(["import torch", f'model = torch.export.load("{place}/{GRAPH}").module()'])
+        graph = model._load(staged / GRAPH, device=self._original.device)
+        return lines, _File(_SMALLER, "PyTorch", GRAPH, model.path.stat().st_size, graph, model.numbers)
+
+    def _record(self, model: SmallerModel, staged: Path) -> dict[str, Any]:
+        """Returns what shrink.json says in any case. Copies the files of the original's licence."""
+        original, job = self._original, self._prepared.job
+        name = original.request.origin or (self._library and self._library.origin(original.given))
+        source = Source(name) if name and Source(name).is_here else None
+        for file in source.licence_files() if source else ():
+            shutil.copyfile(file, staged / file.name)
+        is_published = bool(source and not source.is_folder)
+        title = name if is_published else os.path.basename(os.path.abspath(name or type(original.given).__name__))
+        licence = source.licence() if source else {}
+        rows = counted(original.splits["valid"].size, "batch" if original.has_batches else "row")
+        compared = f" The distance compares {job.goal.comparison.text()}." * bool(job.goal.comparison.outputs)
+        threads = f"cpu with {counted(torch.get_num_threads(), 'thread')}"
+        where = threads if original.device.type == "cpu" else f"{original.device}, and for ONNX on {threads}"
+        return {
+            "original": {
+                "name": title,
+                "is_published": is_published,
+                "licence": licence,
+                "numbers": _finite(self._usual),
+            },
+            "library": self._library.name if self._library and not (staged / GRAPH).exists() else None,
+            "bound": model.bound,
+            "numbers": _finite(model.numbers),
+            "method": f"The numbers are those of {rows}, which have also chosen the model.{compared} Times are on {where}.",
+            "contents": [],
+        }
+
+    # ---- ONNX
+
+    def _write_onnx(self, model: SmallerModel, staged: Path) -> list[_File]:
+        """The original with 8 bits is what a user would have without a smaller model."""
+        original, form = self._original, self._prepared.timer.format
+        calls = [original.call(one) for one in original.batches("train", range(_BATCHES_OF_RANGES), original.most_rows)]
+        (staged / _ONNX).parent.mkdir()
+        form.write(self._traced(model.path.parent), staged / _ONNX)
+        form.quantize(staged / _ONNX, staged / _ONNX_8, calls)
+        with tempfile.TemporaryDirectory(dir=staged.parent) as scratch:
+            form.write(self._prepared.timer.unchanged(), Path(scratch, "whole.onnx"))
+            form.quantize(Path(scratch, "whole.onnx"), Path(scratch, "coarse.onnx"), calls)
+            sessions = [Session(form, one) for one in (Path(scratch, "coarse.onnx"), staged / _ONNX, staged / _ONNX_8)]
+        kinds = (_ORIGINAL, "ONNX, 8 bits", None), (_SMALLER, "ONNX", _ONNX), (_SMALLER, "ONNX, 8 bits", _ONNX_8)
+        return [_File(*kind, one.bytes, one, own) for kind, one, own in zip(kinds, sessions, self._numbers(sessions))]
+
+    def _numbers(self, sessions: list[Session]) -> list[dict[str, Any]]:
+        """Compares the outputs of each file with the original's, on all of valid."""
+        original, goal = self._original, self._prepared.job.goal
+        teacher, split = (
+            Teacher(self._prepared.job.space.elastic.program, goal, original.device),
+            original.splits["valid"],
+        )
+        found: list[list[dict[str, tuple[float, int]]]] = [[] for _ in sessions]
+        for rows, _ in split.counted(split.jobs(original.seed, 2 * original.data.batch_size)):
+            call = original.call(batch := to_device(rows, original.device))
+            leaves = teacher.leaves(call, masks := goal.padding.masks(call, batch))
+            for session, own in zip(sessions, found):
+                results = to_device(call.repeat(session), original.device)
+                mixed = [results.get(place, leaf) for place, leaf in enumerate(leaves)]
+                own.append(
+                    goal.comparison.numbers(teacher.outputs(mixed, batch), teacher.outputs(leaves, batch), masks)
+                )
+        return [*map(mean_of, found)]
+
+    def _timed(self, files: list[_File]) -> list[dict[str, Any]]:
+        prepared, original, runs = self._prepared, self._original, [file.run for file in files]
+        calls = {prepared.timed_rows: prepared.timed}
+        if not original.has_batches and all(0 in dims for dims in prepared.job.space.elastic.program.dynamic):
+            calls = {1: original.call(original.typical_rows(1))} | calls
+        times = {rows: prepared.timer.in_turns(runs, call) for rows, call in calls.items()}
+        return [
+            {"model": file.model, "format": file.format, "file": file.file, "bytes": file.bytes}
+            | {"numbers": {name: one for name, one in _finite(file.numbers).items() if not name.startswith("latency")}}
+            | {"latency_ms": {str(rows): 1000 * seconds[place] for rows, seconds in times.items()}}
+            for place, file in enumerate(files)
+        ]
+
+
+def _save_processor(processor: Any, folder: Path) -> None:
+    if processor is not None:
+        processor.save_pretrained(folder)
+
+
+def _quoted(text: str) -> str:
+    return json.dumps(text, ensure_ascii=False)
+
+
+def _finite(numbers: dict[str, Any]) -> dict[str, Any]:
+    return {name: None if one is None or not math.isfinite(one) else one for name, one in numbers.items()}
