@@ -126,7 +126,7 @@ class Designs:
     def usual_rate(self) -> float:
         """Returns the rate for a training that has no time to try some."""
         job = self._job
-        share = _USUAL_RATE if job.has_loss or job.goal.comparison.has_logits else _RATE_FOR_VECTORS
+        share = _USUAL_RATE if job.has_loss or not job.goal.comparison.has_vectors else _RATE_FOR_VECTORS
         return (
             share
             if job.is_rate_relative

@@ -108,8 +108,9 @@ class Comparison:
     read: Callable[[Any, Any], Any] | None = None
 
     @property
-    def has_logits(self) -> bool:
-        return any(one.kind == LOGITS for one in self.outputs)
+    def has_vectors(self) -> bool:
+        """Whether all outputs are vectors. They give steadier errors and gradients than logits and single scores."""
+        return all(one.kind != LOGITS and one.channels > 1 for one in self.outputs)
 
     def pairs(self, own: Any, original: Any, masks: Masks) -> Iterator[tuple[Output, Any, Any]]:
         """Yields each output of two results that has any real position."""

@@ -52,7 +52,7 @@ class Goal:
     def weight_of_streams(self, done: int) -> float:
         if self.has_loss:
             return max(0, 1 - done / _STEPS_WITH_STREAMS)
-        return _STREAMS_BESIDE_LOGITS if self.comparison.has_logits else 1
+        return 1 if self.comparison.has_vectors else _STREAMS_BESIDE_LOGITS
 
 
 @dataclasses.dataclass(frozen=True)

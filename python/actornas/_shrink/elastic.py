@@ -36,10 +36,11 @@ class Shape:
 
 @dataclasses.dataclass(frozen=True)
 class _Block:
-    """A residual block: the step that adds its branch, and the value that passes it by."""
+    """A residual block: the step that adds its branch, the value that passes it by, and its dimensions."""
 
     step: str
     shortcut: str
+    rank: int = 0
 
 
 class Elastic:
@@ -163,7 +164,7 @@ class Elastic:
                 sizes = [[dim.size for dim in getattr(dims[one], "dims", ())] for one in (shortcut.name, step.name)]
                 if sizes[0] != sizes[1] or shortcut.name not in needed(steps[:index], [branch])[1]:
                     continue
-                block = _Block(step.name, shortcut.name)
+                block = _Block(step.name, shortcut.name, len(sizes[0]))
                 left = needed(*self._without([block]))[1]
                 gone = [name for name in self._parameters() if name not in left and len(dims[name].dims) > 1]
                 if gone:

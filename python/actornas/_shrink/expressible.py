@@ -97,6 +97,7 @@ class _Experiments:
         self.blueprint = dict(subject.start)
         self._roots = configs.roots(subject.model) if blueprints.has_configs(self.blueprint) else []
         self.reloads = False
+        self._hopeless: set[tuple[Any, ...]] = set()
         self._network = Network(self._elastic.program).eval()
         # Small or zero weights would hide a wrong size, such as that of the heads in a nearly uniform attention.
         generator = torch.Generator().manual_seed(0)
@@ -195,7 +196,14 @@ class _Experiments:
     def fit_widths(self) -> None:
         """Frees each group if it can. Otherwise it ties the group to others, or leaves it whole."""
         groups = list(self._elastic.groups)
-        stuck = failing(groups, lambda some: not self._fault(self._narrowed([[group] for group in some])))
+
+        def works(some: Iterable[str]) -> bool:
+            return not self._fault(self._narrowed([[group] for group in some]))
+
+        alike = {kind[0]: kind for kind in _by_kind(groups)}
+        faulty = failing(list(alike), lambda firsts: works(group for first in firsts for group in alike[first]))
+        unsolved = [alike[first] for first in alike if first in faulty and not self._frees_alike(alike[first])]
+        stuck = [group for kind in unsolved for group in (kind if len(kind) == 1 else failing(kind, works))]
         ties: list[list[str]] = []
         for kind in _by_kind([group for group in groups if group in stuck]):
             freed = list(itertools.takewhile(lambda group: self._finds_sizes([group]), kind))
@@ -227,6 +235,17 @@ class _Experiments:
                 self._elastic.leave_whole(group, reason)
         self.space = dataclasses.replace(self.space, ties=[unit for unit in units if len(unit) > 1])
 
+    def _frees_alike(self, kind: list[str]) -> bool:
+        """Finds the attributes of one layer, and tries the same ones in all others at once."""
+        known = self.blueprint["slots"]
+        if len(kind) > 2 and not self.blueprint["by_config"] and (wanted := self._needed_sizes(kind[:1])):
+            own = [slot for group in kind for key, slots in self._slots([group]).items() if key in wanted for slot in slots]
+            is_apart = len({(path, place) for path, _, place, _ in own}) == len(own)
+            if is_apart and not self._fault(self._narrowed([[group] for group in kind]), slots=[*known, *own]):
+                self.blueprint["slots"] = [*known, *own]
+                return True
+        return False
+
     def _narrowed(self, units: Iterable[Sequence[str]], seed: int | None = None) -> Shape:
         """Narrows each of some ties to about a half, or at random."""
         widths, generator = dict(self._elastic.groups), random.Random(seed)
@@ -240,9 +259,15 @@ class _Experiments:
 
     def _finds_sizes(self, unit: Sequence[str]) -> bool:
         """Looks for the attributes that must change with some tied groups, and adds them to the blueprint."""
+        found = self._needed_sizes(unit)
+        self.blueprint["slots"] = [*self.blueprint["slots"], *(slot for own in (found or {}).values() for slot in own)]
+        return found is not None
+
+    def _needed_sizes(self, unit: Sequence[str]) -> dict[Any, list[Slot]] | None:
+        """Returns those attributes by their class and name, or None if none make the groups work."""
         shape, known = self._narrowed([unit]), self.blueprint["slots"]
-        if shape == self._elastic.full():
-            return False
+        if shape == self._elastic.full() or (*unit, len(known)) in self._hopeless:
+            return None
         candidates = self._slots(unit)
 
         def slots(kinds: Iterable[Any]) -> list[Slot]:
@@ -256,9 +281,9 @@ class _Experiments:
                 for kind in list(kinds):  # what this call does not need may mean something else
                     if not self._fault(shape, slots=slots(fewer := [one for one in kinds if one != kind])):
                         kinds = fewer
-                self.blueprint["slots"] = slots(kinds)
-                return True
-        return False
+                return {kind: candidates[kind] for kind in kinds}
+        self._hopeless.add((*unit, len(known)))
+        return None
 
     def _slots(self, unit: Sequence[str]) -> dict[Any, list[Slot]]:
         """Returns the attributes that equal a size of some groups, by their class and name."""
@@ -334,6 +359,8 @@ class _Experiments:
         for name in [name for name in blocks if not is_removable(name)]:
             for layer in self._around(gone[name]):
                 inside = [blocks[one] for one in blocks if gone[one] <= self._tensors(layer)]
+                # A bias that several layers add to their attention looks like a shortcut too.
+                inside = [block for block in inside if block.rank == min(one.rank for one in inside)]
                 if layer not in layers and len(inside) <= _BLOCKS_OF_A_LAYER:
                     own = f"{layer}-layer" if layer in removals else layer
                     elastic.bypass(own, inside, self._tensors(layer))

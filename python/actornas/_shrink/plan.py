@@ -115,7 +115,7 @@ class Plan:
 
     def trial_batches(self) -> int:
         original = self._original
-        usual = _TRIAL_ROWS if original.has_loss or original.goal.comparison.has_logits else _TRIAL_ROWS_OF_VECTORS
+        usual = _TRIAL_ROWS if original.has_loss or not original.goal.comparison.has_vectors else _TRIAL_ROWS_OF_VECTORS
         # The other rows of valid show whether a proposal has only fitted these.
         rows = min(usual, _TRIAL_FLOPS / max(1, original.row_flops), original.splits["valid"].size / 2)
         return max(1, int(rows / original.batch_rows("valid")))

@@ -130,8 +130,9 @@ def _auto_class(config: dict[str, Any], known: dict[str, list[str]]) -> str | No
     own = {auto: [str(path).rpartition(".")[2]] for auto, path in config.get("auto_map", {}).items()}
     wanted = set(config.get("architectures") or ())
     found = [auto for table in (own, known) for auto, names in table.items() if wanted & {*names} or not wanted]
-    usual = [auto for auto in _AUTO_CLASSES if auto in found]
-    return next(iter(usual + found), None) if wanted else "AutoModel"
+    usual = [auto for auto in ("AutoModelForSeq2SeqLM", *_AUTO_CLASSES) if auto in found]
+    others = sorted(found, key=lambda auto: auto.endswith("PreTraining"))
+    return next(iter(usual + others), None) if wanted else "AutoModel"
 
 
 @torch.no_grad()

@@ -55,7 +55,7 @@ public final class Benchmarks implements Callable<Integer> {
       description =
           "Parts to measure: step, mixture, profile, checkpoint, scaling, slow_worker, stopped, ranking, demo, writing, words; transfer, which needs 8 GiB of disk; one_stage, which needs 7z and zpaq;"
               + " optuna, conditions and held_out, which need Optuna; pytorch, inference, worth, supernet_overhead, supernet_memory,"
-              + " supernet_optuna, final_step, between_leases, two_nodes, choices, functions, bounds, small_tables, shrink, shrink_search and shrink_with_loss, which need PyTorch. Default: those that need nothing.")
+              + " supernet_optuna, final_step, between_leases, two_nodes, choices, functions, bounds, small_tables, shrink, shrink_search, shrink_onnx and shrink_with_loss, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
       EnumSet.of(
           Part.STEP,
@@ -93,7 +93,7 @@ public final class Benchmarks implements Callable<Integer> {
       names = "--data",
       paramLabel = "DIR",
       description =
-          "Folder of the data sets for shrink and shrink_search. Default: ${DEFAULT-VALUE}.")
+          "Folder of the data sets for shrink, shrink_search and shrink_onnx. Default: ${DEFAULT-VALUE}.")
   private Path data = Path.of("data");
 
   @Option(
@@ -223,7 +223,8 @@ public final class Benchmarks implements Callable<Integer> {
       case TWO_NODES -> LongTraining.measureNodes(jobs, shown);
       case SMALL_TABLES -> SmallTables.measure(jobs, shown);
       case SHRINK -> PublishedModels.measure(jobs, data, shown);
-      case SHRINK_SEARCH -> PublishedModels.measureSearch(jobs, data, shown);
+      case SHRINK_SEARCH -> PublishedModels.measure("published_search.py", jobs, data, shown);
+      case SHRINK_ONNX -> PublishedModels.measure("published_onnx.py", jobs, data, shown);
       case SHRINK_WITH_LOSS -> Shrinking.measure(jobs, shown);
       case SUPERNET_OPTUNA -> SupernetOptuna.measure(jobs, shown);
       default -> throw new IllegalArgumentException(part + " measures no supernet");

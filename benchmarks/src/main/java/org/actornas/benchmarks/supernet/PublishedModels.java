@@ -33,10 +33,10 @@ public final class PublishedModels {
         Result.of(TITLE, "geometric mean").with("ratio", Math.exp(logarithms / rows.size())));
   }
 
-  /** Measures the strategies, the workers and a bound on latency, on one of the models. */
-  public static void measureSearch(SupernetJobs jobs, Path data, Consumer<Result> results)
+  /** Runs a script whose lines name their own table and row. */
+  public static void measure(String script, SupernetJobs jobs, Path data, Consumer<Result> results)
       throws IOException, InterruptedException {
-    for (JsonNode row : rows(jobs, "published_search.py", data)) {
+    for (JsonNode row : rows(jobs, script, data)) {
       results.accept(result(row.required("table").asText(), row.required("row").asText(), row));
     }
   }
