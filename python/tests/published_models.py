@@ -1,4 +1,4 @@
-"""Shrinks published models, loads each folder by the lines of its card, and prints the table of docs/shrink-models.md.
+"""Shrinks published models, loads each folder by the lines of its card, and prints the table of docs/shrink-command.md.
 
     python published_models.py FOLDER [PART OF A NAME ...]
 
@@ -44,7 +44,7 @@ MODELS = [
     ("HuggingFaceTB/SmolLM2-135M-Instruct", "language", "flops 0.8", 300, TEXTS, WRITES),
     ("google-t5/t5-small", "translation", "flops 0.75", 180, None, WRITES.replace('"A ', '"translate English to German: A ')),
     ("facebook/bart-base", "denoising", "flops 0.7", 240, None, WRITES),
-    ("openai/whisper-tiny", "speech", "flops 0.8", 240, None, SAYS),
+    ("openai/whisper-tiny", "speech", "flops 0.85", 360, None, SAYS),
     ("timm/resnet18.a1_in1k", "pictures", "flops 0.7", 90, PICTURES, CLASS),
     ("timm/vit_tiny_patch16_224.augreg_in21k_ft_in1k", "pictures", "flops 0.7", 120, PICTURES, CLASS),
     ("microsoft/resnet-50", "pictures", "flops 0.7", 180, PICTURES, LABEL),
@@ -154,7 +154,7 @@ def row_of(name, task, bound, seconds, options, use):
     numbers, (measure, share) = record["numbers"], bound.split()
     assert record["library"] and numbers[f"{measure}_share"] <= float(share) + 0.02, record
     kind = next(kind for kind in ("agreement", "similarity", "distance") if kind in numbers)
-    closeness = f"{numbers[kind]:.2f}" + f" ({kind})" * (kind != "agreement")
+    closeness = f"{numbers[kind]:#.2g}" + f" ({kind})" * (kind != "agreement")
     cells = f"`{name}`", task + ", in Python" * (not options), bound, f"{took:.0f}", f"{memory / 1e9:.1f}", closeness
     return f"| {' | '.join(cells)} |"
 

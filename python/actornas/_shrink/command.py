@@ -230,8 +230,8 @@ def _stop_with_nas() -> None:
 def main() -> int:
     warned: list[str] = []
 
-    def show(message: Warning | str, category: type[Warning], file: str, *_: Any, **__: Any) -> None:
-        if category is UserWarning and "runpy" in file:  # warn() names the first caller outside this package
+    def show(message: Warning | str, category: type[Warning], filename: str, *_: Any, **__: Any) -> None:
+        if category is UserWarning and "runpy" in filename:  # warn() names the first caller outside this package
             warned.append(worded(str(message)))
             print(f"warning: {warned[-1]}", file=sys.stderr, flush=True)
 

@@ -149,14 +149,20 @@ class Saver:
                 "name": title,
                 "is_published": is_published,
                 "licence": licence,
-                "numbers": _finite(self._usual),
+                "numbers": self._shown(self._usual),
             },
             "library": self._library.name if self._library and not (staged / GRAPH).exists() else None,
             "bound": model.bound,
-            "numbers": _finite(model.numbers),
+            "numbers": self._shown(model.numbers),
             "method": f"The numbers are those of {rows}, which have also chosen the model.{compared} Times are on {where}.",
             "contents": [],
         }
+
+    def _shown(self, numbers: dict[str, Any]) -> dict[str, Any]:
+        """Without a loss of the user's, `loss` only repeats the distance."""
+        hidden = () if self._original.has_loss else ("loss", "test_loss")
+        found = {name: one for name, one in numbers.items() if name not in hidden}
+        return {name: None if one is None or not math.isfinite(one) else one for name, one in found.items()}
 
     # ---- ONNX
 
@@ -201,7 +207,11 @@ class Saver:
         times = {rows: prepared.timer.in_turns(runs, call) for rows, call in calls.items()}
         return [
             {"model": file.model, "format": file.format, "file": file.file, "bytes": file.bytes}
-            | {"numbers": {name: one for name, one in _finite(file.numbers).items() if not name.startswith("latency")}}
+            | {
+                "numbers": {
+                    name: one for name, one in self._shown(file.numbers).items() if not name.startswith("latency")
+                }
+            }
             | {"latency_ms": {str(rows): 1000 * seconds[place] for rows, seconds in times.items()}}
             for place, file in enumerate(files)
         ]
@@ -214,7 +224,3 @@ def _save_processor(processor: Any, folder: Path) -> None:
 
 def _quoted(text: str) -> str:
     return json.dumps(text, ensure_ascii=False)
-
-
-def _finite(numbers: dict[str, Any]) -> dict[str, Any]:
-    return {name: None if one is None or not math.isfinite(one) else one for name, one in numbers.items()}

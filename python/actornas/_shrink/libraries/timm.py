@@ -18,6 +18,7 @@ from .library import PICTURES, Library, Published, has_class_of
 from .source import Source
 
 _WIDTHS = "num_features", "head_hidden_size", "embed_dim", "head.in_features", "head.num_features"
+_OF_THE_ORIGINAL = "url", "file", "hf_hub_id", "hf_hub_filename", "source", "state_dict"
 _ENTRY = '''
 
 def model():
@@ -30,10 +31,8 @@ def model():
 
     folder = Path(__file__).parent
     config = json.loads((folder / "config.json").read_bytes())
-    labels = {name: config[name] for name in ("label_names", "label_descriptions") if name in config}
-    arguments = {**config.get("model_args", {}), "num_classes": config["num_classes"]}
-    built = timm.create_model(config["architecture"], **arguments)
-    built.pretrained_cfg = built.default_cfg = config["pretrained_cfg"] | labels | {"architecture": config["architecture"]}
+    built = timm.create_model(config["architecture"], **config["model_args"])
+    built.pretrained_cfg = built.default_cfg = config["pretrained_cfg"]
     resize(built, config["layer_sizes"])
     load_model(built, folder / "model.safetensors")
     return built.eval()
@@ -68,21 +67,17 @@ class Timm(Library):
     def save(self, module: Any, folder: Path) -> None:
         import timm
         from safetensors.torch import save_model
-        from timm.models._hub import save_config_for_hf
 
         if "architecture" not in getattr(module, "pretrained_cfg", {}):
             raise ConfigurationError("Only a model from timm.create_model has a config to save. Use torch.save.")
-        file = folder / "config.json"
-        labels = {name: own for name, own in module.pretrained_cfg.items() if name.startswith("label_") and own}
-        arguments = {"global_pool": pool} if isinstance(pool := getattr(module, "global_pool", None), str) else {}
-        given = (Source(origin).config if (origin := self.origin(module)) and Source(origin).is_here else {}).get
-        save_config_for_hf(module, str(file), labels, given("model_args", {}) | arguments)
-        config = json.loads(file.read_bytes())
+        origin, pool = self.origin(module), getattr(module, "global_pool", None)
+        arguments = Source(origin).config.get("model_args", {}) if origin and Source(origin).is_here else {}
+        arguments |= {"num_classes": module.num_classes} | ({"global_pool": pool} if isinstance(pool, str) else {})
+        described = {name: own for name, own in module.pretrained_cfg.items() if name not in _OF_THE_ORIGINAL}
+        config = {"architecture": described["architecture"], "model_args": arguments, "pretrained_cfg": described}
         with torch.device("meta"):
-            arguments = {**config.get("model_args", {}), "num_classes": config["num_classes"]}
-            built = timm.create_model(config["architecture"], **arguments)
-        config["layer_sizes"] = differences.between(built, module)
-        file.write_text(json.dumps(config, indent=2) + "\n", encoding="utf-8")
+            config["layer_sizes"] = differences.between(timm.create_model(config["architecture"], **arguments), module)
+        (folder / "config.json").write_text(json.dumps(config, indent=2) + "\n", encoding="utf-8")
         (folder / "hubconf.py").write_text(differences.code() + _ENTRY, encoding="utf-8")
         save_model(module, str(folder / "model.safetensors"))
 
@@ -103,6 +98,7 @@ class Timm(Library):
             source.require_trust()
             load: Any = torch.hub.load
             model = load(source.name, "model", source="local")
+            model.pretrained_cfg["file"] = source.name
         else:
             model = timm.create_model(f"{'local-dir' if source.is_folder else 'hf-hub'}:{source.name}", pretrained=True)
         data: Any = timm.data

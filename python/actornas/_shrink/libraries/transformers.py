@@ -43,10 +43,11 @@ class Transformers(Library):
     def lines(self, module: Any, folder: Path, shown: str) -> list[str]:
         config = json.loads((folder / "config.json").read_bytes())
         auto = _auto_class(config, unequal_layers.auto_classes_of(type(module.config)))
-        kind, has = auto or type(module).__name__, lambda name: (folder / f"{name}_config.json").exists()
-        readers = {"tokenizer": "AutoTokenizer"} if has("tokenizer") else {}
-        if has("preprocessor") or has("processor"):
-            readers = {"processor": "AutoProcessor" if readers or has("processor") else "AutoImageProcessor"}
+        kind = auto or type(module).__name__
+        has = {file.name.removesuffix("_config.json") for file in folder.glob("*_config.json")}
+        readers = {"tokenizer": "AutoTokenizer"} if "tokenizer" in has else {}
+        if "preprocessor" in has or "processor" in has:
+            readers = {"processor": "AutoProcessor" if readers or "processor" in has else "AutoImageProcessor"}
         return [
             f"from transformers import {', '.join([kind, *readers.values()])}",
             f"model = {kind}.from_pretrained({shown}{trust(folder)})",
@@ -71,7 +72,8 @@ class Transformers(Library):
             raise unsupported(source)
         model = getattr(transformers, auto).from_pretrained(source.name, config=config, dtype="auto", **trusted).eval()
         if model.main_input_name == "pixel_values":
-            processor = transformers.AutoImageProcessor.from_pretrained(source.name, **trusted)
+            reader: Any = transformers.AutoImageProcessor
+            processor = reader.from_pretrained(source.name, **trusted)
             arguments = {"collate": functools.partial(_pixels, processor), "batch_size": 8}
             return Published(model, (PICTURES,), arguments, processor)
         if model.main_input_name != "input_ids":

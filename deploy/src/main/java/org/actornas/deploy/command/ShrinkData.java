@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.actornas.search.text.FailureText;
 import org.actornas.text.corpus.CorpusException;
-import org.actornas.text.corpus.Rows;
+import org.actornas.text.corpus.RawText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -69,10 +69,14 @@ final class ShrinkData {
       if (!pictures.isEmpty()) {
         return Map.of("pictures", pictures);
       }
-      Rows first = new Rows(field == null ? "text" : field, "--text-field", doubts);
+      String first = field == null ? "text" : field;
       return pairField == null
-          ? Map.of("texts", texts(first))
-          : Map.of("pairs", pairs(first, new Rows(pairField, "--pair-field", doubts)));
+          ? Map.of("texts", texts(first, doubts))
+          : Map.of(
+              "pairs",
+              pairs(
+                  column(first, "--text-field", doubts),
+                  column(pairField, "--pair-field", doubts)));
     } catch (CorpusException e) {
       throw new CommandException(ExitCode.CORPUS, e);
     } catch (IOException | UncheckedIOException e) {
@@ -99,42 +103,35 @@ final class ShrinkData {
     }
   }
 
-  private List<String> texts(Rows rows) {
+  private List<String> texts(String name, Consumer<String> doubts) {
     Sample sample = new Sample();
     var unused =
-        rows.read(
-            path,
-            row ->
-                PIECE
-                    .matcher(row)
-                    .results()
-                    .map(piece -> piece.group().strip())
-                    .filter(piece -> !piece.isEmpty())
-                    .forEach(sample::add));
+        RawText.forEachRow(
+            path, name, "--text-field", doubts, row -> pieces(row).forEach(sample::add));
     return sample.rows();
   }
 
-  private List<List<String>> pairs(Rows first, Rows second) throws CommandException {
-    List<String> left = column(first);
-    List<String> right = column(second);
+  /** Cuts a long row between words. A blank row has no piece. */
+  private static Stream<String> pieces(String row) {
+    return PIECE
+        .matcher(row)
+        .results()
+        .map(piece -> piece.group().strip())
+        .filter(piece -> !piece.isEmpty());
+  }
+
+  private static List<List<String>> pairs(List<String> left, List<String> right) {
     return IntStream.range(0, Math.min(left.size(), right.size()))
         .mapToObj(row -> List.of(left.get(row), right.get(row)))
         .filter(pair -> !pair.contains(""))
         .toList();
   }
 
-  private List<String> column(Rows rows) throws CommandException {
+  private List<String> column(String name, String option, Consumer<String> doubts)
+      throws CommandException {
     Sample sample = new Sample();
-    Consumer<String> beginnings =
-        row ->
-            sample.add(
-                PIECE
-                    .matcher(row)
-                    .results()
-                    .findFirst()
-                    .map(piece -> piece.group().strip())
-                    .orElse(""));
-    if (!rows.read(path, beginnings)) {
+    if (!RawText.forEachRow(
+        path, name, option, doubts, row -> sample.add(pieces(row).findFirst().orElse("")))) {
       throw new CommandException(
           ExitCode.CORPUS,
           "%s has plain text. --pair-field needs a table or JSON lines with both fields"

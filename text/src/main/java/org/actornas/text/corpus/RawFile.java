@@ -84,8 +84,34 @@ final class RawFile {
     return result.get(0);
   }
 
+  /** Passes each record of a file to {@code rows}, or else each line. Returns true for records. */
+  static boolean forEachRow(
+      Path file, boolean isNamed, Reading reading, Consumer<String> doubts, Consumer<String> rows)
+      throws IOException {
+    String start = TextFile.beginning(file);
+    Optional<Records> records = records(file, start, isNamed, reading, doubts);
+    if (records.isEmpty() && isNamed) {
+      Misreadings.ofRawFile(file, start.getBytes(StandardCharsets.UTF_8), reading)
+          .ifPresent(doubts);
+    }
+    TextFile.read(
+        file,
+        false,
+        Optional.of(doubts),
+        characters -> {
+          if (records.isPresent()) {
+            records.get().read(characters, rows);
+            return;
+          }
+          for (String line; (line = characters.readLine()) != null; ) {
+            rows.accept(line);
+          }
+        });
+    return records.isPresent();
+  }
+
   /** In a folder, a .json file is source code, and so is a table without the column of the text. */
-  static Optional<Records> records(
+  private static Optional<Records> records(
       Path file, String start, boolean isNamed, Reading reading, Consumer<String> doubts)
       throws IOException {
     if (reading.textField().isEmpty()) {

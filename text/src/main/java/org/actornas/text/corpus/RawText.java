@@ -1,5 +1,6 @@
 package org.actornas.text.corpus;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.actornas.runs.TextFiles;
 import org.actornas.text.subword.Subwords;
@@ -73,6 +75,39 @@ public final class RawText {
         before(SplitFiles.joinedSplits(path), folder.doubts()),
         new TextFiles(path, folder.files().stream().map(path::resolve).toList()),
         folder.hasConversations());
+  }
+
+  /**
+   * Passes the records of tables and of JSON, and the lines of other files, to {@code rows}.
+   *
+   * @param field the column or the field that has the text
+   * @param option the option that names the field, for advice
+   * @return whether all rows are records
+   * @throws CorpusException if the text cannot be read or decoded
+   */
+  public static boolean forEachRow(
+      Path path, String field, String option, Consumer<String> doubts, Consumer<String> rows) {
+    Reading reading =
+        new Reading(
+            0,
+            Reading.Tokens.SUBWORDS,
+            field,
+            false,
+            Reading.Listing.GIT,
+            Reading.Formats.COMPLETE);
+    Consumer<String> advised = doubt -> doubts.accept(doubt.replace(Text.FIELD_OPTION, option));
+    boolean areRecords = true;
+    try {
+      for (Path file : files(path, reading)) {
+        areRecords &= RawFile.forEachRow(file, !Files.isDirectory(path), reading, advised, rows);
+      }
+    } catch (IOException e) {
+      throw CorpusException.unreadable(path.toString(), e);
+    } catch (CorpusException e) {
+      throw new CorpusException(
+          String.valueOf(e.getMessage()).replace(Text.FIELD_OPTION, option), e);
+    }
+    return areRecords;
   }
 
   /** Lists the files that {@link #read} takes its text from, in their order. */
