@@ -175,7 +175,9 @@ class RefusalTest(CommandCase):
             ("lab/model", deaf.getsockname()[1], "cannot be reached"),
         ]:
             self.variables |= {"HF_ENDPOINT": f"http://127.0.0.1:{port}", "HF_HUB_OFFLINE": "0"}
-            self.assertIn(text, self.shrink(f"{name} --data texts.txt --flops 0.5 --out small", 3))
+            message = self.shrink(f"{name} --data texts.txt --flops 0.5 --out small", 3)
+            self.assertIn(text, message)
+            self.assertNotIn("JSON", message)
         self.assertFalse((self.home / "small").exists())
 
     def test_wrong_options_and_a_missing_python_have_their_exit_codes(self):
@@ -196,7 +198,9 @@ class DestinationTest(CommandCase):
         (folder / "shrink.json").write_text(json.dumps({"contents": ["old.onnx", "../texts.txt"]}))
 
         destination.require_free(folder, overwrite=True)
-        destination.remove_model(folder)
+        with destination.staging(folder) as staged:
+            (staged / "shrink.json").write_text(json.dumps({"contents": ["shrink.json"]}))
+            destination.move(staged, folder)
 
         self.assertEqual(destination.files_in(self.home), ["small/notes.txt", "small/shrink.json", "texts.txt"])
 

@@ -93,6 +93,14 @@ class TransformersTest(LibraryCase):
 
         self.assertEqual((config.hidden_size, config.num_attention_heads, config.num_key_value_heads), (384, 6, 2))
 
+    def test_a_quality_needs_no_module_of_the_sizes_that_are_first_assumed(self):
+        sizes = {"hidden_size": 32, "num_attention_heads": 2, "num_key_value_heads": 1, "intermediate_size": 16}
+        model = transformers.LlamaForCausalLM(transformers.LlamaConfig(vocab_size=20, num_hidden_layers=1, **sizes))
+        data, wishes = {"input_ids": torch.randint(20, (16, 6))}, {"equal_layers": True, "bounds": [0.44, 0.34, 0.26]}
+
+        self.assertFalse(prepare(model.eval(), None, data, **wishes).job.blueprint["by_config"])
+        self.assertTrue(prepare(model, None, data, at_least={"agreement": 0.9}, **wishes).job.blueprint["by_config"])
+
     def test_a_backbone_names_the_stages_that_it_has(self):
         config = transformers.Dinov2Config(
             hidden_size=16, num_attention_heads=2, num_hidden_layers=3, image_size=8, patch_size=4
@@ -117,6 +125,7 @@ class TransformersTest(LibraryCase):
                 loaded = getattr(transformers, f"AutoModelFor{task}").from_pretrained(self.saved, **options)
                 logits = loaded(**tiny.tokens()).logits
 
+                self.assertEqual(type(loaded).__name__, f"BertFor{task}")  # pipelines look for that name
                 self.assertEqual((logits.dim(), logits.shape[-1]), (rank, 5))
                 self.assertGreater(float(logits.detach().std()), 0)
                 torch.testing.assert_close(loaded.bert(**tiny.tokens())[0], small.bert(**tiny.tokens())[0])
@@ -189,6 +198,8 @@ class TimmTest(LibraryCase):
 
         self.assertEqual(small.forward_features(pictures).shape[1], small.num_features)
         self.assertLess(small.num_features, 32)
+        stages = small.forward_intermediates(pictures, intermediates_only=True)
+        self.assertEqual([one["num_chs"] for one in small.feature_info], [one.shape[1] for one in stages])
         small.reset_classifier(5)
         self.assertEqual(small(pictures).shape, (16, 5))
 
@@ -207,6 +218,14 @@ class WordTableTest(LibraryCase):
         self.assertEqual(len(small.get_input_embeddings()(torch.arange(1000)).unique(dim=0)), 1000)
         small.save_pretrained(self.saved)
         torch.testing.assert_close(unequal_layers.load(small, self.saved)(unseen)[0], small(unseen)[0])
+
+    def test_a_folder_in_which_only_the_table_differs_does_not_load_without_its_code(self):
+        self.prepare(tiny.bert(), None, tiny.tokens(), measure="parameters", bounds=[0.4])
+
+        self.restored().save_pretrained(self.saved)
+
+        with self.assertRaisesRegex(RuntimeError, "mismatch"):
+            transformers.BertModel.from_pretrained(self.saved)
 
     def test_a_table_stays_if_the_bound_has_room_or_it_is_kept_or_tied(self):
         table = "embeddings.word_embeddings"

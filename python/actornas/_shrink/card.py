@@ -42,10 +42,12 @@ def _cells(files: list[dict[str, Any]]) -> list[list[str]]:
             table.short(own) + f" ({usual[count] / own:.1f}x)" * (file is not files[0])
             for count, own in file["latency_ms"].items()
         )
-        rows.append(
-            [file["model"], file["format"], *values, f"{file['bytes'] / 1e6:,.{int(file['bytes'] < 1e7)}f} MB", *times]
-        )
+        rows.append([file["model"], file["format"], *values, _size(file["bytes"]), *times])
     return rows
+
+
+def _size(count: int) -> str:
+    return f"{count / 1e3:.0f} kB" if count < 1e6 else f"{count / 1e6:,.{int(count < 1e7)}f} MB"
 
 
 def card(record: dict[str, Any], lines: list[str]) -> str:
@@ -79,6 +81,10 @@ def card(record: dict[str, Any], lines: list[str]) -> str:
             ["Run this in the folder above this one. It does not need actor-nas.", "", "```python", *lines, "```"]
         ),
     ]
+    if record["library"] != "timm" and any("trust_remote_code" in line for line in lines):
+        parts += [
+            "Loading needs `trust_remote_code`. Do not pass `ignore_mismatched_sizes`, which gives random weights."
+        ]
     if onnx := record.get("onnx"):
         inputs, outputs = (", ".join(map(_code, onnx[side])) for side in ("inputs", "outputs"))
         parts += [f"The ONNX files take {inputs}, and return {outputs}."]

@@ -47,6 +47,7 @@ _WORDING = {
     r"\b(flops|parameters|latency|agreement)(?: is|=) ?(?=[\[\d-])": r"--\1 ",
     r"\bpass (flops)\b": r"pass --\1",
     r"overwrite=True": "--overwrite",
+    r"as in name='(\w+)'": r"as in --run-id \1",
     r"(With|pass|or) equal_layers=False": r"\1 no --equal-layers",
     r"held out of train": "held out of the data",
     r"more rows in train": "more rows",
@@ -135,6 +136,7 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
         *notes,
         *files,
         f"\nSee all layers: {screen.show_command(models.folder, models._cluster)}",
+        *screen.warnings([*map(worded, models._warnings)], screen.HEIGHT // 3),
         sep="\n",
     )
 

@@ -41,15 +41,16 @@ def files_in(folder: Path) -> list[str]:
     return sorted(one.relative_to(folder).as_posix() for one in found)
 
 
-def remove_model(folder: Path) -> None:
-    """Deletes the files of an earlier model, and no others."""
+def _contents(folder: Path) -> set[str]:
     with contextlib.suppress(FileNotFoundError, ValueError, KeyError):
-        for name in {*json.loads((folder / RECORD).read_bytes())["contents"]} & {*files_in(folder)} - {RECORD}:
-            (folder / name).unlink()
+        return set(json.loads((folder / RECORD).read_bytes())["contents"])
+    return set()
 
 
 def move(staged: Path, folder: Path) -> None:
-    """The record comes first, so that overwriting can mend a move that was killed."""
+    """Deletes the files that only an earlier model has, and no others. The record comes first, and names the new ones."""
+    for name in (_contents(folder) - _contents(staged)).intersection(files_in(folder)):
+        (folder / name).unlink()
     for name in sorted(files_in(staged), key=lambda name: name != RECORD):
         (folder / name).parent.mkdir(exist_ok=True, parents=True)
         (staged / name).chmod(

@@ -360,7 +360,7 @@ class _Experiments:
             for layer in self._around(gone[name]):
                 inside = [blocks[one] for one in blocks if gone[one] <= self._tensors(layer)]
                 # A bias that several layers add to their attention looks like a shortcut too.
-                inside = [block for block in inside if block.rank == min(one.rank for one in inside)]
+                inside = [block for block in inside if block.rank <= max(3, min(one.rank for one in inside))]
                 if layer not in layers and len(inside) <= _BLOCKS_OF_A_LAYER:
                     own = f"{layer}-layer" if layer in removals else layer
                     elastic.bypass(own, inside, self._tensors(layer))

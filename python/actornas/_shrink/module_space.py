@@ -10,7 +10,7 @@ import torch
 from .._client.launcher import ConfigurationError
 from .._job.calls import Call
 from .._job.outputs import outputs
-from . import blueprints, expressible, layers
+from . import blueprints, expressible, layers, quality
 from .blueprints import Blueprint
 from .elastic import Elastic
 from .expressible import Subject
@@ -79,7 +79,8 @@ class ModuleSpace:
             found = expressible.restrict(free, subject)
         if isinstance(found, str):
             return found
-        if (least := self._least(found[0])) > self._bound >= free.share(free.narrowest(free.elastic.blocks)):
+        bound = quality.LARGEST if request.at_least else self._bound
+        if (least := self._least(found[0])) > bound >= free.share(free.narrowest(free.elastic.blocks)):
             whole = whole_text(subject.model, found[0].elastic)
             return f"the smallest such module has a share of {least:.3g}. {whole}".rstrip(". ")
         self.space, self.blueprint, self.fault_in_use = found

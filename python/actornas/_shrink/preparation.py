@@ -176,7 +176,7 @@ def _with_smaller_tables(original: Original, whole: Elastic, example: Call, samp
     """Traces the model again with its large tables factorized, unless its code reads their weights itself."""
     if paths := word_tables.candidates(original.pristine, whole.program.parameters - whole.kept - whole.program.frozen):
         original.factorize(paths)
-        with contextlib.suppress(ConfigurationError, AttributeError):
+        with contextlib.suppress(Exception):
             return _traced(original, example, samples)[0]
         original.factorize([])
     return whole

@@ -21,6 +21,7 @@ from .results import SmallerModel
 
 # A model is ruined if its agreement is nearer to chance than to the original's, or if its vectors are less similar.
 _LEAST_AGREEMENT, _LEAST_SIMILARITY = 0.5, 0.7
+_FEW_MINIBATCHES = 100
 
 
 def has_equal_layers(prepared: Prepared) -> bool:
@@ -62,10 +63,7 @@ def warn_of_limits(prepared: Prepared) -> None:
         )
     if prepared.fault_in_use:
         warn(f"{prepared.fault_in_use}.")
-    sizes, model = job.space.elastic.sizes(job.space.elastic.groups, None), prepared.original.pristine
-    affected = [name for name in job.original["unused"] if sizes.keys() & {*member(model, name).shape}]
-    # The experiments have shown that a layer which runs, such as a pooler, fits the smaller ones before it.
-    affected = [name for name in affected if not _runs(prepared, name.rpartition(".")[0])]
+    affected = [name for name in job.original["unused"] if _may_not_fit(prepared, name)]
     if layers := list(dict.fromkeys(name.rpartition(".")[0] or name for name in affected)):
         warn(
             f"{'loss' if job.has_loss else 'The call of the model'} does not use "
@@ -74,11 +72,17 @@ def warn_of_limits(prepared: Prepared) -> None:
         )
 
 
-def _runs(prepared: Prepared, layer: str) -> bool:
-    module, calls = prepared.original.module, list[None]()
+def _may_not_fit(prepared: Prepared, unused: str) -> bool:
+    """The experiments have shown that a layer which runs, such as a pooler, fits the smaller ones before it."""
+    elastic, module, layer = prepared.job.space.elastic, prepared.original.module, unused.rpartition(".")[0]
+    shape, calls = {*member(module, unused).shape}, list[None]()
+    if shape.isdisjoint(elastic.sizes(elastic.groups, None)):
+        return False
+    if not shape.isdisjoint(elastic.sizes(elastic.groups, layer)):
+        return True
     with member(module, layer).register_forward_pre_hook(lambda *_: calls.append(None)):
         outputs(module, prepared.small)
-    return bool(calls) and not [*member(module, layer).children()]
+    return not calls
 
 
 def warn_of_graph(prepared: Prepared, reason: str) -> None:
@@ -119,7 +123,9 @@ def _listed(numbers: Mapping[str, Any], names: Iterable[str]) -> str:
 
 
 def trained_sizes(winners: Mapping[float, Any], at_least: Mapping[str, float]) -> str:
-    sizes = "; ".join(f"{bound:g} has {_listed(winner['numbers'], at_least)}" for bound, winner in winners.items())
+    sizes = "; ".join(
+        f"{bound:g} of the FLOPs has {_listed(winner['numbers'], at_least)}" for bound, winner in winners.items()
+    )
     is_least = not quality.shortfall(winners[min(winners)]["numbers"], at_least)
     return f"Of the trained sizes, {sizes}." + " To try a smaller one, pass flops." * is_least
 
@@ -139,6 +145,8 @@ def changes(model: SmallerModel, layers: Any, kept: int | None, minibatches: int
         yield f"Within {model.bound:g}, the chosen model narrows {narrowed} of {counted(len(layers), 'layer')}{skipped}."
     if kept == 0:
         yield f"It has the repaired weights, because {counted(minibatches, 'minibatch')} of training gave no better ones."
+    elif minibatches < _FEW_MINIBATCHES:
+        yield f"It has trained for only {counted(minibatches, 'minibatch')}. More time would give a better model."
     elif kept and kept < minibatches:
         yield f"It has the best validated weights, those of minibatch {kept:,} of {minibatches:,}."
 

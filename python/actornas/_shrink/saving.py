@@ -75,7 +75,6 @@ class Saver:
                 destination.move(staged, folder)
                 return SavedModel(folder, record["files"], lines_of(str(folder)))
 
-            destination.remove_model(folder)
             saved = publish(lines)  # a failure or a stop of the export must not lose the model
             if not onnx:
                 return saved

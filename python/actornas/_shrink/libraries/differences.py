@@ -30,8 +30,10 @@ def between(built: Any, model: Any) -> dict[str, Any]:
             usual = built.get_submodule(path)
         except AttributeError:
             raise ValueError(f"The config does not build {path}.") from None
-        if path and type(layer) is not type(usual) and type(layer) in _REPLACEMENTS:
-            changes[path] = _REPLACEMENTS[type(layer)]
+        if path and type(layer) is not type(usual):
+            changes[path] = _REPLACEMENTS.get(type(layer))
+            if not changes[path] or (changes[path] == "factorized" and not isinstance(usual, nn.Embedding)):
+                raise ValueError(f"The config builds another {path}.")
             with torch.device("meta"):
                 resizing.resize(built, {path: changes[path]})
             usual = built.get_submodule(path)

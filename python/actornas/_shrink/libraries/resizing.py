@@ -20,6 +20,8 @@ def resize(model: Any, changes: Mapping[str, Any]) -> None:
         if size == "factorized":
             words, width = before.weight.shape
             after: Any = nn.Sequential(nn.Embedding(words, width, before.padding_idx), nn.Linear(width, width, False))
+            # Without this code, loading then fails on a wrong shape. It would silently fill a missing table at random.
+            after.register_buffer("weight", torch.zeros(1))
         elif isinstance(before, nn.Module):
             after = nn.Identity() if size == "identity" else nn.Hardshrink(math.inf)
         elif torch.is_tensor(before):

@@ -12,7 +12,7 @@ from ..._job.calls import Call
 from ..._job.copies import copy_of, member
 from ..request import Request
 from . import configs, transformers
-from .library import TEXTS, Library, Published, has_class_of
+from .library import PAIRS, TEXTS, Library, Published, has_class_of
 from .source import Source
 
 _TEXTS = ["A short text.", "And one that is a little longer than the first."]
@@ -57,23 +57,31 @@ class SentenceTransformers(Library):
         return [f"from sentence_transformers import {kind}", f"model = {kind}({shown}{transformers.trust(folder)})"]
 
     def publishes(self, source: Source) -> bool:
-        kind = (source.json("config_sentence_transformers.json") or {}).get("model_type", "SentenceTransformer")
-        if kind not in ("SentenceTransformer", "CrossEncoder"):
+        if _kind(source) not in ("SentenceTransformer", "CrossEncoder"):
             raise transformers.unsupported(source)
-        return kind == "SentenceTransformer" and source.json("modules.json") is not None
+        return source.json("modules.json") is not None
 
     def open(self, source: Source, tokens: int | None) -> Published:
-        from sentence_transformers import SentenceTransformer
+        import sentence_transformers
 
         if not all(one["type"].startswith("sentence_transformers.") for one in source.json("modules.json")):
             source.require_trust()
         transformers.require_known_code(source)
         if "vision_config" in source.config:
             raise transformers.unsupported(source)
-        model = SentenceTransformer(source.name, device="cpu", trust_remote_code=source.trusts_code).eval()
+        kind = getattr(sentence_transformers, _kind(source))
+        model = kind(source.name, device="cpu", trust_remote_code=source.trusts_code).eval()
         reader = copy_of(model, lambda tensor: tensor.to("meta"), shares_tokenizers=False)
         reader.max_seq_length = min(reader.max_seq_length, tokens or reader.max_seq_length)
-        return Published(model, (TEXTS,), {"collate": functools.partial(_features, reader), "batch_size": 16})
+        return Published(
+            model,
+            (TEXTS if _embeds(model) else PAIRS,),
+            {"collate": functools.partial(_features, reader), "batch_size": 16},
+        )
+
+
+def _kind(source: Source) -> str:
+    return str((source.json("config_sentence_transformers.json") or {}).get("model_type", "SentenceTransformer"))
 
 
 def _embeds(module: Any) -> bool:
@@ -81,9 +89,10 @@ def _embeds(module: Any) -> bool:
 
 
 def _features(reader: Any, rows: list[Any]) -> dict[str, Any]:
-    if prompt := getattr(reader, "prompts", {}).get(getattr(reader, "default_prompt_name", None)):
-        rows = [prompt + row if isinstance(row, str) else row for row in rows]
-    return dict((getattr(reader, "preprocess", None) or reader.tokenize)(rows))
+    prompt = getattr(reader, "prompts", {}).get(getattr(reader, "default_prompt_name", None))
+    if hasattr(reader, "preprocess"):
+        return dict(reader.preprocess(rows, prompt=prompt))
+    return dict(reader.tokenize([(prompt or "") + row for row in rows]))
 
 
 def _outputs(names: list[str], model: Any, batch: Any) -> dict[str, Any]:

@@ -43,6 +43,7 @@ class Source:
         if not self.is_folder and (os.path.exists(self.name) or not re.fullmatch(r"\w[\w.-]*(/[\w.-]+)?", self.name)):
             raise ConfigurationError(
                 f"{self.name} is no folder, and no name on a model hub, such as distilbert/distilgpt2."
+                + " Of a page's address, give only the owner and the name." * ("://" in self.name)
             )
         if (config := self.json("config.json")) is None:
             raise ConfigurationError(
@@ -52,8 +53,9 @@ class Source:
         return dict(config)
 
     def json(self, name: str) -> Any:
+        file = self.file(name)
         try:
-            return json.loads(file.read_bytes()) if (file := self.file(name)) else None
+            return json.loads(file.read_bytes()) if file else None
         except ValueError as error:
             raise ConfigurationError(f"{name} of {self.name} is no valid JSON: {error}") from error
 
@@ -77,7 +79,8 @@ class Source:
         if _status(error) in (401, 403, 404):
             return (
                 f"There is no folder {self.name}, and the model hub offers you no model of that name. "
-                "Check its spelling. For a private or gated model, run: hf auth login"
+                f"Check its spelling{', and put its owner before it, as in owner/name' * ('/' not in self.name)}. "
+                "For a private or gated model, run: hf auth login"
             )
         return (
             f"There is no folder {self.name}, no such model is in the cache, and the model hub cannot be reached "

@@ -13,7 +13,7 @@ import torch
 from ..._client.launcher import ConfigurationError
 from ..._job.calls import Call
 from ..._job.copies import copy_of, member
-from . import differences
+from . import configs, differences
 from .library import PICTURES, Library, Published, has_class_of
 from .source import Source
 
@@ -34,6 +34,8 @@ def model():
     built = timm.create_model(config["architecture"], **config["model_args"])
     built.pretrained_cfg = built.default_cfg = config["pretrained_cfg"]
     resize(built, config["layer_sizes"])
+    for stage, width in zip(getattr(built, "feature_info", ()), config["stages"]):
+        stage["num_chs"] = width
     load_model(built, folder / "model.safetensors")
     return built.eval()
 '''
@@ -51,6 +53,8 @@ class Timm(Library):
             if member(smaller, path) == before.shape[1]:
                 owner, _, name = path.rpartition(".")
                 setattr(member(smaller, owner), name, after.shape[1])
+        for stage in _stages(smaller):
+            stage["num_chs"] = _width_after(stage["module"], stage["num_chs"], smaller, original)
 
     def uses(self, module: Any, call: Call) -> dict[str, Callable[[], object]]:
         def take_head() -> None:
@@ -71,10 +75,14 @@ class Timm(Library):
         if "architecture" not in getattr(module, "pretrained_cfg", {}):
             raise ConfigurationError("Only a model from timm.create_model has a config to save. Use torch.save.")
         origin, pool = self.origin(module), getattr(module, "global_pool", None)
+        pool = getattr(pool or member(module, "head.global_pool"), "pool_type", pool)
         arguments = Source(origin).config.get("model_args", {}) if origin and Source(origin).is_here else {}
+        if recorded := getattr(timm.models, "get_model_args", None):  # a newer timm knows all arguments
+            arguments |= recorded(module)
         arguments |= {"num_classes": module.num_classes} | ({"global_pool": pool} if isinstance(pool, str) else {})
         described = {name: own for name, own in module.pretrained_cfg.items() if name not in _OF_THE_ORIGINAL}
         config = {"architecture": described["architecture"], "model_args": arguments, "pretrained_cfg": described}
+        config["stages"] = [stage["num_chs"] for stage in _stages(module)]
         with torch.device("meta"):
             config["layer_sizes"] = differences.between(timm.create_model(config["architecture"], **arguments), module)
         (folder / "config.json").write_text(json.dumps(config, indent=2) + "\n", encoding="utf-8")
@@ -106,6 +114,24 @@ class Timm(Library):
         kind = "logits" if model.num_classes else "directions"
         arguments = {"collate": functools.partial(_pixels, transform), "batch_size": 8, "distill": kind}
         return Published(model.eval(), (PICTURES,), arguments)
+
+
+def _stages(model: Any) -> list[dict[str, Any]]:
+    stages = getattr(model, "feature_info", [])
+    return list(getattr(stages, "info", stages))
+
+
+def _width_after(stage: str, usual: int, smaller: Any, original: Any) -> int:
+    """Returns the present length of the last vector up to the end of a module that had the width of its output."""
+    width, has_begun = usual, False
+    for path, layer in original.named_modules():
+        if has_begun and not configs.is_within(path, stage):
+            break
+        has_begun |= path == stage
+        for name, vector in layer.named_parameters(recurse=False):
+            if vector.shape == (usual,) and (own := member(smaller, f"{path}.{name}")) is not None:
+                width = len(own)
+    return width
 
 
 def _first_matrix(classifier: Any) -> Any:

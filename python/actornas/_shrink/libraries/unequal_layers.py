@@ -1,7 +1,7 @@
 """Saves a model of transformers whose layers have sizes of their own, so that transformers alone can load it.
 
 Its config gets the sizes that differ from those which the class builds, and its folder gets a file with subclasses that
-apply them. `auto_map` names these subclasses.
+apply them. `auto_map` names these subclasses. They have the names of their parents, by which pipelines know a model.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ def resize_all(model):
     """Gives the layers their sizes, before from_pretrained fills them. A new head follows the width of the base."""
     sizes = model.config.layer_sizes
     resize(model.base_model, sizes["base"])
-    if type(model).__name__ == "Smaller" + sizes["class"]:
+    if type(model).__name__ == sizes["class"]:
         resize(model, sizes["head"])
     else:
         usual, own = sizes["width"]
@@ -35,7 +35,7 @@ def resize_all(model):
 '''
 _CLASS = """
 
-class Smaller{0}(transformers.{0}):
+class {0}(transformers.{0}):
     def __init__(self, config, *args, **kwargs):
         super().__init__(config, *args, **kwargs)
         resize_all(self)
@@ -60,7 +60,7 @@ def sizes_of(model: Any) -> dict[str, Any]:
         ValueError: The class is not one of transformers, or builds other layers.
     """
     kind = _library_class(model)
-    if type(model).__name__ not in (kind.__name__, f"Smaller{kind.__name__}"):
+    if type(model).__name__ != kind.__name__:
         raise ValueError(f"{type(model).__name__} is no class of transformers.")
     with torch.device("meta"):
         built = kind(model.config)
@@ -103,7 +103,9 @@ def _save(model: Any, save_directory: str | os.PathLike[str], *args: Any, **kwar
     sizes = sizes_of(model)
     if sizes["base"] or sizes["head"]:
         model.config.layer_sizes = sizes
-        model.config.auto_map = {auto: f"{_MODULE}.Smaller{name}" for auto, name in _classes(model).items()}
+        if "factorized" in sizes["base"].values():  # a new head for words cannot share such a table
+            model.config.tie_word_embeddings = False
+        model.config.auto_map = {auto: f"{_MODULE}.{name}" for auto, name in _classes(model).items()}
         os.makedirs(save_directory, exist_ok=True)
         Path(save_directory, f"{_MODULE}.py").write_text(_code(model), encoding="utf-8")
         # transformers would give the weights their published names, and does not translate those for a class of ours.
@@ -121,7 +123,7 @@ def load(model: Any, folder: str) -> Any:
     try:
         module.__file__ = str(file)
         exec(compile(file.read_text(encoding="utf-8"), file, "exec"), vars(module))  # noqa: S102 - it is our own
-        own = getattr(module, f"Smaller{_library_class(model).__name__}")
+        own = getattr(module, _library_class(model).__name__)
         return own.from_pretrained(folder, attn_implementation=model.config._attn_implementation)
     finally:
         del sys.modules[_MODULE]
