@@ -245,12 +245,11 @@ class MistakesTest(unittest.TestCase):
         for message, mistake in {
             r"fails with the choices {'1': 'narrow'}: .*shapes": search(narrow),
             "within 39 parameters. The smallest one has 40 parameters": search(parameters=39),
-            "flops is 0.5. It must be one number": search(flops=0.5),
+            "flops is 1. It must be one number": search(flops=1),
             "calls your original model": search(narrow, loss=lambda _, batch: loss(narrow, batch)),
             "plain list or dict": search(hidden),
             "nothing to choose": search(nn.Linear(4, 4)),
             "must be an instance": search(Nested),
-            "lazy layers": search(LayerChoice([nn.LazyLinear(4), nn.ReLU()])),
             "same options": search(nn.Sequential(activation("a"), Repeat(nn.ReLU(), (1, 2), label="a"))),
             "function of the model and a batch": search(loss=F.cross_entropy),
             "as in evaluate=": search(evaluate=lambda model, choices, batch: {}),

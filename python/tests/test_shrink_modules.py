@@ -315,5 +315,5 @@ class EarlyTrialTest(unittest.TestCase):
             def forward(self, x):
                 return super().forward(x if x.shape[2] == 8 else -x)
 
-        with self.assertRaisesRegex(actornas.ConfigurationError, r"batch of test with the sizes \[\[16, 3, 12, 12"):
+        with self.assertRaisesRegex(actornas.ConfigurationError, r"batch of test with the sizes \[\[8, 3, 12, 12"):
             prepare(Fixing(*layers), classify, data(8), data(12))

@@ -341,7 +341,7 @@ class WithoutLabelsTest(SearchCase):
                 )
 
                 self.assertIs(type(small), type(model))
-                self.assertIsNone(prepared.change_on_reload)
+                self.assertIsNone(prepared.fault_in_use)
                 self.assertEqual((small.config.hidden_size, prepared.whole()), (32, ""))
                 torch.testing.assert_close(torch.load("logits.pt"), small(input_ids=ids).logits)
 
@@ -355,7 +355,7 @@ class WithoutLabelsTest(SearchCase):
         ):
             prepared = prepare(model.eval(), None, {"pixel_values": torch.randn(32, 3, 16, 16)})
 
-            self.assertEqual((prepared.job.blueprint["own_code"], prepared.change_on_reload), (True, None))
+            self.assertEqual((prepared.job.blueprint["own_code"], prepared.fault_in_use), (True, None))
             self.assertEqual(len(prepared.job.space.elastic.groups), 4)
 
 

@@ -88,10 +88,10 @@ def timed_by_layers(modules, call, _):
 class LatencyTest(SearchCase):
     @mock.patch("actornas._shrink.export.latencies", timed_by_layers)
     def test_the_fixed_time_of_blocks_makes_the_model_skip_one(self):
-        [small] = shrink(trained(), latency=0.38, minibatches=10, learning_rate=1e-3)
+        [small] = shrink(trained(), latency=0.33, minibatches=10, learning_rate=1e-3)
 
         self.assertTrue(small.skipped)
-        self.assertLessEqual(small.numbers["latency_share"], 0.38)
+        self.assertLessEqual(small.numbers["latency_share"], 0.33)
 
     def test_each_design_meets_the_bound_although_the_time_jumps_at_a_width(self):
         def latencies(modules, call, _):

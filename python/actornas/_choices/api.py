@@ -15,7 +15,7 @@ from .._client.launcher import ConfigurationError, find
 from .._client.status_line import step
 from .._job import arguments
 from .._supernet.recipe import check_schedule
-from .bounds import COST, FLOPS, LATENCY, PARAMETERS, Bounds
+from .bounds import COST, FLOPS, LATENCY, LATENCY_SHARE, PARAMETERS, Bounds
 from .results import FoundModel, FoundModels
 
 
@@ -26,6 +26,7 @@ def search_model(
     flops: float | None = None,
     parameters: float | None = None,
     latency_ms: float | None = None,
+    latency: float | None = None,
     max_cost: float | None = None,
     **others: Any,
 ) -> FoundModel: ...
@@ -45,6 +46,7 @@ def search_model(  # type: ignore[misc]
     flops: float | Sequence[float] | None = None,
     parameters: float | Sequence[float] | None = None,
     latency_ms: float | Sequence[float] | None = None,
+    latency: float | Sequence[float] | None = None,
     cost: Callable[[Any], Any] | None = None,
     max_cost: float | Sequence[float] | None = None,
     time: str | float | timedelta | None = None,
@@ -81,16 +83,17 @@ def search_model(  # type: ignore[misc]
         valid: The data that ranks architectures, and chooses the best weights of a training.
         space: The decisions of a function, as search() takes them. `learning_rate` and `weight_decay` set the training,
             and the function does not get them.
-        flops: The most FLOPs for one row. A multiplication with its addition is two.
-        parameters: The most parameters.
+        flops: The most FLOPs for one row. A multiplication with its addition is two. Below 1, it is a share of your design's.
+        parameters: The most parameters, or such a share.
         latency_ms: The most milliseconds for one batch on a worker.
+        latency: The same as a share of your design's time on this machine.
         cost: (module) -> a cost of your own, such as the latency in another runtime. It gets a plain module on the CPU.
         max_cost: The most that `cost` may return.
         time: The time for everything, in seconds or as in `"10m"`.
         evaluate: (model, batch) -> named numbers for the table, such as accuracy or F1.
         objectives: The one number that counts, as in `{"f1": "max"}`. The default is `{"loss": "min"}`.
         test: The data for the numbers `test_*`.
-        batch_size: The rows of a minibatch. A DataLoader has its own, and its own collate function.
+        batch_size: The rows of a batch, in training and in validation. A DataLoader has its own, and its own collate function.
         collate: Turns a list of rows into a batch.
         latency_batch_size: The rows with which latency is measured. The default is a minibatch.
         learning_rate: The first rate of AdamW. By default, short trainings find a rate, which is warmed up.
@@ -117,7 +120,7 @@ def search_model(  # type: ignore[misc]
         SearchError: The search has failed.
     """
     deadline = None if time is None else monotonic() + arguments.seconds(time)
-    bounds = Bounds.of({FLOPS: flops, PARAMETERS: parameters, LATENCY: latency_ms, COST: max_cost})
+    bounds = Bounds.of({FLOPS: flops, PARAMETERS: parameters, LATENCY: latency_ms, LATENCY_SHARE: latency, COST: max_cost})
     if (cost is None) != (max_cost is None) or not (cost is None or callable(cost)):
         raise ConfigurationError("cost must be a function of a module, and needs its bound, as in cost=milliseconds, max_cost=2.5")
     counts = {"batch_size": batch_size, "latency_batch_size": latency_batch_size, "minibatches": minibatches}
@@ -137,6 +140,7 @@ def search_model(  # type: ignore[misc]
     keys: dict[str, Any] = {} if deadline else {"finals.minibatches": minibatches}
     keys["objectives"] = configuration.goals({objective: goal})
     keys |= arguments.keys(workers, strategy, seed, name, settings)
+    objective = _objective_in(keys, objective)
     arguments.require_length(keys, has_time=bool(deadline))
     find()
     arguments.require_pytorch("search_model")
@@ -150,9 +154,10 @@ def search_model(  # type: ignore[misc]
     from .choice_search import ChoiceSearch
     from .factory import RATE, Factory
     from .job import Job
+    from .lazy import Initializer
     from .learning_rate import USUAL
     from .own_cost import OwnCost
-    from .preparation import device_of, guarded
+    from .preparation import device_of, guarded, initialized
     from .search import ModelSearch
     from .space import ModelSpace
 
@@ -169,6 +174,7 @@ def search_model(  # type: ignore[misc]
         "cost": cost and OwnCost(cost),
     }
     is_local = cluster is None and "workers.devices" not in keys
+    initialize = Initializer(rest["task"], rest["data"])
     search: ModelSearch
     with own_generators():
         with contextlib.ExitStack() as preparing:
@@ -176,13 +182,13 @@ def search_model(  # type: ignore[misc]
             if callable(model) and not isinstance(model, torch.nn.Module):
                 if learning_rate and RATE in _names(space):
                     raise ConfigurationError("learning_rate is both an argument and a decision of space. Leave out one of them.")
-                search = BuiltSearch(BuiltJob(Factory(model), **rest), space, baseline, deadline, is_local, quiet)
+                search = BuiltSearch(BuiltJob(Factory(model, initialize=initialize), **rest), space, baseline, deadline, is_local, quiet)
             else:
                 if space is not None:
                     raise ConfigurationError("space needs a function that builds the model, as in lambda choices: Net(**choices)")
                 if isinstance(baseline, Mapping):
                     warn("The baseline model of a module has its first choices. Pass other ones in designs.")
-                device = device_of(model := unwrapped(model))
+                device = device_of(model := initialized(unwrapped(model), initialize))
                 job = Job(ModelSpace(model).copy_on("cpu"), **rest)
                 preparing.enter_context(guarded(model))
                 search = ChoiceSearch(job, device, is_local, quiet)
@@ -212,6 +218,14 @@ def _objective(given: Any) -> tuple[str, str]:
         raise ConfigurationError(f'objectives is {given!r:.80}. It must give one number "min" or "max", as in {{"f1": "max"}}.')
     [(name, goal)] = given.items()
     return name, goal
+
+
+def _objective_in(keys: Mapping[str, Any], given: str) -> str:
+    """`settings` may have replaced the argument. Each trial has the costs in any case."""
+    with contextlib.suppress(LookupError, TypeError):
+        if (name := keys["objectives"][0]["name"]) not in (FLOPS, PARAMETERS, LATENCY, COST):
+            return str(name)
+    return given
 
 
 def _names(space: Any) -> list[Any]:

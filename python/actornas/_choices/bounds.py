@@ -12,11 +12,12 @@ from .._client.launcher import ConfigurationError
 from .._job.table import short
 
 FLOPS, PARAMETERS, LATENCY, COST = "flops", "parameters", "latency_ms", "cost"
-MEMORY = "memory"
+MEMORY, LATENCY_SHARE = "memory", "latency"
 _MOST = 16
 _EXPECTED = {
-    FLOPS: "FLOPs per row, as in 2e6",
-    PARAMETERS: "parameters, as in 50_000",
+    FLOPS: "FLOPs per row, as in 2e6, or a share of your design's, as in 0.5",
+    PARAMETERS: "parameters, as in 50_000, or a share of your design's, as in 0.5",
+    LATENCY_SHARE: "latency as a share of your design's, as in 0.5",
     LATENCY: "milliseconds",
     COST: "that cost may return",
 }
@@ -31,20 +32,38 @@ class Bounds:
         loosest: the bound of each measure, or its highest one.
         measure: the one that has a list of bounds, if any.
         front: that list, in the user's order.
+        shares: the measures whose bounds the user has given as shares of a design.
+        given: the bounds with these shares, once they have become numbers.
     """
 
     loosest: Mapping[str, float] = dataclasses.field(default_factory=dict)
     measure: str = ""
     front: tuple[float, ...] = ()
+    shares: frozenset[str] = frozenset()
+    given: Bounds | None = None
 
     @staticmethod
     def of(given: Mapping[str, Any]) -> Bounds:
-        lists = {measure: _checked(measure, value) for measure, value in given.items() if value is not None}
-        several = [measure for measure in lists if not isinstance(given[measure], numbers.Real)]
+        """`given` may also have `latency`, as a share."""
+        lists = {name: _checked(name, value) for name, value in given.items() if value is not None}
+        several = [name for name in lists if not isinstance(given[name], numbers.Real)]
         if len(several) > 1:
             raise ConfigurationError(f"{' and '.join(map(_argument, several))} are lists. Only one bound can have several values.")
-        loosest = {measure: max(values) for measure, values in lists.items()}
-        return Bounds(loosest, several[0], lists[several[0]]) if several else Bounds(loosest)
+        if {LATENCY, LATENCY_SHARE} <= lists.keys():
+            raise ConfigurationError("latency and latency_ms bound the same cost. Leave out one of them.")
+        measures = {name: LATENCY if name == LATENCY_SHARE else name for name in lists}
+        loosest = {measures[name]: max(values) for name, values in lists.items()}
+        shares = frozenset(measures[name] for name, values in lists.items() if name not in (LATENCY, COST) and max(values) < 1)
+        return Bounds(loosest, measures[several[0]], lists[several[0]], shares) if several else Bounds(loosest, shares=shares)
+
+    def of_design(self, costs: Mapping[str, float]) -> Bounds:
+        """Replaces the shares by numbers, given the costs of the design."""
+        loosest = {measure: bound * costs.get(measure, 1) for measure, bound in self.loosest.items()}
+        return Bounds(loosest, self.measure, tuple(one * costs.get(self.measure, 1) for one in self.front), self.shares, self)
+
+    @property
+    def stated(self) -> Bounds:
+        return self.given or self
 
     def each(self) -> list[dict[str, float]]:
         """Returns all bounds of each model, the loosest ones first."""
@@ -57,8 +76,8 @@ def _argument(measure: str) -> str:
 
 def _checked(measure: str, given: Any) -> tuple[float, ...]:
     values = list(given) if isinstance(given, (list, tuple)) or getattr(given, "ndim", 0) == 1 else [given]
-    least = 1 if measure in (FLOPS, PARAMETERS) else 0
-    if not (values and all(isinstance(one, numbers.Real) and least < float(one) < math.inf for one in values)):
+    ranges = {FLOPS: [(0, 1), (1, math.inf)], PARAMETERS: [(0, 1), (1, math.inf)], LATENCY_SHARE: [(0, 1)]}.get(measure, [(0, math.inf)])
+    if not (values and any(all(isinstance(one, numbers.Real) and low < float(one) < high for one in values) for low, high in ranges)):
         raise ConfigurationError(
             f"{_argument(measure)} is {given!r:.80}. It must be one number: the most {_EXPECTED[measure]}. "
             "A list of such numbers gives a model for each."

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import copy
 import dataclasses
 import inspect
+import re
 from collections.abc import Callable, Mapping
 from typing import Any
 
@@ -11,9 +13,11 @@ import torch
 
 from .._client.configuration import as_json
 from .._job import task
+from .._runtime.randomness import seed_all
 from .._supernet.recipe import Choices
 from .._supernet.split import Split
 from .._supernet.torch_optimizer import Parameters
+from .._supernet.torch_tensors import to_device
 from .factory import DECAY, RATE, Factory, architecture_in
 from .setup import Setup
 from .space import Architecture, ModelSpace
@@ -115,6 +119,15 @@ class BuiltNet(Supernet):
             first = self._job.first
             return error if first in (None, choices) or not self.failure(first or {}) else None
         return None
+
+    def step_of(self, choices: Choices) -> str:
+        """Describes the first step of a model's training."""
+        seed_all(0)
+        start_training(model := self._plain(choices))
+        torch.autograd.backward(loss := self.task.loss(model, to_device(copy.deepcopy(self._first_batch), self._device)))
+        gradients = (one.grad for one in model.parameters() if one.grad is not None)
+        sizes = [f"{float(one.detach().to_dense().float().abs().sum()):.5g}" for one in (loss, *gradients, *model.buffers())]
+        return re.sub(r" at 0x\w+", "", repr((sizes, self._job.rate or self._optimizer(Parameters(model), choices))))
 
     def _facts(self, choices: Choices) -> dict[str, Any]:
         decoded = self._factory.declared.decode(choices)

@@ -18,12 +18,13 @@ from .._supernet.recipe import Choices
 from .bounds import MEMORY, listed, load, unmet
 from .built import BuiltNet
 from .decisions import Decisions, is_number
-from .factory import RATE, Factory
+from .factory import RATE, Factory, TooLargeError
 from .own_cost import CostError
 from .prepared import Prepared
 from .scaling import Load, Scaling, Shapes
-from .screening import Screen
+from .screening import Screen, memory_of, most_numbers
 from .setup import Setup
+from .unread import Effects
 
 Bound = Mapping[str, float]
 Fault = Callable[[Choices, Exception], ConfigurationError]
@@ -52,7 +53,7 @@ class BuiltPreparation(Prepared):
         self._failure: ConfigurationError | None = None
         self.design = self._working(decisions.design(given or {}), self._factory.sketch, _constructor_fails)
         sample = self._sample()
-        device, splits = self._device_of(sample), job.data.splits()
+        device, splits = self._device_of(sample, bounds[0]), job.data.splits()
         super().__init__(job, device, splits, BuiltNet(job, device, splits))
         self._screen = Screen(job, self._net, device, bounds[0])
         self.design = self._working(self.design, self._screen.costs, _model_fails)
@@ -93,10 +94,24 @@ class BuiltPreparation(Prepared):
         halved = ({name: value / 2**times for name, value in sizes.items()} for times in range(_HALVINGS))
         return next(filter(self.shapes, (self._decisions.nearest(self.design | one) for one in halved)), self.design)
 
-    def _device_of(self, sample: Choices) -> Any:
-        model = self._factory.sketch(sample)
+    def _device_of(self, sample: Choices, bounds: Bound) -> Any:
+        """A function that moves its model fails on the device meta, so only a real model shows where it goes."""
+        most = most_numbers({**bounds, MEMORY: memory_of(torch.device("cpu"))})
+        model, source = self._factory.sketch(sample), random.Random(0)
+        for choices in sample, *(self._decisions.draw(source) for _ in range(_DRAWS_FOR_SHARE)):
+            with contextlib.suppress(Exception, TooLargeError):
+                model = self._factory.build(choices, most=most) if model is None else model
         device = torch.device("meta") if model is None else checks.only_device(model)
         return torch.get_default_device() if device.type == "meta" else device
+
+    def warn_of_idle(self, names: list[str], end: float) -> None:
+        Effects(self._factory.sketch, self._step_of, end).warn_of_idle(self._decisions, self.usual, names)
+
+    def _step_of(self, choices: Choices) -> Any:
+        """A model beyond the bounds is not built. Its costs describe it."""
+        if self._screen.missed(costs := self._screen.costs(choices)):
+            return costs
+        return self._net.step_of(choices)
 
     def _load(self, bounds: Bound, choices: Choices) -> float | None:
         try:
@@ -170,5 +185,5 @@ def _constructor_fails(choices: Choices, error: Exception) -> ConfigurationError
 
 
 def _model_fails(choices: Choices, error: Exception) -> ConfigurationError:
-    hint = checks.hint_on_types(error) or "loss receives the model and one batch, as in loss(model, batch)."
+    hint = checks.hint(error) or "loss receives the model and one batch, as in loss(model, batch)."
     return ConfigurationError(f"The model or loss fails with the choices {choices}: {error!r:.300}. {hint}")

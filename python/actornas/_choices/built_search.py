@@ -12,9 +12,9 @@ from .._client.diagnostics import warn
 from .._client.fingerprint import fingerprint
 from .._client.launcher import ConfigurationError
 from .._supernet.recipe import Choices
-from . import plan
-from .bounds import COST, FLOPS, LATENCY, PARAMETERS, Bounds
-from .built import reads_choices
+from . import plan, shares
+from .bounds import COST, FLOPS, LATENCY, PARAMETERS
+from .built import BuiltNet, reads_choices
 from .built_preparation import BuiltPreparation
 from .decisions import Decisions, is_number
 from .factory import DECAY, RATE, Factory
@@ -22,7 +22,7 @@ from .outcome import SCALED
 from .search import ModelSearch
 from .setup import Setup
 
-_PREPARING_SHARE = 0.1
+_PREPARING_SHARE, _CHECKING_SECONDS = 0.1, 1
 _STEERING_TRIALS = 8
 _WORKERS_OF_CLUSTER = 4
 _MISNAMED = {"lr": RATE, "rate": RATE, "wd": DECAY}
@@ -46,10 +46,12 @@ class BuiltSearch(ModelSearch):
         given = self._design("baseline", baseline) if isinstance(baseline, Mapping) else None
         end = monotonic() + _PREPARING_SHARE * (deadline - monotonic()) if deadline else math.inf
         job.screened = {}
-        bounds = job.bounds or Bounds()
+        bounds = job.bounds = shares.resolved(job, BuiltNet, lambda: self._factory.build(self._decisions.design(given or {})))
         # Workers on other devices may meet a latency that this one misses.
         here = [{name: bound for name, bound in one.items() if is_local or name != LATENCY} for one in bounds.each()]
         prepared = BuiltPreparation(job, self._decisions, given, here, end)
+        explained = {RATE, DECAY, "batch_size", *(_MISNAMED if job.rate else ())}
+        prepared.warn_of_idle([name for name in self._decisions.usual() if name not in explained], monotonic() + _CHECKING_SECONDS)
         job = dataclasses.replace(job, first=prepared.baseline, costs=dict.fromkeys([FLOPS, PARAMETERS, *bounds.loosest]))
         if LATENCY in bounds.loosest and not is_local:
             job.screened = {}

@@ -21,7 +21,7 @@ from .setup import Setup
 
 # A short training does best at a higher rate than a long one.
 _RATE_IN_TRIALS = 2
-_STEPS_PER_VALIDATED_BATCH, _LEAST_BATCHES = 6, 4
+_STEPS_PER_VALIDATED_BATCH, _LEAST_BATCHES = 3, 8
 _PASSES_WITH_NORMS = 0.5
 
 
@@ -54,7 +54,8 @@ class BuiltServer(ChoiceServer):
         except Exception as error:  # noqa: BLE001 - a constructor may reject its arguments with any exception
             return {"impossible": self._skipped(choices, error)}
         numbers = {name: value for name, value in costs.items() if name != MEMORY and value < math.inf}
-        if beyond := self._screen.missed(costs):
+        # The baseline model may be beyond a latency on this worker, or in this measurement.
+        if beyond := [name for name in self._screen.missed(costs) if name != LATENCY or choices != self._job.first]:
             return {"impossible": f"The model is beyond the bound of {listed(self._screen.bounds, beyond)}", "numbers": numbers}
         if cause := self._net.failure(choices):
             return {"impossible": self._skipped(choices, cause)}

@@ -10,14 +10,15 @@ from typing import Any
 from .._client import configuration
 from .._client.launcher import ConfigurationError
 from .._supernet.recipe import Choices
-from . import plan
-from .bounds import LATENCY, Bounds
+from . import plan, shares
+from .bounds import LATENCY
 from .job import Job
 from .outcome import SCALED
 from .preparation import Preparation
 from .search import ModelSearch
 from .server import METRIC_BATCHES
 from .space import ModelSpace
+from .supernet import Supernet
 
 _STEPS_PER_TRIAL, _CONTROLLER_SECONDS = 2, 0.03
 
@@ -29,9 +30,10 @@ class ChoiceSearch(ModelSearch):
     _ONLY_OWN = "only the first choices train"
 
     def __init__(self, job: Job, device: Any, is_local: bool, quiet: bool) -> None:
-        prepared = Preparation(job, device, (job.bounds or Bounds()).loosest, is_local)
         # The job's model has the same decisions, and takes no memory of the device.
         self._space = ModelSpace(job.model)
+        job.bounds = shares.resolved(job, Supernet, lambda: self._space.plain(self._space.architecture({}), device))
+        prepared = Preparation(job, device, job.bounds.loosest, is_local)
         costs = {name: one if one.is_additive and name != LATENCY else None for name, one in prepared.estimates.items()}
         super().__init__(dataclasses.replace(job, costs=costs), prepared, is_local, quiet)
         self._first = self._space.choices(self._space.architecture({}))
@@ -84,7 +86,10 @@ class ChoiceSearch(ModelSearch):
         return {} if self._prepared.fault_of({}) else {**plan.ONLY_GIVEN, "start-with": [self._first]}
 
     def _plan(self, keys: Mapping[str, Any], seconds: float | None) -> dict[str, Any]:
-        step, trial = self._prepared.step_seconds, _STEPS_PER_TRIAL + METRIC_BATCHES * (self._job.objective != "loss")
+        step, trial = (
+            self._prepared.step_seconds,
+            _STEPS_PER_TRIAL + METRIC_BATCHES / 2 * (self._job.objective != "loss"),
+        )
         brackets = len(self._bounds.each())
         if seconds is None:
             planned = plan.around(keys["finals.minibatches"], trial)

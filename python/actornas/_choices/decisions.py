@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import functools
+import importlib
 import json
 import math
 import random
 import tempfile
 from collections.abc import Callable, Mapping
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
@@ -24,7 +26,10 @@ class Decisions:
     """Completes designs. All values are the JSON forms that nas has."""
 
     def __init__(self, entries: Any) -> None:
-        _validate(entries)
+        with ThreadPoolExecutor(1) as pool:
+            validated = pool.submit(_validate, entries)
+            importlib.import_module("torch._dynamo")  # each optimizer needs it, and it takes as long as nas
+        validated.result()
         self.entries: list[Entry] = json.loads(configuration.as_json(entries))
         self._by_name: dict[str, list[Entry]] = {}
         for entry in self.entries:
@@ -35,6 +40,10 @@ class Decisions:
     def usual(self) -> Choices:
         """Returns the first choice or the middle of each decision, whether it is active or not."""
         return {name: _usual(own[0]) for name, own in self._by_name.items()}
+
+    def values(self, name: str) -> list[Any]:
+        """Returns the choices of a decision, or the ends of its range."""
+        return [value for one in self._by_name[name] for value in one.get("choices") or (one["min"], one["max"])]
 
     def are_alike(self, one: str, other: str) -> bool:
         first, second = ({key: self._by_name[name][0].get(key) for key in ("choices", "min", "max")} for name in (one, other))

@@ -17,6 +17,7 @@ from .._client.choice_encoding import DeclaredChoices
 from .._client.launcher import ConfigurationError
 from .._job.copies import identity_of, tensors_in, unwrapped
 from .._supernet.recipe import Choices
+from . import lazy
 from .space import ModelSpace
 
 RATE, DECAY = "learning_rate", "weight_decay"
@@ -30,10 +31,15 @@ class TooLargeError(BaseException):
 
 @dataclasses.dataclass
 class Factory:
-    """All its methods take the JSON forms of the choices."""
+    """All its methods take the JSON forms of the choices.
+
+    Attributes:
+        initialize: gives lazy layers their sizes. Without it, they get those of the weights that they load.
+    """
 
     function: Callable[[Any], Any]
     declared: DeclaredChoices = dataclasses.field(default_factory=DeclaredChoices)
+    initialize: Callable[[Any], None] | None = None
 
     def declare(self, space: Any) -> Any:
         """Returns the value of `search-space.decisions`."""
@@ -48,9 +54,10 @@ class Factory:
         """
         model = self._called(choices, most)
         # In a copy, a lambda of the model would still call the original's layers.
-        own = {identity_of(one) for one in tensors_in(model) if not one.is_meta and one.numel()}
-        if own and not own.isdisjoint(map(identity_of, tensors_in(self._called(choices, most)))):
+        if (own := _identities(model)) and not own.isdisjoint(_identities(self._called(choices, most))):
             return ModelSpace(model).copy_on(device)
+        for weight in (one for one in model.parameters() if _has_gaps(one)):
+            weight.data = weight.data.contiguous()
         return model if device is None else model.to(device)
 
     def _called(self, choices: Mapping[str, Any], most: float) -> Any:
@@ -61,8 +68,9 @@ class Factory:
             raise ConfigurationError(f"The function returns {model!r:.80} for {dict(choices)}. It must return a torch.nn.Module.{hint}")
         if ModelSpace(model).options:
             raise ConfigurationError("The function returns a model with choices of actornas.nn. Put them into space, or pass that model.")
-        if any(map(torch.nn.parameter.is_lazy, model.parameters())):
-            raise ConfigurationError("The function returns a model with lazy layers, whose costs are unknown. Give their sizes.")
+        if self.initialize and any(lazy.names_in(model)):
+            with _Limit(most) if most < math.inf else contextlib.nullcontext():
+                self.initialize(model)
         return model
 
     def sketch(self, choices: Mapping[str, Any]) -> Any:
@@ -82,6 +90,18 @@ class Factory:
             self.function(given)
             return {name: choices[name] for name in given.read}
         return architecture_in(choices)
+
+
+def _identities(model: Any) -> set[Any]:
+    tensors = (one for one in tensors_in(model) if not torch.nn.parameter.is_lazy(one))
+    return {identity_of(one) for one in tensors if not one.is_meta and one.numel()}
+
+
+def _has_gaps(weight: Any) -> bool:
+    """Whether it is a slice of a larger tensor. A fused optimizer would put its updates into the wrong places."""
+    if torch.nn.parameter.is_lazy(weight) or weight.layout != torch.strided or weight.is_contiguous():
+        return False
+    return not weight.permute(sorted(range(weight.dim()), key=weight.stride, reverse=True)).is_contiguous()
 
 
 class _Noting(Mapping[str, Any]):

@@ -13,7 +13,7 @@ from typing import Any
 import torch
 
 from .._client.launcher import ConfigurationError
-from .._job import graph_file
+from .._job import graph_file, reference
 from .._job.calls import Call
 from .._job.copies import copy_of, on_cpu, own_generators, working_copy
 from .._job.folder import CHOICES, CONSTANTS, GRAPH, INFERENCE
@@ -42,7 +42,7 @@ def write_module(folder: Path, space: ModelSpace, choices: Choices, facts: Mappi
 
 def write(
     folder: Path, space: ModelSpace, choices: Choices, call: Call | None, latency_rows: int, facts: Mapping[str, Any] | None = None
-) -> None:
+) -> Any:
     """Also writes the graph. `facts` go into choices.json."""
     architecture = space.architecture(choices)
     module = write_module(folder, space, choices, facts or {})
@@ -60,6 +60,7 @@ def write(
     if call and (inputs := {key: one for key, one in call.kwargs.items() if key not in _TARGETS}).keys() < call.kwargs.keys():
         _export(module, Call(call.args, inputs), folder / INFERENCE, is_moved)
     (folder / CHOICES).write_text(json.dumps(description, indent=2) + "\n", encoding="utf-8")
+    return module
 
 
 def constants_of(model: Any) -> dict[str, Any]:
@@ -128,6 +129,7 @@ def read(folder: Path, model: Any, device: Any) -> Any:
         raise ConfigurationError(
             f"model differs from the one in {folder}. Build it as you did for search_model(). {error!s:.400}"
         ) from None
+    reference.check(folder, module)
     return module.to(device).eval() if is_built else copy_of(module, lambda tensor: tensor.to(device))
 
 

@@ -14,7 +14,7 @@ from .supernet import Supernet
 
 USUAL = 3e-3
 """The rate of the job's optimizer. The run stores a factor on it, so a continued call keeps its rate."""
-_VALIDATIONS, _BATCHES = 4, 4
+_VALIDATIONS, _BATCHES = 4, 8
 _WARMING_SHARE = 0.1
 # A long training does better with a share of a short one's rate, the more so if it repeats little data.
 _MOST_SHARE, _LEAST_SHARE = 0.5, 0.1
@@ -25,7 +25,7 @@ _MOST_WITH_SOAP = 6e-3
 
 def found(net: Supernet, splits: Mapping[str, Split], choices: Choices, steps: int) -> float:
     train, valid, recipe = splits["train"], splits["valid"], net.recipe
-    jobs = valid.jobs(0, recipe.eval_batch_size)[:_BATCHES]
+    jobs = valid.jobs(0, recipe.eval_batch_size, range(min(_BATCHES, valid.batches_per_pass(recipe.eval_batch_size))))
 
     def loss_at(rate: float) -> float:
         learner, losses = TorchLearner(recipe, net.build().model, lambda doubt: None), []

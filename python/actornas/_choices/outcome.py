@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 import re
 from collections.abc import Callable, Mapping
 from pathlib import Path
@@ -13,9 +14,12 @@ from .._client.results import Trials
 from .._client.wording import counted
 from .._job import front
 from .._job.folder import GRAPH, write_latency
+from .._job.measuring import Measurement
+from .._job.scoring import Scorer
 from .._job.table import short, with_shares
 from .._supernet.recipe import Choices
 from .._supernet.weights_file import FILE
+from . import files
 from .bounds import COST, LATENCY, Bounds, load
 from .factory import Factory
 from .prepared import Prepared
@@ -34,6 +38,7 @@ class Outcome:
     def __init__(self, job: Setup, trials: Trials, best: Path, finals: dict[str, Any], maximizes: bool) -> None:
         self._job, self._trials, self._best, self._finals = job, trials, best, finals
         self._bounds, self._sign = job.bounds or Bounds(), -1 if maximizes else 1
+        self._warnings: list[str] = []
         several = self._bounds.front
         self._winners = [front.winner(finals["entrants"], several, one) for one in several] or [
             one for one in finals["entrants"] if one["folder"] == "best"
@@ -44,11 +49,17 @@ class Outcome:
         if finals["yardstick"]:
             self._numbers[_BASELINE] = dict(finals["yardstick"])
 
-    def measure(self, prepared: Prepared) -> None:
-        """Adds the latencies, unless the workers have measured them."""
+    def measure(self, prepared: Prepared, seed: int) -> None:
+        """Measures each model as load() returns it. Adds the latencies, unless the workers have measured them."""
+        job, folders = self._job, {name: front.folder(self._best, name) for name in self._numbers}
+        read = functools.cache(functools.partial(files.read, model=job.model, device=prepared.device))
+        measurement = Measurement(lambda: Scorer(job.task), prepared.splits, job.data.batch_size, seed, prepared.device)
+        for name, folder in folders.items():
+            title = "baseline model" if name == _BASELINE else "chosen model"
+            self._numbers[name] = measurement.corrected(title, functools.partial(read, folder), self._numbers[name])
+        self._warnings = measurement.warnings
         if LATENCY not in self._bounds.loosest:
-            times = prepared.milliseconds([front.folder(self._best, one) for one in self._numbers])
-            for numbers, time in zip(self._numbers.values(), times):
+            for numbers, time in zip(self._numbers.values(), prepared.milliseconds([*folders.values()], read)):
                 numbers[LATENCY] = time
 
     def result(self, baseline_note: Callable[[Choices], str], has_time: bool) -> FoundModel | FoundModels:
@@ -59,10 +70,10 @@ class Outcome:
             if LATENCY not in self._bounds.loosest:
                 rows = found._description["latency_rows"]
                 write_latency(found.path.parent, rows, (baseline or found).numbers[LATENCY], found.numbers[LATENCY])
-        for found, bound in zip(models, self._bounds.front):
+        for found, bound in zip(models, self._bounds.stated.front):
             found.bound = bound
         notes = self._notes_on_front(models) if self._bounds.front else self._notes_on_one(models[0], has_time)
-        warnings: list[str] = []
+        warnings = list(self._warnings)
         if has_time and (steps := models[0].minibatches) < _HARDLY_TRAINED:
             warnings.append(f"The time has allowed only {counted(steps, 'minibatch')}. Give the call more time.")
         if baseline and not self._is_unrivalled(models[0]):
@@ -102,8 +113,8 @@ class Outcome:
 
     def _notes_on_front(self, models: list[FoundModel]) -> list[str]:
         notes = []
-        for found, bound in zip(models, self._bounds.front):
-            smaller = [one for one, own in zip(models, self._bounds.front) if own < bound and self._beats(one, found)]
+        for found, bound in zip(models, self._bounds.stated.front):
+            smaller = [one for one, own in zip(models, self._bounds.stated.front) if own < bound and self._beats(one, found)]
             if smaller:
                 notes.append(f"The model within {short(smaller[0].bound or 0)} is better than that within {short(bound)}.")
         return notes
@@ -129,4 +140,5 @@ class Outcome:
         notes.append(note)
 
     def _bounds_of(self, found: FoundModel) -> Mapping[str, float]:
-        return {**self._bounds.loosest, **({self._bounds.measure: found.bound} if found.bound else {})}
+        bounds = self._bounds
+        return {**bounds.loosest, **({bounds.measure: bounds.front[bounds.stated.front.index(found.bound)]} if found.bound else {})}

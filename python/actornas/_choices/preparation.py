@@ -5,17 +5,20 @@ from __future__ import annotations
 import contextlib
 import math
 import random
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from time import monotonic
 from typing import Any
 
 import torch
 from torch.utils import _pytree as pytree
 
+from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
 from .._job import checks
+from .._job.copies import tensors_in
 from .._supernet.recipe import Choices
 from ..nn import _Choice
+from . import lazy
 from .bounds import COST, FLOPS, LATENCY, PARAMETERS, listed, load, unmet
 from .costs import Estimate, Probe
 from .job import Job
@@ -23,12 +26,27 @@ from .own_cost import CostError
 from .prepared import Prepared
 from .space import Architecture, ModelSpace, holds
 from .supernet import Supernet
+from .unread import warning_of_uncalled
 
 _LEAST_PROBES, _MOST_PROBES = 12, 150
 _PROBES_OF_OWN_COST = 7
 _PROBING_SECONDS = 5
 _DESCENTS = 10
 _DRAWS_FOR_RATE = 4
+
+
+def initialized(model: Any, initialize: Callable[[Any], None]) -> Any:
+    """Returns the model, or a copy in which its lazy layers have their sizes."""
+    if isinstance(model, torch.nn.Module) and any(lazy.names_in(model)):
+        try:
+            initialize(model := ModelSpace(model).copy_on(None))
+        except ConfigurationError:
+            raise
+        except Exception as error:
+            raise ConfigurationError(
+                f"loss fails while the lazy layers get their sizes: {error!r:.300}. Each keeps one size for all choices."
+            ) from error
+    return model
 
 
 def device_of(model: Any) -> Any:
@@ -42,8 +60,8 @@ def device_of(model: Any) -> Any:
             "The model has nothing to choose. It needs a LayerChoice, InputChoice or Repeat of actornas.nn with "
             "several options, as an attribute or in a container of torch.nn."
         )
-    if any(map(torch.nn.parameter.is_lazy, model.parameters())):
-        raise ConfigurationError("The model has lazy layers, whose shapes could depend on a choice. Give their sizes.")
+    if any(type(one) is torch.Tensor and one.is_leaf and one.requires_grad for one in tensors_in(model)):
+        warn("The model has a tensor with requires_grad that is no nn.Parameter, so nothing trains it.")
     if any(one._forward_hooks or one._forward_pre_hooks for one in model.modules() if isinstance(one, _Choice)):
         raise ConfigurationError("A choice has a hook, which the result would lose. Register it on the candidates.")
     return checks.only_device(model)
@@ -91,7 +109,8 @@ class Preparation(Prepared):
         self.usual = self._within(self._bounds)
         self._usual_costs = {measure: one.of(self.usual) for measure, one in self.estimates.items()}
         choices = self.space.choices
-        self._time(choices(self.usual), choices(self.space.architecture({})), [*map(choices, self._covering())])
+        with warning_of_uncalled(self.space):
+            self._time(choices(self.usual), choices(self.space.architecture({})), [*map(choices, self._covering())])
 
     @property
     def space(self) -> ModelSpace:

@@ -2,25 +2,27 @@
 
 from __future__ import annotations
 
+import contextlib
+import copy
 import functools
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 import torch
 
 from .._client.launcher import ConfigurationError
-from .._job import checks
+from .._job import checks, training_check
 from .._job.copies import return_memory
 from .._job.timing import seconds_of
 from .._supernet.recipe import Choices
 from .._supernet.split import Split
 from .._supernet.torch_gradients import NO_GRADIENT
-from .._supernet.torch_learner import TorchLearner
 from .._supernet.torch_tensors import to_device
 from .._supernet.totals import Numbers
 from . import files, learning_rate
 from .bounds import COST, FLOPS, LATENCY, PARAMETERS
+from .first_step import FirstStep
 from .matrix_steps import affordable_size
 from .setup import Setup
 from .supernet import Supernet
@@ -63,7 +65,7 @@ class Prepared:
         except ConfigurationError:
             raise
         except Exception as error:
-            hint = checks.hint_on_types(error) or "Each receives the model and one batch, as in loss(model, batch)."
+            hint = checks.hint(error) or "Each receives the model and one batch, as in loss(model, batch)."
             raise ConfigurationError(f"loss or evaluate fails with {choices}: {error!r:.300}. {hint}") from error
         if taken := numbers.keys() & {FLOPS, PARAMETERS, LATENCY, *[COST] * bool(self._job.cost)}:
             raise ConfigurationError(f"evaluate returns {min(taken)!r}, which the search measures. Use another name.")
@@ -71,30 +73,50 @@ class Prepared:
             raise ConfigurationError(
                 f"The objective is {self._job.objective!r}, but the numbers are {list(numbers)}. Return it from evaluate."
             )
+        training_check.warn_of_own_iteration(self._job.data.parts)
+        training_check.check_data(self.splits, self._job.data.batch_size, self._accepts, self._job.objective == "loss")
         checks.warn_of_own_draws(functools.partial(self._numbers, model), self.splits)
+
+    def _accepts(self, batch: Any) -> bool:
+        """Whether the loss and its gradients are finite. In evaluation mode, the batch spoils no statistics."""
+        model = self._net.space.model.eval()
+        with contextlib.suppress(Exception), torch.backends.cudnn.flags(enabled=False):  # it needs training mode
+            loss = self._job.task.loss(model, to_device(batch, self.device))
+            weights = [one for one in model.parameters() if one.requires_grad]
+            gradients = torch.autograd.grad(loss, weights, allow_unused=True) if loss.requires_grad else ()
+            return all(one.to_dense().isfinite().all() for one in (loss, *gradients) if one is not None)
+        return False
 
     def _time(self, usual: Choices, first: Choices, others: Sequence[Choices] = ()) -> None:
         """The others take one step each, which shows that they can."""
         size, valid, model = self._job.data.batch_size, self.splits["valid"], self._net.space.model
-        batches = self.splits["train"].minibatches(0, range(len(others) + 2 * (_TIMED_STEPS + 1)), size)
+        batches = self.splits["train"].minibatches(0, range(2 + len(others) + 2 * (_TIMED_STEPS + 1)), size)
 
         def step(one: Choices) -> None:
             learner.train(one, next(batches), 0.0)
 
+        def loss() -> Any:
+            self._net.select(usual)
+            return self._job.task.loss(model, copy.copy(batch))
+
         try:
-            learner = TorchLearner(self._net.recipe, model, lambda doubt: None)
+            check = FirstStep(self._net.recipe, model, has_own_optimizer=not self._job.rate)
+            learner, batch = check.learner, to_device(next(batches), self.device)
+            check.check(usual, next(batches))
+            training_check.warn_of_outer_weights(loss, [*model.parameters()], batch)
             for one in others:
                 step(one)
             steps = [functools.partial(step, one) for one in (usual, first)]
             self.step_seconds, self.baseline_seconds = seconds_of(steps, self.device, _TIMED_STEPS)
         except Exception as error:
             hint = " Use sparse=False, or pass your own optimizer." * ("sparse gradients" in str(error))
-            hint += f" {checks.hint_on_types(error)}".rstrip()
+            hint += f" {checks.hint(error)}".rstrip()
             raise ConfigurationError(f"A step of training fails: {str(error).rstrip('.')}.{hint}") from error
         if not self._net.has_gradient:
             raise ConfigurationError(NO_GRADIENT)
         model.eval()
         rows = valid.minibatches(0, range(2), size)
+        self._numbers(model)  # evaluate may call further choices
         with torch.no_grad():
             [seconds] = seconds_of([lambda: learner.evaluate(usual, next(rows))], self.device, 1)
         self.validation_seconds = seconds * valid.size / len(valid.rows_of(0, 0, size))
@@ -121,10 +143,10 @@ class Prepared:
         raise NotImplementedError
 
     @torch.no_grad()
-    def milliseconds(self, folders: list[Path]) -> list[float]:
+    def milliseconds(self, folders: list[Path], load: Callable[[Path], Any]) -> list[float]:
         """Measures the latency of trained models side by side. Those with the same choices get the same one."""
         names = [repr(files.choices_in(one)) for one in folders]
-        modules = {name: files.read(one, self._job.model, self.device) for name, one in zip(names, folders)}
+        modules = {name: load(one) for name, one in zip(names, folders)}
         runs = [functools.partial(self._net.runner(one), one) for one in modules.values()]
         seconds = dict(zip(modules, seconds_of(runs, self.device, _LATENCY_ROUNDS)))
         return [1000 * seconds[name] for name in names]

@@ -61,8 +61,18 @@ class FoundModel:
         """The graph without the argument `labels`, if `loss` passes that. Otherwise it is `path`."""
         return own if (own := self.path.with_name(INFERENCE)).exists() else self.path
 
+    @property
+    def method(self) -> str:
+        """The name that shrink() has for `origin`."""
+        return self.origin
+
+    @property
+    def original(self) -> dict[str, float] | None:
+        """The numbers of `baseline`, under the name that shrink() has for them."""
+        return self.baseline.numbers if self.baseline else None
+
     def load(self, device: Any = "cpu") -> Any:
-        """Returns a new module of the model's class, in evaluation mode. It has no part of this package."""
+        """Returns a new module of the model's class, in evaluation mode. It warns if your code now builds another model."""
         from . import files
 
         if self._model is None:
@@ -120,6 +130,11 @@ class FoundModels(list[FoundModel]):
         super().__init__(models)
         self.baseline = self[0].baseline
         self.folder = self[0].folder
+
+    @property
+    def original(self) -> dict[str, float] | None:
+        """The numbers of `baseline`, under the name that shrink() has for them."""
+        return self[0].original
 
     def __repr__(self) -> str:
         return self._text(self._warnings)

@@ -6,7 +6,8 @@ import contextlib
 import json
 import math
 import os
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from pathlib import Path
 from typing import Any
 
 import torch
@@ -34,7 +35,7 @@ class Screen:
         self._factory: Factory = job.model
         self._net, self._device = net, device
         self._known = job.screened if job.screened is not None else {}
-        self.bounds = {**bounds, MEMORY: _memory_of(device)}
+        self.bounds = {**bounds, MEMORY: memory_of(device)}
 
     def costs(self, choices: Choices) -> dict[str, float]:
         """Raises whatever the user's code raises for these choices."""
@@ -47,10 +48,8 @@ class Screen:
         if model is not None and self._is_beyond(costs := self._rough(model.eval())):
             return costs
         if model is None or _is_meta(model):
-            # A constructor may allocate more than it keeps.
-            most = SMALL + min(_CLEARLY * self.bounds.get(PARAMETERS, math.inf), self.bounds[MEMORY] / _BYTES)
             try:
-                model = self._factory.build(choices, most=most).eval()
+                model = self._factory.build(choices, most=most_numbers(self.bounds)).eval()
             except TooLargeError:
                 return {PARAMETERS if PARAMETERS in self.bounds else MEMORY: math.inf}
             if self._is_beyond(costs := self._rough(model)):
@@ -97,7 +96,22 @@ def _is_meta(model: Any) -> bool:
     return any(one.is_meta for one in model.parameters())
 
 
-def _memory_of(device: Any) -> float:
+def most_numbers(bounds: Mapping[str, float]) -> float:
+    """A constructor may allocate more than it keeps."""
+    return SMALL + min(_CLEARLY * bounds.get(PARAMETERS, math.inf), bounds[MEMORY] / _BYTES)
+
+
+def memory_of(device: Any, root: Path = Path("/")) -> float:
     if device.type == "cuda":
         return float(torch.cuda.get_device_properties(device).total_memory)
-    return os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES")
+    return min([os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES"), *_limits(root)])
+
+
+def _limits(root: Path) -> Iterator[int]:
+    """Yields those of the control groups around this process, as a container or Slurm sets them."""
+    with contextlib.suppress(OSError):
+        for group in (Path(line.split(":", 2)[2].lstrip("/")) for line in (root / "proc/self/cgroup").read_text().splitlines()):
+            for folder in group, *group.parents:
+                for file in folder / "memory.max", "memory" / folder / "memory.limit_in_bytes":
+                    with contextlib.suppress(OSError, ValueError):
+                        yield int((root / "sys/fs/cgroup" / file).read_text())

@@ -18,7 +18,7 @@ from .._client.wording import counted
 from .._job.launch import Kind, Launch
 from .._supernet.recipe import Choices
 from . import plan
-from .bounds import Bounds, listed
+from .bounds import LATENCY, Bounds, listed
 from .learning_rate import USUAL
 from .outcome import Outcome
 from .prepared import Prepared
@@ -57,15 +57,19 @@ class ModelSearch(abc.ABC):
         keys = self._with_defaults(self._keys(baseline) | dict(given))
         if bounds.front:
             keys["objectives"] = [*keys["objectives"], {"name": bounds.measure, "goal": "min"}]
-            keys["finals.bounds"] = sorted(bounds.front, reverse=True)
+            keys["finals.bounds"] = sorted(bounds.stated.front, reverse=True)
         stem = self._stem(_IN_NAMES | keys, cluster)
         keys["constraints"] = [*map(self._constraint, bounds.loosest), *keys.get("constraints", ())]
+        if bounds.front:
+            keys["finals.bounds"] = sorted(bounds.front, reverse=True)
+        if LATENCY in bounds.shares:  # a continued search keeps the time that its first call has measured
+            self._launch.fitted = {key: keys.pop(key) for key in ("constraints", "finals.bounds") if key in keys}
         if finds_rate:
             left = deadline and (deadline - monotonic()) / self._prepared.step_seconds
-            self._launch.fitted = self._optimizer(keys, 2 * keys["finals.minibatches"] if left is None else max(0, left))
+            self._launch.fitted |= self._optimizer(keys, 2 * keys["finals.minibatches"] if left is None else max(0, left))
         else:  # an earlier call with this name may have found one
             keys.setdefault("supernet.rate-factor", 1.0)
-        seconds = deadline and max(1, round(deadline - monotonic() - _CLOSING_SECONDS))
+        seconds = deadline and max(1, round(deadline - monotonic() - _CLOSING_SECONDS - self._measuring_seconds()))
         if seconds and self._is_too_short(given, seconds) and (alone := self._only_own()):
             warn(f"The time is too short for a search. Unless this call continues one, {self._ONLY_OWN}.")
             self._launch.fitted |= alone
@@ -81,8 +85,13 @@ class ModelSearch(abc.ABC):
         trials = self._launch.search(keys, stem, cluster, scope)
         outcome = Outcome(self._job, trials, *self._launch.trained(trials), keys["objectives"][0]["goal"] == "max")
         with step("measuring the chosen model", self._quiet):
-            outcome.measure(self._prepared)
+            outcome.measure(self._prepared, keys["run.seed"])
         return outcome.result(self._baseline_note, has_time=bool(seconds))
+
+    def _measuring_seconds(self) -> float:
+        splits = self._prepared.splits
+        passes = sum(one.size for name, one in splits.items() if name != "train") / splits["valid"].size
+        return self._prepared.validation_seconds * passes * (len(self._bounds.each()) + self._has_baseline)
 
     def _warn_of_slow_baseline(self) -> None:
         ratio = self._prepared.baseline_seconds / self._prepared.step_seconds
@@ -127,7 +136,7 @@ class ModelSearch(abc.ABC):
             *self._identity(),
             [fingerprint(one) for one in (job.task.loss, job.optimizer, *further)],
             [split.fingerprint() for split in self._prepared.splits.values()],
-            (dict(self._bounds.loosest), job.data.batch_size, job.latency_rows, job.max_gradient_norm, job.fixed_tensors(), cluster),
+            (dict(self._bounds.stated.loosest), job.data.batch_size, job.latency_rows, job.max_gradient_norm, job.fixed_tensors(), cluster),
         )
         return f"model-{hashlib.sha256(repr(call).encode()).hexdigest()[:8]}-"
 

@@ -25,12 +25,12 @@ from .supernet import Supernet
 _MOST_CAUSES = 3
 _WORTH_OF_IMAGES = 6
 TRIALS_PER_BATCH = 20
-METRIC_BATCHES = 4
-"""The batches of a trial if the objective is a number of evaluate, which is coarser than the loss."""
+_LOSS_BATCHES, METRIC_BATCHES = 2, 8
+"""The batches of a trial. A number of evaluate is coarser than the loss."""
 
 
 class ChoiceServer(JobServer):
-    """Adds the costs to each result. Successive trials read the same batch, so that they compare better."""
+    """Adds the costs to each result. Successive trials read the same batches, so that they compare better."""
 
     _NET: type[Supernet] = Supernet
     _MEASURED_ONCE: tuple[str, ...] = (COST,)
@@ -124,11 +124,13 @@ class ChoiceServer(JobServer):
 
     def _measure(self, evaluate: Callable[[Any], Any], data: str, batch: int | None) -> Numbers:
         split, size, objective = self._splits[data], self._recipe.eval_batch_size, self._job.objective
-        if batch is None or (objective != "loss" and split.batches_per_pass(size) <= METRIC_BATCHES):
+        count = _LOSS_BATCHES if objective == "loss" else METRIC_BATCHES
+        if batch is None or (objective != "loss" and split.batches_per_pass(size) <= count):
             return super()._measure(evaluate, data, None)
+        count = min(count, split.batches_per_pass(size))
+        jobs = split.jobs(self._seed, size, range(count * batch, count * (batch + 1)))
         if objective == "loss":  # a second pass through the model would cost time
-            return self._scorer.numbers(evaluate, split, split.jobs(self._seed, size, [batch]), only_loss=True)
-        jobs = split.jobs(self._seed, size, range(METRIC_BATCHES * batch, METRIC_BATCHES * (batch + 1)))
+            return self._scorer.numbers(evaluate, split, jobs, only_loss=True)
         return self._scorer.sample(evaluate, split, jobs, size, objective)
 
     def _validated_batches(self) -> float:

@@ -56,6 +56,7 @@ class ModelSpace:
     Attributes:
         options: those of each decision, in the order of the model. An outer choice comes before the inner ones.
         branches: all that can run, beginning with the whole model.
+        sites: all its choices.
     """
 
     def __init__(self, model: Any) -> None:
@@ -64,7 +65,7 @@ class ModelSpace:
         self.model = model
         self.options: dict[str, list[Any]] = {}
         self.branches = [Branch("", {})]
-        self._sites: list[Site] = []
+        self.sites: list[Site] = []
         self._names: dict[str, str] = {}
         self._labels = {one.label for one in model.modules() if isinstance(one, _Choice)}
         self._visit(model, "", self.branches[0])
@@ -97,8 +98,8 @@ class ModelSpace:
         return choice.label or self._names[choice._identity]
 
     def _add(self, site: Site) -> None:
-        self._sites.append(site)
-        first = next(one for one in self._sites if one.decision == site.decision)
+        self.sites.append(site)
+        first = next(one for one in self.sites if one.decision == site.decision)
         if sorted(map(json.dumps, first.choice._options)) != sorted(map(json.dumps, site.choice._options)):
             raise ConfigurationError(
                 f"The label {site.decision!r} has the options {first.choice._options} at {first.path}, but "
@@ -109,7 +110,7 @@ class ModelSpace:
 
     def _condition_of(self, name: str) -> Condition:
         """Returns what all places of a decision require. Exact alternatives would each become a decision of their own."""
-        ways = [one.branch.when for one in self._sites if one.decision == name]
+        ways = [one.branch.when for one in self.sites if one.decision == name]
         common = (other for other in ways[0] if all(other in way for way in ways))
         allowed = {other: frozenset(place for way in ways for place in way[other]) for other in common}
         return {other: places for other, places in allowed.items() if len(places) < len(self.options[other])}
@@ -147,7 +148,7 @@ class ModelSpace:
 
     def select(self, architecture: Architecture) -> list[Branch]:
         """Makes the model compute an architecture. Returns the branches that then run."""
-        for site in self._sites:
+        for site in self.sites:
             if options := self.options.get(site.decision):
                 vars(site.choice)["_chosen"] = site.choice._options.index(options[architecture[site.decision]])
         return [one for one in self.branches if holds(one.when, architecture)]
@@ -156,7 +157,7 @@ class ModelSpace:
         """Returns a copy of the model in which the chosen layers replace each choice."""
         running = self.select(architecture)
         memo = _copied_tensors(self.model, device, self._idle_parameters(running))
-        for site in reversed(self._sites):
+        for site in reversed(self.sites):
             if site.branch in running and id(site.choice) not in memo:
                 made = memo[id(site.choice)] = site.choice._plain(lambda module: copy.deepcopy(module, memo))
                 made.training &= site.choice.training
@@ -177,15 +178,21 @@ class ModelSpace:
 
         def texts(one: Architecture) -> list[str]:
             running = self.select(one)
-            return [site.choice._text(site.choice._chosen) * (site.branch in running) for site in self._sites]
+            return [site.choice._text(site.choice._chosen) * (site.branch in running) for site in self.sites]
 
         return [
             {"path": site.path, "decision": site.decision, "chosen": chosen, "first": first}
-            for site, first, chosen in zip(self._sites, texts(self.architecture({})), texts(architecture))
+            for site, first, chosen in zip(self.sites, texts(self.architecture({})), texts(architecture))
             if site.decision in self.options and (chosen or first)
         ]
 
 
 def _copied_tensors(model: Any, device: Any, omitted: Collection[Any] = frozenset()) -> dict[int, Any]:
     # deepcopy itself rejects a tensor that has a gradient function, such as a stored attention map.
-    return {id(one): like(one, one.detach().to(device, copy=True)) for one in tensors_in(model) if one not in omitted}
+    return {id(one): _copied(one, device) for one in tensors_in(model) if one not in omitted}
+
+
+def _copied(tensor: Any, device: Any) -> Any:
+    if torch.nn.parameter.is_lazy(tensor):
+        return type(tensor)(tensor.requires_grad, device or tensor.device, tensor.dtype)
+    return like(tensor, tensor.detach().to(device, copy=True))

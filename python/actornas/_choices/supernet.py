@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 import functools
 from collections.abc import Callable, Mapping
 from pathlib import Path
@@ -9,6 +10,7 @@ from typing import Any
 
 import torch
 
+from .._job import reference
 from .._job.calls import calls_of
 from .._job.scoring import Scorer
 from .._job.timing import seconds_of
@@ -50,16 +52,17 @@ class Supernet:
             evaluate=lambda model, choices, batch: self.scorer.of_batch(self._with(model, choices), batch),
             extract=None,
             batch_size=job.data.batch_size,
-            eval_batch_size=2 * job.data.batch_size,
+            eval_batch_size=job.data.batch_size,
             calibration_batches=_IN_RESULTS,
             max_gradient_norm=job.max_gradient_norm,
             evaluate_saved=self.scorer.of_batch,
             save=self._save,
-            save_weights=lambda _, choices, folder: files.write_module(Path(folder), self.space, choices, self._facts(choices)),
+            save_weights=lambda _, choices, folder: self._save_weights(choices, Path(folder)),
             device=device,
             used=lambda choices: [module for branch in self.select(choices) for module in branch.modules],
             schedule=job.schedule,
             before_step=self.matrix_steps if job.rate else None,
+            has_masters=True,
         )
 
     def free(self) -> None:
@@ -153,17 +156,30 @@ class Supernet:
             return error if is_own or not choices else None
         return None
 
+    def _save_weights(self, choices: Choices, folder: Path) -> None:
+        module = files.write_module(folder, self.space, choices, self._facts(choices))
+        reference.write(folder, module, self._use)
+
+    def _use(self, module: Any) -> None:
+        self.task.loss(module, to_device(copy.deepcopy(self._first_batch), torch.device("cpu")))
+
+    @functools.cached_property
+    def _first_batch(self) -> Any:
+        return next(self._train.minibatches(0, [0], self._job.data.batch_size))
+
     def _save(self, model: Any, choices: Choices, folder: str) -> Any:
         # torch.export fixes each size that is 1.
         _, call = self._example(self._with(model, choices), max(3, self.rows))
         facts = {**self._facts(choices), "learning_rate": float(f"{self.rate:.3g}") or None}
-        files.write(Path(folder), self.space, choices, call, self.rows, facts)
-        return files.read(Path(folder), self._job.model, self._device)
+        module = files.write(Path(folder), self.space, choices, call, self.rows, facts)
+        loaded = files.read(Path(folder), self._job.model, self._device)
+        reference.write(Path(folder), module, self._use)
+        return loaded
 
     def _facts(self, choices: Choices) -> dict[str, Any]:
         """Returns what `restore` needs besides the choices."""
         bounds = self._job.bounds
-        return {"bounds": bounds.front} if bounds and bounds.front else {}
+        return {"bounds": bounds.stated.front} if bounds and bounds.front else {}
 
 
 def start_training(model: Any) -> None:

@@ -7,7 +7,7 @@ import json
 from pathlib import Path
 
 GRAPH, CONSTANTS, CHOICES, LAYERS = "model.pt2", "constants.safetensors", "choices.json", "layers.json"
-DATA, INFERENCE = "data.json", "inference.pt2"
+DATA, INFERENCE, OUTPUTS = "data.json", "inference.pt2", "outputs.json"
 FETCHED = "actornas-fetched"
 """Has the results of clusters. A folder in runs/ would hide the cluster's run from the commands of nas."""
 

@@ -31,9 +31,15 @@ def bounds_in(model: Path) -> list[float]:
     return [bound for file in files for bound in json.loads(file.read_text(encoding="utf-8")).get("bounds", [])]
 
 
+def as_stored(model: Path, bound: float | None) -> float | None:
+    """Returns the share for which a bound of shrink() stands, if the call has given it as a number."""
+    layers = json.loads((model / LAYERS).read_text(encoding="utf-8")) if (model / LAYERS).exists() else {}
+    return dict(zip(layers.get("amounts", ()), layers.get("bounds", ()))).get(bound, bound)  # type: ignore[no-any-return]
+
+
 def within(best: Path, bound: float | None, given: Path) -> Path:
     """Returns the folder of a bound's model. Without a bound, the user must have given a model's own folder or file."""
-    bounds = bounds_in(best)
+    bounds, bound = bounds_in(best), as_stored(best, bound)
     if not bounds or (bound is None and (best in (given, given.parent) or len(bounds) == 1)):
         return best
     if bound is None or bound not in bounds:

@@ -6,7 +6,7 @@ import contextlib
 import functools
 import math
 import warnings
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any
 
 from .._supernet.recipe import as_number
@@ -15,8 +15,18 @@ from .._supernet.totals import Numbers, Totals, differ, mean
 from .replay import Replay
 from .task import Task
 
-# The share by which a number may change if each row comes twice, as an unbiased variance does.
-_DOUBLED = 0.02
+# Some batches with low and with high values show whether a number changes if each row comes several times.
+_LOWEST, _HIGHEST, _COPIES = 2, 4, 4
+# It may change by this share, or by more in a small batch, as an unbiased variance does.
+_LEAST_CHANGE, _MOST_CHANGE = 0.02, 0.4
+
+
+@contextlib.contextmanager
+def silent_metrics() -> Iterator[None]:
+    """A metric warns of each batch that lacks a class, and of each model that predicts only one."""
+    with warnings.catch_warnings():
+        warnings.filterwarnings("ignore", module="sklearn|scipy|numpy|torchmetrics")
+        yield
 
 
 class Scorer:
@@ -24,11 +34,13 @@ class Scorer:
 
     Attributes:
         averaged: the other numbers of the latest measurement that are means over several batches.
+        of_batches: for those that are of all rows, the value and the rows of each batch, if that measurement has computed them.
     """
 
     def __init__(self, task: Task, progress: Callable[[], Any] = lambda: None) -> None:
         self.averaged: set[str] = set()
-        self._task, self._progress = task, progress
+        self.of_batches: dict[str, list[tuple[float, int]]] = {}
+        self.task, self._progress = task, progress
         self._add: Callable[[Any, Any], Any] | None = None
         self.forget()
 
@@ -38,15 +50,15 @@ class Scorer:
         self._proven: set[str] = set()
 
     def of_batch(self, model: Any, batch: Any) -> dict[str, float]:
-        loss = as_number(self._task.loss(model, batch), "The result of loss")
+        loss = as_number(self.task.loss(model, batch), "The result of loss")
         if self._add:
             self._add(model, batch)
         return {"loss": loss}
 
     def numbers(self, score: Callable[[Any], Any], split: Split, jobs: list[Job], only_loss: bool = False) -> Numbers:
         """Measures some batches. `score` passes each to `of_batch`, with the model."""
-        counts, evaluate = [len(rows) for _, _, rows in jobs], self._task.evaluate
-        self.averaged = set()
+        counts, evaluate = [len(rows) for _, _, rows in jobs], self.task.evaluate
+        self.averaged, self.of_batches = set(), {}
 
         def read(add: Callable[[Any, Any], Any] | None) -> Numbers:
             self._add, losses = add, []
@@ -60,9 +72,7 @@ class Scorer:
 
         if only_loss or not evaluate:
             return read(None)
-        # A metric warns of each batch that lacks a class, and of each model that predicts only one.
-        with warnings.catch_warnings():
-            warnings.filterwarnings("ignore", module="sklearn|scipy|numpy|torchmetrics")
+        with silent_metrics():
             if self._calls and counts[1:]:  # a metric may take far longer than the model, so no batch computes it
                 with contextlib.suppress(Exception):
                     replay = Replay(evaluate, counts)
@@ -73,6 +83,7 @@ class Scorer:
             evaluation = _Evaluation(evaluate, counts)
             loss = read(evaluation.add)
             others, self.averaged = evaluation.numbers()
+        self.of_batches = evaluation.of_batches()
         if counts[1:]:
             self._calls = (evaluation.replay.calls or 0) if evaluation.whole == others else 0
             self._proven |= {name for name, value in evaluation.whole.items() if value}  # a 0 proves nothing
@@ -119,18 +130,24 @@ class _Evaluation:
             raise self._error
         return numbers | self.whole, averaged.keys() - {"loss", *self.whole} if self._counts[1:] else set()
 
+    def of_batches(self) -> dict[str, list[tuple[float, int]]]:
+        values, counts = self._totals.averaged(), [self._counts[place] for place in self._succeeded]
+        return {name: [one for one in zip(values[name], counts) if math.isfinite(one[0])] for name in self.whole.keys() & values.keys()}
+
     def _whole(self, averaged: dict[str, list[float]]) -> Numbers:
         @functools.cache
         def replayed(*batches: int) -> Numbers:
             return Totals().add(self.replay.result(batches)).numbers()
 
         def is_sound(name: str) -> bool:
-            """Doubling a batch changes a time, a count, and all if `evaluate` sorts rows or draws random numbers."""
-            finite = [pair for pair in zip(averaged.get(name, ()), self._succeeded) if math.isfinite(pair[0])]
-            extremes = (min(finite), max(finite)) if finite else ()
-            return not any(differ(value, replayed(place, place)[name], _DOUBLED) for value, place in extremes)
+            """Copies of the rows change a time, a count, a rank, and all if `evaluate` sorts rows or draws random numbers."""
+            finite = sorted(pair for pair in zip(averaged.get(name, ()), self._succeeded) if math.isfinite(pair[0]))
+            return not any(
+                differ(value, replayed(*[place] * _COPIES)[name], min(_MOST_CHANGE, _LEAST_CHANGE + 1.5 / self._counts[place]))
+                for value, place in {*finite[:_LOWEST], *finite[-_HIGHEST:]}
+            )
 
-        if self._succeeded and (not any(map(is_sound, averaged or [""])) or self.replay.compares_rows(self._succeeded[0])):
+        if self._succeeded and (self.replay.compares_rows(self._succeeded[0]) or not any(map(is_sound, averaged or [""]))):
             return {}
         whole = replayed(*range(len(self._counts)))
         # The columns of a function are exact already, unless a batch has failed.

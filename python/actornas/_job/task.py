@@ -12,6 +12,7 @@ from .._supernet.recipe import as_number
 from .._supernet.server import split_of
 from .._supernet.split import Split
 from .._supernet.totals import Numbers, Totals
+from .batches import GivenBatches
 
 
 @dataclasses.dataclass
@@ -41,7 +42,8 @@ class Data:
     """Those of the caller's process, which a later call can compare with its own."""
 
     def splits(self) -> dict[str, Split]:
-        return {name: split_of(name, rows, self.collate) for name, rows in self.parts.items()}
+        splits = {name: split_of(name, rows, self.collate) for name, rows in self.parts.items()}
+        return {name: one if name == "train" else GivenBatches(one, self.batch_size) for name, one in splits.items()}
 
 
 # The name of a run of search_model() has a hash of this code, even of a docstring. A change strands interrupted runs.

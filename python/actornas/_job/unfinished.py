@@ -9,7 +9,7 @@ from typing import Any
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError, call
 from .folder import FETCHED, LAYERS
-from .front import bounds_in
+from .front import as_stored, bounds_in
 
 _FILE = "unfinished.json"
 UNTRAINED = "repaired"
@@ -50,7 +50,7 @@ def folder_of(given: Path, bound: float | None) -> Path | None:
         return None
     folder = max(files, key=lambda file: file.stat().st_mtime_ns).parent  # the newest of several downloads
     if bounds_in(folder) and (bound is not None or folder not in (given, given.parent)):
-        folder = _within(folder, bound, given)
+        folder = _within(folder, as_stored(folder, bound), given)
     facts = _read(folder / _FILE)
     done = f"has had {facts['minibatches']:,} of {facts['total']:,} minibatches" if facts["total"] else "is only repaired"
     warn(f"The training is unfinished: the model in {folder} {done}.")

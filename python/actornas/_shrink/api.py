@@ -17,7 +17,7 @@ from .quality import RUNGS
 from .request import ONNX_RUNTIME, PYTORCH, Request
 from .results import SmallerModels
 
-# A call that asks for a quality plans with this size until it has tested some.
+# A call that gives no share plans with this size until it has measured.
 _USUAL_SIZE = 0.4
 
 
@@ -30,6 +30,7 @@ def shrink(
     flops: float | Sequence[float] | None = None,
     parameters: float | Sequence[float] | None = None,
     latency: float | Sequence[float] | None = None,
+    latency_ms: float | Sequence[float] | None = None,
     agreement: float | None = None,
     at_least: Mapping[str, float] | None = None,
     time: str | float | timedelta | None = None,
@@ -64,16 +65,17 @@ def shrink(
         valid: The data that ranks architectures. The default is a part of `train`.
         loss: (model, batch) -> a tensor to minimize beside the distance from the original. It then ranks the
             architectures. Without it, a dict is passed to the model as keyword arguments, and a tuple as positional ones.
-        flops: The bounds, as shares of the model's FLOPs, as in `[0.5, 0.25]`.
-        parameters: The bounds as shares of its parameters instead.
+        flops: The bounds, as shares of the model's FLOPs, as in `[0.5, 0.25]`. Above 1, they are FLOPs for one row.
+        parameters: The bounds as shares or as numbers of its parameters instead.
         latency: The bounds as shares of its measured latency instead.
+        latency_ms: The same as milliseconds for one batch on this machine.
         agreement: In the place of a bound, the least agreement with the original on `valid`, as in `0.97`. For vectors,
             that is the similarity. The result then has the one model with the fewest FLOPs that reaches it.
         at_least: The same for numbers of `evaluate`, as in `{"accuracy": 0.9}`.
         time: The time for everything, in seconds or as in `"10m"`.
         evaluate: (model, batch) -> named numbers for the table, such as accuracy or F1.
         test: The data for the numbers `test_*`.
-        batch_size: The rows of a minibatch. A DataLoader has its own, and its own collate function.
+        batch_size: The rows of a batch, in training and in validation. A DataLoader has its own, and its own collate function.
         collate: Turns a list of rows into a batch.
         latency_batch_size: The rows with which latency is measured. The default is a minibatch.
         latency_runtime: Where latency is measured: in `"pytorch"`, or in `"onnxruntime"` on the CPU.
@@ -105,7 +107,10 @@ def shrink(
     """
     began = monotonic()
     least = least_values(agreement, at_least)
-    measure, bounds = bounds_of({"flops": flops, "parameters": parameters, "latency": latency}, bool(least))
+    shares = {"flops": flops, "parameters": parameters, "latency": latency}
+    amounts = _amounts_in({"flops": flops, "parameters": parameters, "latency_ms": latency_ms}, latency)
+    shares |= {name: [_USUAL_SIZE * one / max(own) for one in own] for name, own in amounts.items()}
+    measure, bounds = bounds_of(shares, bool(least))
     _check_runtime(latency_runtime)
     seconds = None if time is None else arguments.seconds(time)
     positive = {"batch_size": batch_size, "latency_batch_size": latency_batch_size, "minibatches": minibatches}
@@ -146,6 +151,7 @@ def shrink(
         latency_batch_size=latency_batch_size,
         latency_runtime=latency_runtime,
         at_least=least,
+        amounts=amounts.get(measure, ()),
         keep=list(keep) if isinstance(keep, (list, tuple, set)) else [keep],
         multiple_of=multiple_of,
         mode=mode,
@@ -206,6 +212,20 @@ def least_values(agreement: Any, at_least: Any) -> dict[str, float]:
         raise ConfigurationError(f'at_least is {at_least!r:.80}. It must name numbers, as in {{"accuracy": 0.9}}.')
     given = {**(at_least or {}), **({} if agreement is None else {"agreement": agreement})}
     return {str(name): float(value) for name, value in given.items()}
+
+
+def _amounts_in(given: Mapping[str, Any], latency: Any) -> dict[str, list[float]]:
+    """Returns the bounds that are no shares, by their measure."""
+    found = {}
+    for name, value in given.items():
+        listed, least = list(value) if isinstance(value, (list, tuple)) else [value], int(name != "latency_ms")
+        if listed and all(isinstance(one, numbers.Real) and least < float(one) < math.inf for one in listed):
+            found[name.removesuffix("_ms")] = [float(one) for one in listed]
+    if given["latency_ms"] is not None and ("latency" not in found or latency is not None):
+        raise ConfigurationError(
+            f"latency_ms is {given['latency_ms']!r:.80}. It must be milliseconds above 0, and replaces latency."
+        )
+    return found
 
 
 def bounds_of(given: Mapping[str, Any], has_quality: bool) -> tuple[str, list[float]]:

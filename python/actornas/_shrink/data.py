@@ -14,8 +14,8 @@ import torch
 from .._job.task import Data
 from .._runtime.randomness import rows
 from .._supernet.split import Job, Split, like, parts_of
+from .._supernet.torch_tensors import COARSE
 
-COARSE = (torch.float16, torch.bfloat16)
 _MOST_HIDDEN_BATCHES = 8
 # No run has this seed. With its own, the held-out rows would be its first minibatches.
 _SEED = -(2**63) - 1

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import dataclasses
 import functools
 import json
@@ -9,18 +10,22 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+import torch
+
 from .._client.diagnostics import warn
 from .._client.results import Trials
 from .._client.wording import counted, relative
-from .._job import front
-from .._job.folder import GRAPH, LAYERS, write_latency
+from .._job import front, reference
+from .._job.folder import GRAPH, LAYERS, OUTPUTS, write_latency
 from .._job.launch import Launch
 from .._job.outputs import agree, outputs
 from .._job.table import with_shares
 from .._supernet.flop_counter import flops
+from .._supernet.torch_tensors import to_device
 from . import blueprints, export, libraries, quality, remarks
 from .data import widened
 from .elastic import Shape
+from .last_numbers import LastNumbers
 from .network import Network
 from .preparation import Prepared
 from .restoring import read_module, read_tensors_in
@@ -34,24 +39,24 @@ def models(prepared: Prepared, launch: Launch, trials: Trials, calibrated_rows: 
     best, finals = launch.trained(trials)
     read = functools.partial(export.load, output_form=program.output_form, attributes=program.attributes)
     at_least = prepared.job.at_least
-    bounds = _layers(best)["bounds"] if at_least else original.request.bounds
+    bounds = _layers(best)["bounds"] if at_least or original.request.amounts else original.request.bounds
     by_bound = {bound: front.winner(finals["entrants"], bounds, bound) for bound in bounds}
     if at_least:
         bounds = [quality.chosen([(bound, winner["numbers"]) for bound, winner in by_bound.items()], at_least)]
         notes = [remarks.trained_sizes(by_bound, at_least), *notes]
     winners = [by_bound[bound] for bound in bounds]
     paths = [front.folder(best, one["folder"]) / GRAPH for one in winners]
-    built = [_module(prepared, path.parent) or (None, read(path, device=original.device)) for path in paths]
+    last, built, measured = LastNumbers(prepared), [], []
+    for bound, winner, path in zip(bounds, winners, paths):
+        build, loaded = _module(prepared, path.parent) or (None, read(path, device=original.device))
+        measured.append(last.of(bound, loaded, not build, winner["numbers"]))
+        built.append((build, original.as_traced(loaded, original.device) if build else loaded))
     costs = _costs(prepared, [module for _, module in built], [path.parent for path in paths])
     found, concerned = [], dict[str, list[str]]()
-    # A stored run may have measured in another way, and the rows of the table must compare.
-    stored = _layers(best).get("original", {}).get("numbers", {})
-    usual = with_shares(
-        {**{name: stored.get(name, one) for name, one in prepared.quality.items()}, **costs[0]}, costs[0]
-    )
+    usual = with_shares({**last.of_original(), **costs[0]}, costs[0])
     saver = Saver(prepared, usual, functools.partial(_traced, prepared))
-    for bound, winner, path, cost, (build, _) in zip(bounds, winners, paths, costs[1:], built):
-        numbers = with_shares({**winner["numbers"], **cost}, costs[0])
+    for bound, winner, path, own, cost, (build, _) in zip(bounds, winners, paths, measured, costs[1:], built):
+        numbers = with_shares({**own, **cost}, costs[0])
         found.append(model := SmallerModel(bound, path, winner.get("name") or "searched", numbers, read))
         model._save = saver.save
         if build:
@@ -78,7 +83,7 @@ def models(prepared: Prepared, launch: Launch, trials: Trials, calibrated_rows: 
         if one.get("name") and one["bracket"] == winner["bracket"] and one["minibatches"] and not one["folder"]
     )
     result = SmallerModels(found, usual, prepared.whole_layers(), trials.folder, notes)
-    warnings = [
+    warnings = last.warnings + [
         f"{'Each model for the bounds' if own[1:] else 'The model for the bound'} {', '.join(own)} {text}"
         for text, own in concerned.items()
     ]
@@ -128,7 +133,7 @@ def _repaired(prepared: Prepared, trials: Trials, bound: float, folder: Path) ->
 
 
 def _module(prepared: Prepared, folder: Path) -> tuple[Callable[[Any], Any], Any] | None:
-    """Returns the function that builds a result as a module, and a working copy, if that computes what its trace does."""
+    """Returns the function that builds a result as a module, and that module, if that computes what its trace does."""
     original, layers = prepared.original, _layers(folder)
     if prepared.obstacle:
         return None
@@ -144,12 +149,25 @@ def _module(prepared: Prepared, folder: Path) -> tuple[Callable[[Any], Any], Any
                 fault := libraries.fault(module, original.given, call, original.as_traced, has_configs, name)
             ):
                 warn(f"{fault}.")
-            return build, copy
+            _store_outputs(prepared, folder, module)
+            return build, module.to(original.device)
         fault = "computes something else"
     except Exception as error:  # noqa: BLE001 - a wrong size may raise anything in the user's code
         fault = f"fails with {error!r:.200}"
     remarks.warn_of_graph(prepared, f"the module with the tensors in {folder} {fault}")
     return None
+
+
+def _store_outputs(prepared: Prepared, folder: Path, module: Any) -> None:
+    """A worker cannot do that, because it lacks the model's class."""
+    original = prepared.original
+    if not (folder / OUTPUTS).exists():
+        train = dataclasses.replace(original.data, widens=False).splits()["train"]
+        batch = to_device(
+            train.take(train.rows_of(0, 0, original.data.batch_size)[: original.checked_rows]), torch.device("cpu")
+        )
+        with contextlib.suppress(OSError):  # a stored run may be read-only
+            reference.write(folder, module, lambda copy: original.task.loss(copy, batch))
 
 
 def _traced(prepared: Prepared, folder: Path) -> Any:

@@ -116,7 +116,7 @@ class Designs:
             batch = to_device(rows, original.device)
             return judge.of_batch(Part(student, self._job.padding, batch), batch)
 
-        jobs = spread(split.jobs(original.seed, 2 * original.data.batch_size), batches)
+        jobs = spread(split.jobs(original.seed, original.data.batch_size), batches)
         return judge.numbers(score, split, jobs, only_loss)
 
     def _loss(self, student: Network, batches: int) -> float:

@@ -11,7 +11,7 @@ from typing import Any
 import torch
 
 from .._client.launcher import ConfigurationError
-from .._job import checks
+from .._job import checks, training_check
 from .._job.outputs import agree
 from .._supernet.recipe import as_number
 from .._supernet.totals import Numbers, Totals, differ
@@ -58,6 +58,10 @@ def checked_goal(original: Original, elastic: Elastic) -> Goal:
         if not getattr(value, "requires_grad", False) or value.numel() != 1:
             raise ConfigurationError(
                 f"loss returned {value!r:.80}. It must return a tensor of one number, without .item() or .detach()."
+            )
+        with torch.enable_grad():
+            training_check.warn_of_outer_weights(
+                lambda: goal.task.loss(Part(network, goal.padding, batch), batch), [*network.parameters()], batch
             )
     if goal.has_loss or goal.task.evaluate:
         checks.warn_of_own_draws(

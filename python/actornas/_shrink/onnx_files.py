@@ -16,8 +16,8 @@ import torch
 from torch.utils import _pytree as pytree
 
 from .._job.calls import Call
+from .._supernet.torch_tensors import COARSE
 from . import export
-from .data import COARSE
 from .mappings import plain_call
 from .network import Network
 from .padding import named

@@ -15,16 +15,16 @@ import torch
 from torch.utils.data import DataLoader
 
 from .._client.launcher import ConfigurationError
-from .._job import checks, packing
+from .._job import checks, packing, training_check
 from .._job.calls import Call
 from .._job.copies import copy_of, on_cpu, unwrapped, working_copy
 from .._job.scoring import Scorer
 from .._job.task import Task
 from .._job.timing import wait_for
 from .._supernet.flop_counter import counted
-from .._supernet.torch_tensors import to_device
+from .._supernet.torch_tensors import COARSE, to_device
 from . import distance, layers, modes, padding, word_tables
-from .data import COARSE, Rows, widened
+from .data import Rows, widened
 from .distance import LOGITS, VALUES, Comparison, Output
 from .distillation import Goal
 from .mappings import own_mappings
@@ -34,7 +34,7 @@ from .tracing import call_of
 # A batch of fewer FLOPs takes no time worth saving. The checks of other models read only a few rows.
 _CHEAP_FLOPS = 2e9
 _FEW_ROWS = 2
-# Without a loss, no number depends on the batches. A CPU is no faster with larger ones, and they need memory.
+# The distance does not depend on the batches. A CPU is no faster with larger ones, and they need memory.
 _FLOPS_OF_A_BATCH = 1e11
 # valid gets a tenth of train, but no more than these rows, positions with words, and FLOPs for each second of the time.
 _HELD_ROWS, _HELD_POSITIONS, _HELD_FLOPS_PER_SECOND, _LEAST_HELD = 768, 1024, 1.5e9, 8
@@ -145,6 +145,12 @@ class Original:
     def call(self, batch: Any) -> Call:
         return call_of(self.module, self.task.loss, batch)
 
+    def timed_call(self) -> tuple[Call, int]:
+        """Returns the call whose costs count, and its rows."""
+        rows = self.request.latency_batch_size
+        call = self.call(self.typical_rows(rows) if rows else next(self.batches("train", [0])))
+        return call, self.rows_in(call, rows or self.batch_rows())
+
     @property
     def has_batches(self) -> bool:
         """Whether each row of the data is a whole batch, as in a loader without a batch size."""
@@ -154,7 +160,7 @@ class Original:
         return len(call.tensors()[0]) if self.has_batches else taken
 
     def batch_rows(self, name: str = "train") -> int:
-        return len(self.splits[name].rows_of(self.seed, 0, self.data.batch_size * (1 if name == "train" else 2)))
+        return len(self.splits[name].rows_of(self.seed, 0, self.data.batch_size))
 
     @property
     def is_cheap(self) -> bool:
@@ -195,8 +201,11 @@ class Original:
                 self.row_flops = total() / taken
             self.goal = self._goal(batch, result)
         positions = self._require_finite("train", batch, result) / taken
+        training_check.warn_of_own_iteration(self.request.data)
+        training_check.check_data(self.splits, self.data.batch_size, self._accepts, needs_valid=True)
         if not self.has_loss and self.device.type == "cpu":
-            self.use(dataclasses.replace(self.data, most=dict.fromkeys(("train", "valid", "test"), self.most_rows)))
+            divided = ["train"] if self.task.evaluate else ["train", "valid", "test"]
+            self.use(dataclasses.replace(self.data, most=dict.fromkeys(divided, self.most_rows)))
         if "valid" not in self.splits:
             self.use(dataclasses.replace(self.data, held_out=self._held_out(positions)))
         if self.is_cheap:
@@ -206,6 +215,12 @@ class Original:
             self._result(batch)
         wait_for(self.device)
         self.row_seconds = (monotonic() - began) / taken
+
+    def _accepts(self, rows: Any) -> bool:
+        with contextlib.suppress(Exception):
+            self._require_finite("", batch := to_device(rows, self.device), self._result(batch))
+            return not self.has_loss or math.isfinite(self.task.loss(self.module, batch))
+        return False
 
     def _accept_list_of_batches(self) -> None:
         """A list has rows, unless the model rejects a batch of them, and accepts each as a batch."""
@@ -244,7 +259,7 @@ class Original:
                 "keyword arguments, and a tuple as positional ones. For another call, pass a function, as in "
                 "outputs=lambda model, batch: model(batch[0])."
             )
-            advice = checks.hint_on_types(error) or usual * (self.task.loss is call_with)
+            advice = checks.hint(error) or usual * (self.task.loss is call_with)
             text = f"A batch of {name} cannot be built, or the model rejects it: {error!r:.300}. {advice}"
             raise ConfigurationError(text.strip()) from error
 
@@ -330,7 +345,7 @@ class Original:
         for name in (name for name in self.splits if name != "train"):
             own: dict[str, Call] = {}
             split, most = self.splits[name], _SAMPLES if self.is_cheap else 2
-            jobs = split.jobs(self.seed, 2 * self.data.batch_size)
+            jobs = split.jobs(self.seed, self.data.batch_size)
             jobs = (
                 jobs if self.is_cheap else [(seed, step, rows[:_FEW_ROWS]) for seed, step, rows in (jobs[0], jobs[-1])]
             )
@@ -355,7 +370,7 @@ class Original:
             split = self.splits[name]
             found: dict[str, Any] = {"loss": 0.0}
             if self.has_loss or task.evaluate:
-                jobs = split.jobs(self.seed, 2 * self.data.batch_size)
+                jobs = split.jobs(self.seed, self.data.batch_size)
                 found = scorer.numbers(
                     lambda rows: scorer.of_batch(self.module, to_device(rows, self.device)), split, jobs
                 )

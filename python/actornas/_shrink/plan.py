@@ -13,6 +13,7 @@ from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
 from .original import Original
 from .preparation import Prepared
+from .request import Request
 
 # What starting, tracing, checking and delivering take on one core: at least, for each module, and for each weight.
 _FIXED_SECONDS, _SECONDS_PER_MODULE, _SECONDS_PER_WEIGHT = 8, 0.06, 2.5e-7
@@ -40,8 +41,11 @@ _LEAST_STEPS = 50
 
 class Plan:
     def __init__(self, original: Original) -> None:
-        self._original, self._request = original, original.request
-        self._has_warned = False
+        self._original, self._has_warned = original, False
+
+    @property
+    def _request(self) -> Request:
+        return self._original.request
 
     def left(self) -> float:
         request = self._request
@@ -81,6 +85,8 @@ class Plan:
         tested = original.splits["test"].size if "test" in original.splits else 0
         weights: int = sum(one.numel() for one in original.pristine.parameters())
         rows = (2 + 2 * count) * prepared.timed_rows + 2 * count * tested
+        if original.has_loss or original.task.evaluate or original.types:  # the last measurement
+            rows += (count + 2 * bool(original.types)) * (original.splits["valid"].size + tested)
         each = prepared.timer.export_seconds + 0.7 * prepared.tracing_seconds + _SECONDS_PER_WEIGHT / 6 * weights
         delivery = count * each + rows * original.row_seconds + _SECONDS_OF_NAS * (not original.is_cheap)
         return delivery + self.saving()

@@ -107,7 +107,7 @@ def _prepare(original: Original) -> Prepared:
     space.dispensable = calibration.dispensable(space.elastic, call, goal.padding.masks(call, batch))
 
     on_host = functools.partial(Call.each, change=torch.Tensor.cpu)
-    timed = original.call(original.typical_rows(request.latency_batch_size)) if request.latency_batch_size else first
+    timed, timed_rows = original.timed_call()
     job = Job(
         space,
         goal.task,
@@ -117,6 +117,7 @@ def _prepare(original: Original) -> Prepared:
         None,
     )
     job.bounds, job.blueprint, job.rows = list(request.bounds), choice.blueprint, example_rows
+    job.amounts = list(request.amounts)
     job.comparison, job.padding, job.has_loss = goal.comparison, goal.padding, goal.has_loss
     distinctions = [*["train"] * bool(original.training), *filter(None, [request.multiple_of])]
     distinctions += ["frozen"] * bool(elastic.program.frozen) + ["reloads"] * choice.reloads
@@ -128,7 +129,7 @@ def _prepare(original: Original) -> Prepared:
         free,
         original.numbers(),
         timed,
-        original.rows_in(timed, request.latency_batch_size or rows),
+        timed_rows,
         Timer(original, job, timed, whole),
         small,
         seconds,

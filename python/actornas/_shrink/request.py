@@ -17,6 +17,7 @@ class Request:
         data: `train`, and `valid` and `test` if they are given.
         measure: what the bounds are shares of: `flops`, `parameters` or `latency`.
         bounds: with `at_least`, they only say how many models train, and about how small they are.
+        amounts: the bounds, if they are no shares. The shares follow once the model is measured.
         at_least: also has `agreement`.
         keys: the configuration that the arguments stand for.
         began: when the call began, by time.monotonic.
@@ -41,6 +42,7 @@ class Request:
     latency_batch_size: int | None = None
     latency_runtime: str = PYTORCH
     at_least: Mapping[str, float] = dataclasses.field(default_factory=dict)
+    amounts: Sequence[float] = ()
     keep: Sequence[Any] = ()
     multiple_of: int | None = None
     mode: str | None = None

@@ -12,6 +12,7 @@ import torch
 
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
+from .._job import reference
 from .._job.copies import copy_of, identity_of, member, tensors_in, unwrapped
 from .._job.folder import CONSTANTS, LAYERS
 from .._supernet.torch_saved import read_tensors
@@ -40,7 +41,8 @@ def read_module(folder: Path, original: Any, recipe: Mapping[str, Any], device: 
     original = copy_of(
         original, lambda one: one.to(coarse[identity_of(one)]) if identity_of(one) in coarse else widened(one)
     )
-    return copy_of(rebuild(original, tensors, recipe), lambda one: one.to(device, copy=True), shares_tokenizers=False)
+    reference.check(folder, module := rebuild(original, tensors, recipe))
+    return copy_of(module, lambda one: one.to(device, copy=True), shares_tokenizers=False)
 
 
 def restore(run: Path, model: Any, bound: float | None, device: Any) -> Any:

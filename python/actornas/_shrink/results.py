@@ -6,6 +6,7 @@ import json
 import os
 from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 from .._client.diagnostics import warn
@@ -46,6 +47,11 @@ class SmallerModel:
         self.skipped: list[str] = layers["skipped"]
         self.repaired: dict[str, float] = {}
         self._load = load
+
+    @property
+    def origin(self) -> str:
+        """The name that search_model() has for `method`."""
+        return self.method
 
     def load(self, device: Any = "cpu") -> Any:
         """Returns a new module of the original's class, in evaluation mode. If shrink() has warned, it is a graph."""
@@ -106,6 +112,11 @@ class SmallerModels(list[SmallerModel]):
         self.whole = whole
         self.folder = folder
         self._notes = notes
+
+    @property
+    def baseline(self) -> SimpleNamespace:
+        """Has `original` as its `numbers`, like the baseline model of search_model()."""
+        return SimpleNamespace(numbers=self.original)
 
     def __repr__(self) -> str:
         return self._text(self._warnings)

@@ -187,7 +187,7 @@ class Saver:
             original.splits["valid"],
         )
         found: list[list[dict[str, tuple[float, int]]]] = [[] for _ in sessions]
-        for rows, _ in split.counted(split.jobs(original.seed, 2 * original.data.batch_size)):
+        for rows, _ in split.counted(split.jobs(original.seed, original.data.batch_size)):
             call = original.call(batch := to_device(rows, original.device))
             leaves = teacher.leaves(call, masks := goal.padding.masks(call, batch))
             for session, own in zip(sessions, found):

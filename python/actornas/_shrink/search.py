@@ -56,8 +56,10 @@ class Search:
     def run(self, starts: Mapping[float, Mapping[str, Choices]], seconds: float) -> Trials:
         """Returns when the models are distilled. A continued run keeps its own decisions and its own schedule."""
         job, request, usual = self._job, self._request, self._usual_keys()
-        stem = self._stem(usual | dict(request.keys))
-        same = ["evaluation.kind", "objectives", *["constraints", "finals.bounds"] * (not request.at_least)]
+        # A share that follows from a measured time differs in each call.
+        stated = {"constraints": request.measure, "finals.bounds": list(request.amounts)} if request.amounts else {}
+        stem = self._stem(usual | stated | dict(request.keys))
+        same = ["evaluation.kind", "objectives", *["constraints", "finals.bounds"] * (not (request.at_least or stated))]
         keys = {key: usual[key] for key in same} | dict(request.keys)
         if seconds < math.inf:
             keys["budget.time"] = timedelta(seconds=max(1, round(seconds)))

@@ -58,7 +58,7 @@ class ShrinkServer(JobServer):
             evaluate=lambda network, choices, batch: self._scorer.of_batch(self._part(network, choices, batch), batch),
             extract=None,
             batch_size=job.data.batch_size,
-            eval_batch_size=2 * job.data.batch_size,
+            eval_batch_size=job.data.batch_size,
             calibration_batches=_IN_RESULTS,
             max_gradient_norm=None if job.has_loss else 1.0,
             evaluate_saved=lambda saved, batch: self._scorer.of_batch(Part(saved, job.padding, batch), batch),

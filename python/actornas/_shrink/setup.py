@@ -60,6 +60,7 @@ class Setup:
         has_search: whether the strategy proposes architectures.
         at_least: the numbers that the user wants, if there is no bound.
         added: the parameters that the factors of tables have beyond the tables themselves.
+        amounts: the bounds as the user has given them, if they were no shares.
         latency_offset: corrects the times that the trials of a stored job measure.
     """
 
@@ -87,6 +88,7 @@ class Setup:
     has_search: bool = False
     at_least: Mapping[str, float] | None = None
     added: int = 0
+    amounts: Sequence[float] = ()
 
     def stored(self) -> str:
         """Returns what a run must remember of this call."""
@@ -183,6 +185,7 @@ class Setup:
             untraced = self.original["numbers"]["parameters"] + self.added - elastic.cost("parameters", elastic.full())
             described |= {
                 "bounds": list(self.bounds),
+                **({"amounts": list(self.amounts)} if self.amounts else {}),
                 **({"at_least": self.at_least} if self.at_least else {}),
                 "flops": elastic.cost("flops", shape) / self.rows,
                 "parameters": round(elastic.cost("parameters", shape) + untraced),

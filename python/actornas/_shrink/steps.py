@@ -11,7 +11,7 @@ from typing import Any
 from .._client.status_line import step
 from .._job.copies import return_memory
 from .._supernet.recipe import Choices
-from . import delivery, libraries, quality, remarks, repair
+from . import amounts, delivery, libraries, quality, remarks, repair
 from .calibration import Calibration
 from .designs import Designs
 from .distance import DISTANCE
@@ -66,15 +66,20 @@ def trace(request: Request) -> tuple[Prepared, Plan]:
     library = libraries.of(request.model)
     original = Original(library.with_defaults(request) if library else request)
     original.check()
+    if request.amounts and request.measure != "latency":
+        amounts.resolve(original, amounts.count(original))
     plan = Plan(original)
     plan.require_time()
     prepared = prepare(original)
     prepared.job.at_least = quality.least_values(request.at_least, prepared.quality)
     if request.measure == "latency":
+        if request.amounts:
+            amounts.resolve(original, 1000 * prepared.timer.seconds([])[0])
+            prepared.job.bounds = list(original.request.bounds)
         prepared.timer.fit_times()
     elif prepared.timer.is_onnx:  # a model that it cannot run must fail now
         prepared.timer.seconds([])
-    Designs(prepared).require_reachable(quality.LARGEST if request.at_least else min(request.bounds))
+    Designs(prepared).require_reachable(quality.LARGEST if request.at_least else min(original.request.bounds))
     return prepared, plan
 
 

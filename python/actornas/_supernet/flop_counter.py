@@ -26,7 +26,15 @@ def counted() -> Iterator[Callable[[], int]]:
 
     from .torch_tensors import eagerly
 
-    names = ("_scaled_dot_product_flash_attention_for_cpu", "_scaled_dot_product_attention_math_for_mps")
+    # PyTorch has no formula for some of these, and that of the others rejects grouped keys.
+    kernels = (
+        "flash_attention_for_cpu",
+        "attention_math_for_mps",
+        "flash_attention",
+        "efficient_attention",
+        "cudnn_attention",
+    )
+    names = [f"_scaled_dot_product_{kernel}" for kernel in kernels]
     missing: dict[Any, Any] = {
         getattr(torch.ops.aten, name): _attention for name in names if hasattr(torch.ops.aten, name)
     }

@@ -36,6 +36,8 @@ class Recipe:
     """A hook of the optimizer, which gets only checked gradients."""
     save_weights: Callable[[Any, Choices, str], Any] | None = None
     """Goes with `save`: writes only what `restore` needs, which is quick enough for each validation."""
+    has_masters: bool = False
+    """Whether the optimizer gets copies of 32 bits of the weights that have 16."""
 
     def __post_init__(self) -> None:
         for name, example in {

@@ -83,6 +83,10 @@ class Split:
     def rows_of(self, seed: int, step: int, batch_size: int) -> list[Any]:
         return rows(seed, step, self.size, batch_size)
 
+    def in_order(self, batch_size: int) -> list[list[Any]]:
+        """Returns the rows of each batch that a plain loop over the data reads."""
+        return [list(range(start, min(start + batch_size, self.size))) for start in range(0, self.size, batch_size)]
+
     def _all_rows(self, batch_size: int) -> list[list[Any]]:
         # Data is often sorted by class, and a batch of one class misleads whatever uses the batch's statistics.
         numbers = self.numbers()

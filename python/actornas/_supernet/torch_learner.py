@@ -18,6 +18,7 @@ from .torch_batch_norm import Statistics
 from .torch_gradients import without_training
 from .torch_guard import Guard, NotFiniteError
 from .torch_marks import Marks
+from .torch_masters import Masters
 from .torch_optimizer import OptimizerState, Parameters, Several
 from .torch_saved import SavedModel, save, save_weights
 from .torch_tensors import (
@@ -64,6 +65,9 @@ class TorchLearner:
         self._state = OptimizerState(self._optimizer, self._parameters)
         self._guard = Guard(recipe.max_gradient_norm)
         self._optimizer.register_step_pre_hook(self._guard)
+        self._masters = Masters(self.weights if recipe.has_masters else {})
+        if self._masters.copies:
+            self._optimizer.register_step_pre_hook(self._masters.widen)
         if recipe.before_step:
             self._optimizer.register_step_pre_hook(recipe.before_step)
         clear_gradients(self._parameters)
@@ -90,7 +94,7 @@ class TorchLearner:
             return bytes_of(self._average.blocks[name])
         if name not in self._tensors:
             return self._state.read(name)
-        tensor = self._tensors[name]
+        tensor = self._masters.copies.get(name, self._tensors[name])
         return bytes_of(tensor.float() if name in self.weights else tensor)
 
     def digest(self, name: str) -> bytes:
@@ -101,7 +105,7 @@ class TorchLearner:
             self._trained.clear()
         if name in self._digests:
             return self._digests[name]
-        tensor = self._average.blocks.get(name, self._tensors.get(name))
+        tensor = self._average.blocks.get(name, self._masters.copies.get(name, self._tensors.get(name)))
         found = self._state.digest(name) if tensor is None else digest(summary(tensor))
         if self._recipe.used and self._owner(name) is not None:
             self._digests[name] = found
@@ -114,7 +118,12 @@ class TorchLearner:
         self._digests.pop(name, None)
         if name in self._tensors:
             tensor = self._tensors[name]
-            assign(tensor, from_bytes(data, torch.float32 if name in self.weights else tensor.dtype, tensor.shape))
+            assign(
+                tensor,
+                values := from_bytes(data, torch.float32 if name in self.weights else tensor.dtype, tensor.shape),
+            )
+            if name in self._masters.copies:
+                assign(self._masters.copies[name], values)
         elif name in self._average.weights:
             self._average.write(name, data)
         else:
@@ -131,6 +140,8 @@ class TorchLearner:
                 loss = self._step(choices, to_device(batch, self._device))
             except NotFiniteError:
                 loss = math.nan
+            finally:
+                self._masters.narrow()
         clear_gradients(used.parameters)
         if not math.isfinite(loss):
             restore()

@@ -67,6 +67,9 @@ class LoaderSplit(Split):
     def batches_per_pass(self, batch_size: int) -> int:
         return len(self._batches)
 
+    def in_order(self, batch_size: int) -> list[list[Any]]:
+        return self._sampled(0, 0)
+
     def _all_rows(self, batch_size: int) -> list[list[Any]]:
         return self._batches
 

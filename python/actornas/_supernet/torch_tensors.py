@@ -12,8 +12,9 @@ from typing import Any
 
 import torch
 
-from .split import like
+from .split import like, parts_of
 
+COARSE = (torch.float16, torch.bfloat16)
 _SUMMED_COLUMNS = 512
 
 
@@ -51,6 +52,19 @@ def to_device(batch: Any, device: Any) -> Any:
     if dataclasses.is_dataclass(batch) and not isinstance(batch, type):
         return like(batch, (to_device(getattr(batch, field.name), device) for field in dataclasses.fields(batch)))
     return batch
+
+
+def tensors_of(value: Any) -> Iterator[Any]:
+    """Yields the tensors of a batch or a result."""
+    if torch.is_tensor(value):
+        yield value
+    else:
+        for part in value if isinstance(value, list) else parts_of(value) or ():
+            yield from tensors_of(part)
+
+
+def has_coarse_weights(module: Any) -> bool:
+    return any(one.dtype in COARSE for one in module.parameters())
 
 
 def bytes_of(tensor: Any) -> memoryview:

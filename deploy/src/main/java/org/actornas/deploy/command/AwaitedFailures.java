@@ -12,6 +12,7 @@ import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.ClusterException;
 import org.actornas.cluster.client.ClusterStatus;
 import org.actornas.deploy.terminal.WaitScreen;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.runs.plan.BudgetUse;
 import org.actornas.search.text.FailureText;
 import org.actornas.search.text.Printable;
@@ -29,6 +30,11 @@ final class AwaitedFailures {
   private final String run;
   private final Map<String, Integer> kinds = new HashMap<>();
   private final Set<String> said = new HashSet<>();
+
+  /** The lines of a supernet's proposals that were beyond a bound, or could not run. */
+  private final Set<Integer> rejected = new HashSet<>();
+
+  private boolean rejectsProposals;
   private FailedRows known = new FailedRows(0, List.of());
   private List<Object> lastProgress = List.of();
   private String lastLeaseFailure = "";
@@ -37,7 +43,8 @@ final class AwaitedFailures {
   record FailedRows(int total, List<FailedRow> cells) {}
 
   /** A resume may write a line again, so only {@code started} tells two trials apart. */
-  record FailedRow(int line, long step, String started, String worker, Why result) {}
+  record FailedRow(
+      int line, long step, String started, String worker, Why result, boolean invalid) {}
 
   record Why(String failure) {}
 
@@ -54,7 +61,7 @@ final class AwaitedFailures {
   }
 
   int failedTrials() {
-    return known.total();
+    return known.total() - rejected.size();
   }
 
   /** Takes note of the trials that have failed so far, without printing them. */
@@ -79,6 +86,7 @@ final class AwaitedFailures {
       printUnlessFrequent("search " + run, now.lastFailure());
     }
     lastLeaseFailure = now.lastFailure();
+    rejectsProposals = now.standing().objectives().span() == Objectives.Span.STAGE;
     // the node ranks the history for each request, and the paper's cells fail without a reason
     List<Object> progress =
         List.of(
@@ -99,7 +107,9 @@ final class AwaitedFailures {
     for (int i = known.cells().size() - 1; i >= 0; i--) {
       FailedRow trial = known.cells().get(i);
       String reason = trial.result().failure();
-      if (!before.contains(trial) && !reason.isEmpty()) {
+      if (rejectsProposals && trial.invalid()) {
+        rejected.add(trial.line());
+      } else if (!before.contains(trial) && !reason.isEmpty()) {
         printUnlessFrequent(
             "trial %d of %s failed on %s".formatted(trial.step(), run, trial.worker()), reason);
         if (reason.contains(RunFile.evaluation(Path.of(""), trial.step()) + "/")

@@ -24,7 +24,8 @@ final class ResultView {
   private static final int SAMPLE_LINES = 6;
 
   /** The notes that belong to the result. The others repeat a section, or are details. */
-  private static final Set<String> NOTES = Set.of("model-missing", "model-moved", "trials-invalid");
+  private static final Set<String> NOTES =
+      Set.of("model-missing", "model-moved", "trials-invalid", "proposals-replaced");
 
   private final Summary summary;
   private final SummaryView view;

@@ -52,9 +52,12 @@ record ValidatedModel(Path workspace) {
     copy(workspace, RunFile.LATEST.in(state));
   }
 
-  /** Copies the files of a saved state into a folder. A program need not write any. */
+  /**
+   * Copies the files of a saved state into a folder. A program need not write any. The state of a
+   * finished training has its export instead.
+   */
   static void copy(Path state, Path folder) throws IOException {
-    Path model = RunFile.LATEST.in(state);
+    Path model = (Files.exists(RunFile.BEST.in(state)) ? RunFile.BEST : RunFile.LATEST).in(state);
     if (Files.exists(model)) {
       for (Path file : FolderArchive.files(model)) {
         Path copy = folder.resolve(model.relativize(file));

@@ -1,0 +1,67 @@
+"""Watches a real step of training, and compares it with that of PyTorch's plain optimizer."""
+
+from __future__ import annotations
+
+import dataclasses
+from typing import Any
+
+import torch
+
+from .._client.diagnostics import warn
+from .._supernet.recipe import Choices, Recipe
+from .._supernet.torch_learner import TorchLearner
+
+_COMPARED_NUMBERS = 1024
+# The first step of AdamW is about as long as the rate.
+_SHARE_OF_RATE = 0.02
+
+
+class FirstStep:
+    """Has a learner, whose optimizer must not have trained before `check`."""
+
+    def __init__(self, recipe: Recipe, model: Any, has_own_optimizer: bool) -> None:
+        self._model, self._is_own, self._is_watching = model, has_own_optimizer, False
+        self._before: dict[str, tuple[Any, dict[str, Any]]] = {}
+        self._omitted: list[str] = []
+        self.learner = TorchLearner(dataclasses.replace(recipe, before_step=self._watch), model, lambda doubt: None)
+
+    def check(self, choices: Choices, batch: Any) -> None:
+        self._is_watching = True
+        self.learner.train(choices, batch, 1.0)
+        self._is_watching = False
+        if self._omitted:
+            warn(
+                f"Your optimizer lacks {_listed(self._omitted)}, which therefore never train. Build it from all "
+                "parameters, or call requires_grad_(False) on these."
+            )
+        if wrong := [name for name in self._before if not self._has_moved_rightly(name)]:
+            warn(
+                f"A step of training moves {_listed(wrong)} in another way than PyTorch's plain AdamW, so the models "
+                "may learn badly. Pass optimizer=lambda parameters: torch.optim.AdamW(parameters, 1e-3)."
+            )
+
+    def _watch(self, optimizer: Any, *_: Any) -> None:
+        if not self._is_watching:
+            return
+        groups = {weight: group for group in optimizer.param_groups for weight in group["params"]}
+        for name, weight in (pair for pair in self._model.named_parameters() if pair[1].grad is not None):
+            if weight not in groups:
+                self._omitted += [name] * self._is_own
+            elif not (self._is_own or weight.grad.is_sparse):
+                sample = _sample(weight)
+                sample.grad = _sample(weight.grad)
+                self._before[name] = sample, {key: groups[weight][key] for key in ("lr", "weight_decay")}
+
+    def _has_moved_rightly(self, name: str) -> bool:
+        (expected, settings), weight = self._before[name], self._model.get_parameter(name)
+        torch.optim.AdamW([expected], **settings, foreach=False).step()
+        rounding = 2 * max(torch.finfo(weight.dtype).eps, torch.finfo(torch.float32).eps)
+        return torch.allclose(_sample(weight), expected, rounding, _SHARE_OF_RATE * settings["lr"], equal_nan=True)
+
+
+def _sample(tensor: Any) -> Any:
+    return tensor.detach().flatten()[:: tensor.numel() // _COMPARED_NUMBERS | 1].to("cpu", torch.float32, copy=True)
+
+
+def _listed(names: list[str]) -> str:
+    return ", ".join(names[:4]) + f" and {len(names) - 4} more" * (len(names) > 4)

@@ -1,0 +1,163 @@
+"""Stores a model's outputs beside its weights, so that loading can tell whether the code still computes the same.
+
+The inputs are invented, because a model's files must not have the user's data. The file has only their types, shapes
+and ranges.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import itertools
+import json
+import math
+from collections.abc import Callable, Mapping
+from pathlib import Path
+from typing import Any
+
+import torch
+
+from .._client.diagnostics import warn
+from .._client.wording import relative
+from .._runtime.randomness import seed_all
+from .._supernet.learner import type_name
+from .._supernet.torch_tensors import has_coarse_weights, tensors_of
+from .calls import Call, calls_of
+from .copies import member, on_cpu, own_generators, without_fast_path, working_copy
+from .folder import GRAPH, OUTPUTS
+
+_MOST_ROWS, _INPUT_NUMBERS, _STORED_NUMBERS, _MOST_CALLS = 8, 128, 64, 64
+# An output may differ by this share of its largest value, for weights of at least 32 bits and for coarser ones.
+_ROUNDING, _COARSE_ROUNDING = 2e-3, 0.1
+_PRIME = 65521
+
+
+def write(folder: Path, model: Any, use: Callable[[Any], Any]) -> None:
+    """Stores the outputs of the outermost modules that `use` calls with plain arguments. It gets a copy on the CPU."""
+    stored: dict[str, Any] = {}
+    module, paths = on_cpu(working_copy(model)), [""]
+    with own_generators(), torch.no_grad():
+        while paths and len(stored) < _MOST_CALLS:
+            calls = _first_calls(module, paths, use)
+            stored |= {path: entry for path, call in calls.items() if (entry := _entry(member(module, path), call))}
+            paths = [
+                f"{path}.{name}".lstrip(".")
+                for path in paths
+                if path not in stored
+                for name, _ in member(module, path).named_children()
+            ]
+    (folder / OUTPUTS).write_text(json.dumps(stored) + "\n", encoding="utf-8")
+
+
+def check(folder: Path, model: Any) -> None:
+    """Warns if a loaded module computes something else. A folder without the file passes."""
+    if not (folder / OUTPUTS).exists():
+        return
+    module, share = on_cpu(working_copy(model)), _COARSE_ROUNDING if has_coarse_weights(model) else _ROUNDING
+    for path, entry in json.loads((folder / OUTPUTS).read_bytes()).items():
+        try:
+            with own_generators(), torch.no_grad():
+                found = _outputs(member(module, path), entry)
+            fault = "" if _are_among(entry["outputs"], found, share) else "gives other outputs"
+        except Exception as error:  # noqa: BLE001 - a changed forward may raise anything
+            fault = f"fails with {error!r:.200}"
+        if fault:
+            warn(
+                f"The loaded model is not the one that was trained: {path or 'it'} {fault}. So the numbers of "
+                f"{relative(folder)} do not hold for it. Its function or class has changed, or a variable that they read."
+                + f" {GRAPH} in that folder has the trained model."
+                * (folder / GRAPH).exists()
+            )
+            return
+
+
+def _first_calls(module: Any, paths: list[str], use: Callable[[Any], Any]) -> dict[str, Call]:
+    calls = {}
+    with contextlib.suppress(Exception), contextlib.ExitStack() as hooks:
+        for path in (path for path in paths if not isinstance(member(module, path), torch.jit.ScriptModule)):
+            calls[path] = hooks.enter_context(calls_of(member(module, path)))
+        use(module)
+    return {path: own[0] for path, own in calls.items() if own}
+
+
+def _entry(module: Any, call: Call) -> dict[str, Any] | None:
+    """Returns the first invented call whose outputs repeat. A model may need all rows, or reject arbitrary integers."""
+    widest = max((math.prod(one.shape[1:]) for one in tensors_of((call.args, call.kwargs))), default=1)
+    for rows, integer in itertools.product(
+        (max(1, min(_MOST_ROWS, _INPUT_NUMBERS // (widest or 1))), None), (None, 1, 0)
+    ):
+        with contextlib.suppress(Exception):
+            entry = {"call": _described((call.args, call.kwargs), rows, integer)}
+            first, second = (_outputs(module, entry) for _ in range(2))
+            if first and _are_among(first, second, _ROUNDING / 10):
+                return entry | {"outputs": first}
+    return None
+
+
+def _described(value: Any, rows: int | None, integer: int | None) -> Any:
+    if value is None or isinstance(value, (bool, int, float)):
+        return value
+    if type(value) in (list, tuple):
+        return {type(value).__name__: [_described(part, rows, integer) for part in value]}
+    if isinstance(value, Mapping) and all(isinstance(key, str) for key in value):
+        return {"dict": {key: _described(part, rows, integer) for key, part in value.items()}}
+    if type(value) is not torch.Tensor:
+        raise TypeError(f"{type(value).__name__} is no plain argument.")
+    ends = [float(f"{end:.2g}") if value.is_floating_point() else int(end) for end in _ends(value)]
+    if not value.is_floating_point() and (integer is not None or ends == [0, 1]):  # a mask should hide nothing
+        ends = [1 if integer is None else integer] * 2
+    return {"tensor": [type_name(value), list((value[:rows] if value.dim() else value).shape), *ends]}
+
+
+def _ends(tensor: Any) -> list[float]:
+    return [float(end) for end in tensor.double().nan_to_num(0, 0, 0).aminmax()]
+
+
+def _invented(described: Any) -> Any:
+    """Gives the same values in each version of PyTorch, which its random numbers need not."""
+    if not isinstance(described, dict):
+        return described
+    [(kind, parts)] = described.items()
+    if kind == "dict":
+        return _Fields({key: _invented(part) for key, part in parts.items()})
+    if kind != "tensor":
+        return (list if kind == "list" else tuple)(_invented(part) for part in parts)
+    name, shape, low, high = parts
+    dtype, places = getattr(torch, name), torch.arange(1, math.prod(shape) + 1, device="cpu") % _PRIME
+    shares = ((places * places * 7919 + places * 104729) % _PRIME).double().reshape(shape) / _PRIME
+    values = low + shares * (high - low) if dtype.is_floating_point else (low + shares * (high - low + 1)).floor()
+    return values.to(dtype)
+
+
+class _Fields(dict[str, Any]):
+    """Has its keys as attributes too, like the batch of a tokenizer."""
+
+    def __getattr__(self, name: str) -> Any:
+        if name not in self:
+            raise AttributeError(name)
+        return self[name]
+
+
+def _outputs(module: Any, entry: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Returns the shape and some values of each finite output of floats."""
+    args, kwargs = _invented(entry["call"])
+    seed_all(0)
+    with without_fast_path():
+        tensors = [one for one in tensors_of(module(*args, **kwargs)) if one.is_floating_point() and one.numel()]
+    samples = ((one, one.flatten()[:: one.numel() // _STORED_NUMBERS | 1][:_STORED_NUMBERS]) for one in tensors)
+    return [
+        {"shape": list(one.shape), "values": values.nan_to_num(math.nan, 0, 0).tolist()}
+        for one, values in samples
+        if not values.isnan().any()
+    ][:_MOST_CALLS]
+
+
+def _are_among(expected: list[dict[str, Any]], found: list[dict[str, Any]], share: float) -> bool:
+    """A class may have got further outputs."""
+
+    def agree(one: dict[str, Any], other: dict[str, Any]) -> bool:
+        most = share * max(map(abs, one["values"])) + 1e-6
+        return one["shape"] == other["shape"] and all(
+            abs(a - b) <= most for a, b in zip(one["values"], other["values"])
+        )
+
+    return all(any(agree(one, other) for other in found) for one in expected)

@@ -1,0 +1,94 @@
+"""Finds before a search what would spoil each of its trainings."""
+
+from __future__ import annotations
+
+import contextlib
+import functools
+from collections.abc import Callable, Collection, Iterator, Mapping
+from time import monotonic
+from typing import Any
+
+import torch
+from torch.utils.data import DataLoader
+
+from .._client.diagnostics import warn
+from .._client.launcher import ConfigurationError
+from .._client.wording import counted
+from .._supernet.split import Split
+from .._supernet.torch_tensors import tensors_of, to_device
+
+_SECONDS_PER_SPLIT, _PASSES, _TRIED_BATCHES = 0.25, 2, 3
+# nas ends a training that skips more of its steps.
+_MOST_SKIPPED = 0.1
+
+
+def warn_of_outer_weights(loss: Callable[[], Any], own: Collection[Any], batch: Any) -> None:
+    """Names the weights that get a gradient, but are not the model's. An input may get one too, but is new each time."""
+    first, second = (_leaves([loss()]) for _ in range(2))
+    weights = {one for one in first if one in second or isinstance(one, torch.nn.Parameter)}
+    if outer := weights - {*own} - _leaves([*tensors_of(batch)]):
+        shapes = ", ".join(sorted(str(list(one.shape)) for one in outer)[:4])
+        warn(
+            f"loss uses {counted(len(outer), 'trainable weight')} outside the model's parameters, of the shapes {shapes}. "
+            "Nothing trains or saves them. Make them parameters of the model, and keep layers in a ModuleList and not "
+            "in a list. If they should stay as they are, call requires_grad_(False) on them."
+        )
+
+
+def _leaves(results: list[Any]) -> set[Any]:
+    """Returns the tensors in which a backward pass would end."""
+    tensors = [one for one in results if torch.is_tensor(one) and one.requires_grad]
+    due = [one.grad_fn for one in tensors if one.grad_fn]
+    seen = set(due)
+    while due:
+        new = {node for node, _ in due.pop().next_functions if node is not None} - seen
+        seen |= new
+        due += new
+    return {node.variable for node in seen if hasattr(node, "variable")} | {one for one in tensors if one.is_leaf}
+
+
+def warn_of_own_iteration(parts: Mapping[str, Any]) -> None:
+    for name, data in parts.items():
+        if isinstance(data, DataLoader) and type(data).__iter__ is not DataLoader.__iter__:
+            warn(
+                f"{name} is a {type(data).__name__} with its own __iter__, which the call does not run. It uses only the "
+                "dataset, the sampler and collate_fn, so change the batches in one of these."
+            )
+
+
+def check_data(splits: Mapping[str, Split], batch_size: int, accepts: Callable[[Any], bool], needs_valid: bool) -> None:
+    """Names the data with NaN or infinite values, unless the model accepts them. It reads each split for a moment."""
+    for name, split in splits.items():
+        bad, count, end = [], 0, monotonic() + _SECONDS_PER_SPLIT
+        for rows in _batches(name, split, batch_size):
+            floats, count = _floats(split, rows), count + 1
+            bad += [rows] * _have_gaps(floats)
+            if not floats or monotonic() > end:
+                break
+        if not (rows := next((rows for rows in bad[:_TRIED_BATCHES] if not accepts(split.take(rows))), [])):
+            continue
+        row = next((row for row in rows if _have_gaps(_floats(split, [row]))), rows[0])
+        text = (
+            f"{name} has NaN or infinite values, as in row {row}, and the loss or its gradient is then not finite. "
+            f"Such rows are in {len(bad):,} of {counted(count, 'checked batch')}. Fill in or drop the missing values."
+        )
+        if len(bad) > _MOST_SKIPPED * count if name == "train" else name == "valid" and needs_valid:
+            raise ConfigurationError(text)
+        warn(text + " The training skips these batches." * (name == "train"))
+
+
+def _batches(name: str, split: Split, size: int) -> Iterator[list[Any]]:
+    """Each pass over the training data leaves out other rows."""
+    if name != "train":
+        return (rows for _, _, rows in split.jobs(0, size))
+    return map(functools.partial(split.rows_of, 0, batch_size=size), range(_PASSES * split.batches_per_pass(size)))
+
+
+def _floats(split: Split, rows: list[Any]) -> list[Any]:
+    with contextlib.suppress(Exception):  # other checks explain a batch that cannot be built
+        return [one for one in tensors_of(to_device(split.take(rows), torch.device("cpu"))) if one.is_floating_point()]
+    return []
+
+
+def _have_gaps(floats: list[Any]) -> bool:
+    return not all(one.isfinite().all() for one in floats)
