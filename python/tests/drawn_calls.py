@@ -96,6 +96,8 @@ class DrawnCalls(SearchCase):
             with warnings.catch_warnings(record=True) as raised:
                 warnings.simplefilter("always")
                 warnings.filterwarnings("ignore", f".*({ABOUT_QUALITY})")
+                if is_sorted and (loss != "classes" or layer == "statistics of a batch"):
+                    warnings.filterwarnings("ignore", ".*if its rows are mixed")
                 if kind == "shrink":
                     models = actornas.shrink(mlp(32).eval(), flops=0.5, settings={"search.epochs": 1}, **usual)
                 elif kind == "choices":

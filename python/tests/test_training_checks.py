@@ -130,6 +130,17 @@ class DataTest(unittest.TestCase):
         self.assertRegex(prepared(test=self.with_gaps(5)), "test has NaN")
         self.assertEqual(prepared(train=many, loss=lambda model, own: loss(model, (own[0].nan_to_num(), own[1]))), "")
 
+    def test_rows_are_mixed_if_a_given_batch_has_no_loss(self):
+        def masked(model, batch):
+            return (model(batch[0]) - batch[1].nan_to_num())[~batch[1].isnan()].square().mean()
+
+        targets = Y[700:].clone()
+        targets[:70] = torch.nan
+
+        self.assertRegex(
+            prepared(loss=masked, valid=(X[700:], targets)), "^The loss is not finite .* row 0, so the call mixes"
+        )
+
     def test_a_loader_that_changes_its_batches_itself_is_named(self):
         class Scaled(DataLoader):
             def __iter__(self):

@@ -15,8 +15,9 @@ from actornas._job import reference
 from actornas._job.measuring import Measurement
 from actornas._job.scoring import Scorer
 from actornas._job.task import Data, Task
-from sklearn.metrics import f1_score
+from sklearn.metrics import f1_score, ndcg_score, roc_auc_score
 from torch import nn
+from torch.nn import functional as F
 from torch.utils.data import DataLoader, TensorDataset
 
 CPU = torch.device("cpu")
@@ -71,14 +72,46 @@ class MeasurementTest(unittest.TestCase):
 
         self.assertEqual((round(found[0], 6), found[1]), (round(self.hits(4), 6), ""))
 
-    def test_a_number_of_all_rows_is_doubted_if_its_batches_are_groups_and_the_advice_works(self):
+    def test_the_top_hit_is_a_mean_over_batches_and_the_largest_error_is_not(self):
         data = self.scores.flatten(), self.liked.flatten(), 20
 
-        _, warning = measured(lambda own, y: y[own.argmax()], *data)
-        value, silence = measured(lambda own, y: (statistics.fmean, [float(y[own.argmax()])]), *data)
+        self.assertAlmostEqual(measured(lambda own, y: y[own.argmax()], *data)[0], self.hits(1))
+        self.assertEqual(measured(lambda own, y: own.max(), *data)[0], self.scores.max())
 
-        self.assertRegex(warning, f"mean over your batches is {self.hits(1):.2f}.*statistics.fmean")
-        self.assertEqual((round(value, 6), silence), (round(self.hits(1), 6), ""))
+    def test_a_number_of_all_rows_is_doubted_if_its_batches_are_groups_and_the_advice_works(self):
+        data = self.scores.flatten(), self.liked.flatten(), 20
+        usual = statistics.fmean(map(roc_auc_score, self.liked, self.scores))
+
+        _, warning = measured(lambda own, y: roc_auc_score(y, own), *data)
+        value, silence = measured(lambda own, y: (statistics.fmean, [roc_auc_score(y, own)]), *data)
+
+        self.assertRegex(warning, f"mean over your batches is {usual:.4f}.*statistics.fmean")
+        self.assertEqual((round(value, 6), silence), (round(usual, 6), ""))
+
+    def test_a_rank_that_hardly_depends_on_the_rows_is_doubted(self):
+        grades = (self.scores - self.scores.mean(1, keepdim=True) + torch.randn(100, 20)).clamp(0, 3).round()
+
+        value, warning = measured(
+            lambda own, y: ndcg_score(y[None], own[None]), self.scores.flatten(), grades.flatten(), 20
+        )
+
+        self.assertTrue(warning or math.isclose(value, ndcg_score(grades, self.scores)))
+
+    def test_a_loss_that_changes_with_the_order_of_the_rows_is_named(self):
+        labels = (torch.arange(640) > 500).long()
+        task = Task(
+            lambda _, y: F.cross_entropy(torch.tensor([2.0, 0]).expand(len(y), 2), y, torch.tensor([1.0, 8])),
+            None,
+            None,
+        )
+        for order, expected in (labels, "if its rows are mixed"), (labels[torch.randperm(640)], "^$"):
+            measurement = Measurement(
+                lambda: Scorer(task), Data({"train": order, "valid": order}, 64, None).splits(), 64, 1, CPU
+            )
+
+            measurement.corrected("model", Scores, {})
+
+            self.assertRegex(" ".join(measurement.warnings), expected)
 
     def test_the_f1_of_a_rare_class_is_that_of_all_rows_without_a_warning(self):
         scores = torch.randn(2000)
@@ -136,6 +169,16 @@ class ReferenceTest(unittest.TestCase):
         self.assertRegex(self.said(self.model), "not the one that was trained: it gives other outputs")
         self.model.factor = math.sqrt
         self.assertRegex(self.said(self.model), "it fails with TypeError")
+
+    def test_neither_the_mode_of_loss_nor_autocast_nor_a_large_mean_misleads(self):
+        model = nn.Sequential(nn.Linear(3, 30), nn.ReLU(), nn.Dropout(), nn.Linear(30, 1)).eval()
+        nn.init.constant_(model[3].bias, 5000)
+        reference.write(self.folder, model, lambda own: own.train()(3 * torch.randn(20, 3)))
+
+        with torch.autocast("cpu"):
+            self.assertEqual(self.said(model), "")
+        model[1] = nn.Tanh()
+        self.assertRegex(self.said(model), "gives other outputs")
 
     def test_the_layers_are_checked_if_loss_does_not_call_the_model_and_no_row_is_stored(self):
         reference.write(self.folder, self.model, lambda own: own.head(own.words(self.ids)))

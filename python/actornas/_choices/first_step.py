@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import collections
 import dataclasses
 from typing import Any
 
@@ -44,10 +45,12 @@ class FirstStep:
         if not self._is_watching:
             return
         groups = {weight: group for group in optimizer.param_groups for weight in group["params"]}
-        for name, weight in (pair for pair in self._model.named_parameters() if pair[1].grad is not None):
+        # Weights that share their memory get each other's steps from any optimizer.
+        users = collections.Counter(one.data_ptr() for one in groups)
+        for name, weight in (pair for pair in self._model.named_parameters() if pair[1].requires_grad):
             if weight not in groups:
                 self._omitted += [name] * self._is_own
-            elif not (self._is_own or weight.grad.is_sparse):
+            elif not (self._is_own or weight.grad is None or weight.grad.is_sparse or users[weight.data_ptr()] > 1):
                 sample = _sample(weight)
                 sample.grad = _sample(weight.grad)
                 self._before[name] = sample, {key: groups[weight][key] for key in ("lr", "weight_decay")}

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
-import copy
 import functools
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
@@ -59,7 +57,11 @@ class Prepared:
         )
 
     def _check_functions(self, choices: str) -> None:
-        model = self._net.space.model
+        model, data = self._net.space.model, self._job.data
+        training_check.warn_of_own_iteration(data.parts)
+        if mixed := training_check.check_data(data, self._accepts, self._job.objective == "loss"):
+            data.mixed = mixed
+            self.splits = data.splits()
         try:
             numbers = self._numbers(model)
         except ConfigurationError:
@@ -73,31 +75,30 @@ class Prepared:
             raise ConfigurationError(
                 f"The objective is {self._job.objective!r}, but the numbers are {list(numbers)}. Return it from evaluate."
             )
-        training_check.warn_of_own_iteration(self._job.data.parts)
-        training_check.check_data(self.splits, self._job.data.batch_size, self._accepts, self._job.objective == "loss")
         checks.warn_of_own_draws(functools.partial(self._numbers, model), self.splits)
 
-    def _accepts(self, batch: Any) -> bool:
-        """Whether the loss and its gradients are finite. In evaluation mode, the batch spoils no statistics."""
+    def _accepts(self, batch: Any, trains: bool) -> bool:
+        """In evaluation mode, the batch spoils no statistics, but cuDNN computes no gradient."""
         model = self._net.space.model.eval()
-        with contextlib.suppress(Exception), torch.backends.cudnn.flags(enabled=False):  # it needs training mode
-            loss = self._job.task.loss(model, to_device(batch, self.device))
-            weights = [one for one in model.parameters() if one.requires_grad]
-            gradients = torch.autograd.grad(loss, weights, allow_unused=True) if loss.requires_grad else ()
-            return all(one.to_dense().isfinite().all() for one in (loss, *gradients) if one is not None)
-        return False
+        with torch.set_grad_enabled(trains), torch.backends.cudnn.flags(enabled=False):
+            loss = torch.as_tensor(self._job.task.loss(model, to_device(batch, self.device)))
+            if loss.requires_grad and trains:
+                torch.autograd.backward(loss)
+        gradients = [one.grad for one in model.parameters() if one.grad is not None]
+        model.zero_grad()
+        return all(one.to_dense().isfinite().all() for one in (loss, *gradients))
 
     def _time(self, usual: Choices, first: Choices, others: Sequence[Choices] = ()) -> None:
         """The others take one step each, which shows that they can."""
         size, valid, model = self._job.data.batch_size, self.splits["valid"], self._net.space.model
-        batches = self.splits["train"].minibatches(0, range(2 + len(others) + 2 * (_TIMED_STEPS + 1)), size)
+        batches = self.splits["train"].minibatches(0, range(4 + len(others) + 2 * (_TIMED_STEPS + 1)), size)
 
         def step(one: Choices) -> None:
             learner.train(one, next(batches), 0.0)
 
         def loss() -> Any:
             self._net.select(usual)
-            return self._job.task.loss(model, copy.copy(batch))
+            return self._job.task.loss(model, to_device(next(batches), self.device))
 
         try:
             check = FirstStep(self._net.recipe, model, has_own_optimizer=not self._job.rate)

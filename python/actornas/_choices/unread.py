@@ -69,7 +69,9 @@ def _layers(model: Any) -> Any:
     """A plain attribute may count only in a later step, or in `evaluate`."""
     if model is None:
         return None
-    plain = [value for one in model.modules() for value in vars(one).values() if isinstance(value, (int, float, str))]
+    values = (value for one in model.modules() for value in vars(one).values())
+    parts = (part for value in values for part in (value if isinstance(value, (list, tuple)) else [value]))
+    plain = [one if isinstance(one, (int, float, str)) else getattr(one, "__name__", None) for one in parts]
     return re.sub(r" at 0x\w+", "", repr(model)), [one.shape for one in model.parameters()], repr(plain)
 
 

@@ -17,9 +17,9 @@ from .._supernet.totals import Numbers, Totals, differ, mean
 from .scoring import Scorer, silent_metrics
 
 # Below the first share, a difference is rounding, and the run's files and the result keep one value.
-_ROUNDING, _NOTABLE = 1e-5, 0.01
+_ROUNDING, _NOTABLE, _BY_ORDER = 1e-5, 0.01, 0.1
 # Rows are mixed among at most so many batches. Two means differ if they are so many standard errors apart.
-_MIXED_BATCHES, _LEAST_BATCHES, _STANDARD_ERRORS = 256, 4, 4
+_MIXED_BATCHES, _LEAST_BATCHES, _STANDARD_ERRORS = 64, 4, 3
 
 
 class Measurement:
@@ -27,6 +27,7 @@ class Measurement:
 
     Attributes:
         warnings: what the user should know about the numbers so far.
+        doubted: the numbers whose batches need no further look.
     """
 
     def __init__(
@@ -35,7 +36,7 @@ class Measurement:
         self.warnings: list[str] = []
         self._scorer, self._size, self._seed, self._device = scorer, batch_size, seed, device
         self._splits = {name: split for name, split in splits.items() if name != "train"}
-        self._grouped: set[str] = set()
+        self.doubted: set[str] = set()
 
     @torch.no_grad()
     def corrected(
@@ -68,8 +69,11 @@ class Measurement:
             scorer = self._scorer()
             own = self._read(scorer, module, split, None)
             numbers |= {name if part == "valid" else f"test_{name}": value for name, value in own.items()}
-            for name in sorted(scorer.of_batches.keys() - self._grouped):
-                self._doubt_all_rows(module, split, name, own[name], scorer.of_batches[name])
+            for name in sorted(scorer.of_batches.keys() - self.doubted):
+                self._doubt_all_rows(module, split, scorer, name, own[name])
+        if "loss" not in self.doubted and (loss := numbers["loss"]):
+            self.doubted.add("loss")
+            self._doubt_order(module, loss)
         return numbers
 
     def _read(self, scorer: Scorer, module: Any, split: Split, count: int | None) -> Numbers:
@@ -83,34 +87,52 @@ class Measurement:
             return not differ(first[name := name.removeprefix("test_")], second[name], _ROUNDING)
         return True
 
-    def _doubt_all_rows(
-        self, module: Any, split: Split, name: str, whole: float | None, batches: list[tuple[float, int]]
-    ) -> None:
-        """The value of all rows is the wanted one, unless the rows of a batch belong together."""
-        own = [value for value, _ in batches]
-        if len(own) < _LEAST_BATCHES or not differ(whole, usual := mean(own, [rows for _, rows in batches]), _NOTABLE):
+    def _doubt_all_rows(self, module: Any, split: Split, scorer: Scorer, name: str, whole: float | None) -> None:
+        """The value of all rows is the wanted one, unless it is a rank, or the batches of a loader are groups."""
+        own, counts = ([*column] for column in zip(*scorer.of_batches[name]))
+        if not differ(whole, usual := mean(own, counts), _NOTABLE):
             return
-        if len(mixed := self._of_mixed_rows(module, split, name)) >= _LEAST_BATCHES:
-            error = math.sqrt(statistics.variance(own) / len(own) + statistics.variance(mixed) / len(mixed))
-            if abs(statistics.fmean(own) - statistics.fmean(mixed)) > _STANDARD_ERRORS * error + _ROUNDING:
-                self._grouped.add(name)
-                self.warnings.append(
-                    f"The result has {name} {_or_nan(whole):#.4g} for all rows at once, but the mean over your batches "
-                    f"is {_or_nan(usual):#.4g}, and depends on which rows share a batch. If you want that "
-                    f'mean, let evaluate return {{"{name}": (statistics.fmean, [float(value)])}}.'
-                )
+        if name not in scorer.inexact:
+            if not split.is_loader:
+                return
+            evaluate = scorer.task.evaluate
+            assert evaluate
+            mixed = self._of_mixed_rows(split, lambda batch: Totals().add(evaluate(module, batch)).numbers()[name])
+            if not _are_apart(own, mixed, own):
+                return
+        self.doubted.add(name)
+        self.warnings.append(
+            f"The result has {name} {_or_nan(whole):#.4g} for all rows at once, and the mean over your batches is "
+            f"{_or_nan(usual):#.4g}. Say which you want: let evaluate return (function, targets, outputs) for all rows, "
+            "or (statistics.fmean, [float(value)]) if each batch is a group, such as a query."
+        )
 
-    def _of_mixed_rows(self, module: Any, split: Split, name: str) -> list[float]:
-        evaluate = self._scorer().task.evaluate
-        assert evaluate
+    def _doubt_order(self, module: Any, loss: float) -> None:
+        """Weights of classes cancel in a batch of one class."""
+        function = self._scorer().task.loss
+        mixed = self._of_mixed_rows(self._splits["valid"], lambda batch: float(function(module, batch)))
+        if _are_apart([loss], mixed, mixed) and differ(loss, other := statistics.fmean(mixed), _BY_ORDER):
+            self.warnings.append(
+                f"The loss is {loss:#.4g} on the batches of valid, but {other:#.4g} if its rows are mixed. If their order "
+                "has no meaning, as when they are sorted by class, shuffle them: the search has ranked by the first value."
+            )
+
+    def _of_mixed_rows(self, split: Split, measure: Callable[[Any], float | None]) -> list[float]:
         batches = [rows for _, _, rows in split.jobs(self._seed, self._size)]
         rows, values = [row for batch in batches for row in batch], []
         seed_all(self._seed)
         for places in torch.randperm(len(rows), device="cpu").split(len(batches[0]))[:_MIXED_BATCHES]:
             with contextlib.suppress(Exception), silent_metrics():  # such a batch may lack a class
-                batch = to_device(split.take([rows[place] for place in places.tolist()]), self._device)
-                values.append(Totals().add(evaluate(module, batch)).numbers()[name])
-        return [value for value in values if value is not None]
+                values.append(measure(to_device(split.take([rows[place] for place in places.tolist()]), self._device)))
+        return [value for value in values if value is not None and math.isfinite(value)]
+
+
+def _are_apart(own: list[float], mixed: list[float], like_own: list[float]) -> bool:
+    """Whether two means differ by more than chance. `like_own` varies as the first values do."""
+    if min(len(mixed), len(like_own)) < _LEAST_BATCHES:
+        return False
+    error = math.sqrt(sum(statistics.variance(one) / len(one) for one in (mixed, like_own)))
+    return abs(statistics.fmean(own) - statistics.fmean(mixed)) > _STANDARD_ERRORS * error + _ROUNDING
 
 
 def _or_nan(value: float | None) -> float:

@@ -26,18 +26,18 @@ from .copies import member, on_cpu, own_generators, without_fast_path, working_c
 from .folder import GRAPH, OUTPUTS
 
 _MOST_ROWS, _INPUT_NUMBERS, _STORED_NUMBERS, _MOST_CALLS = 8, 128, 64, 64
-# An output may differ by this share of its largest value, for weights of at least 32 bits and for coarser ones.
-_ROUNDING, _COARSE_ROUNDING = 2e-3, 0.1
+# An output may differ by these shares of the range and of the size of its values. Weights of 16 bits allow more.
+_ROUNDING, _COARSE_ROUNDING = (2e-3, 2e-5), (0.1, 0.03)
 _PRIME = 65521
 
 
 def write(folder: Path, model: Any, use: Callable[[Any], Any]) -> None:
     """Stores the outputs of the outermost modules that `use` calls with plain arguments. It gets a copy on the CPU."""
     stored: dict[str, Any] = {}
-    module, paths = on_cpu(working_copy(model)), [""]
+    (module, used), paths = (on_cpu(working_copy(model)) for _ in range(2)), [""]  # `use` may change the mode
     with own_generators(), torch.no_grad():
         while paths and len(stored) < _MOST_CALLS:
-            calls = _first_calls(module, paths, use)
+            calls = _first_calls(used, paths, use)
             stored |= {path: entry for path, call in calls.items() if (entry := _entry(member(module, path), call))}
             paths = [
                 f"{path}.{name}".lstrip(".")
@@ -83,12 +83,12 @@ def _entry(module: Any, call: Call) -> dict[str, Any] | None:
     """Returns the first invented call whose outputs repeat. A model may need all rows, or reject arbitrary integers."""
     widest = max((math.prod(one.shape[1:]) for one in tensors_of((call.args, call.kwargs))), default=1)
     for rows, integer in itertools.product(
-        (max(1, min(_MOST_ROWS, _INPUT_NUMBERS // (widest or 1))), None), (None, 1, 0)
+        (max(2, min(_MOST_ROWS, _INPUT_NUMBERS // (widest or 1))), None), (None, 1, 0)
     ):
         with contextlib.suppress(Exception):
             entry = {"call": _described((call.args, call.kwargs), rows, integer)}
             first, second = (_outputs(module, entry) for _ in range(2))
-            if first and _are_among(first, second, _ROUNDING / 10):
+            if first and _are_among(first, second, (_ROUNDING[0] / 10, _ROUNDING[1] / 10)):
                 return entry | {"outputs": first}
     return None
 
@@ -103,8 +103,7 @@ def _described(value: Any, rows: int | None, integer: int | None) -> Any:
     if type(value) is not torch.Tensor:
         raise TypeError(f"{type(value).__name__} is no plain argument.")
     ends = [float(f"{end:.2g}") if value.is_floating_point() else int(end) for end in _ends(value)]
-    if not value.is_floating_point() and (integer is not None or ends == [0, 1]):  # a mask should hide nothing
-        ends = [1 if integer is None else integer] * 2
+    ends = ends if value.is_floating_point() or integer is None else [integer, integer]
     return {"tensor": [type_name(value), list((value[:rows] if value.dim() else value).shape), *ends]}
 
 
@@ -125,6 +124,8 @@ def _invented(described: Any) -> Any:
     dtype, places = getattr(torch, name), torch.arange(1, math.prod(shape) + 1, device="cpu") % _PRIME
     shares = ((places * places * 7919 + places * 104729) % _PRIME).double().reshape(shape) / _PRIME
     values = low + shares * (high - low) if dtype.is_floating_point else (low + shares * (high - low + 1)).floor()
+    if len(shape) > 1 and not dtype.is_floating_point:  # a text or its mask has a real token, and ends with padding
+        values[..., -1], values[..., 0] = low, high
     return values.to(dtype)
 
 
@@ -141,7 +142,7 @@ def _outputs(module: Any, entry: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Returns the shape and some values of each finite output of floats."""
     args, kwargs = _invented(entry["call"])
     seed_all(0)
-    with without_fast_path():
+    with without_fast_path(), torch.autocast("cpu", enabled=False):
         tensors = [one for one in tensors_of(module(*args, **kwargs)) if one.is_floating_point() and one.numel()]
     samples = ((one, one.flatten()[:: one.numel() // _STORED_NUMBERS | 1][:_STORED_NUMBERS]) for one in tensors)
     return [
@@ -151,11 +152,11 @@ def _outputs(module: Any, entry: Mapping[str, Any]) -> list[dict[str, Any]]:
     ][:_MOST_CALLS]
 
 
-def _are_among(expected: list[dict[str, Any]], found: list[dict[str, Any]], share: float) -> bool:
+def _are_among(expected: list[dict[str, Any]], found: list[dict[str, Any]], share: tuple[float, float]) -> bool:
     """A class may have got further outputs."""
 
     def agree(one: dict[str, Any], other: dict[str, Any]) -> bool:
-        most = share * max(map(abs, one["values"])) + 1e-6
+        most = share[0] * (max(one["values"]) - min(one["values"])) + share[1] * max(map(abs, one["values"])) + 1e-5
         return one["shape"] == other["shape"] and all(
             abs(a - b) <= most for a, b in zip(one["values"], other["values"])
         )

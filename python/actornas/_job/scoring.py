@@ -16,9 +16,9 @@ from .replay import Replay
 from .task import Task
 
 # Some batches with low and with high values show whether a number changes if each row comes several times.
-_LOWEST, _HIGHEST, _COPIES = 2, 4, 4
+_PROBED, _COPIES = 6, 4
 # It may change by this share, or by more in a small batch, as an unbiased variance does.
-_LEAST_CHANGE, _MOST_CHANGE = 0.02, 0.4
+_LEAST_CHANGE, _MOST_CHANGE, _ROUNDING = 0.02, 0.4, 1e-4
 
 
 @contextlib.contextmanager
@@ -34,11 +34,13 @@ class Scorer:
 
     Attributes:
         averaged: the other numbers of the latest measurement that are means over several batches.
-        of_batches: for those that are of all rows, the value and the rows of each batch, if that measurement has computed them.
+        inexact: those of all rows that change a little if each row comes several times.
+        of_batches: for the numbers of all rows, the value and the rows of each batch, if that measurement has computed them.
     """
 
     def __init__(self, task: Task, progress: Callable[[], Any] = lambda: None) -> None:
         self.averaged: set[str] = set()
+        self.inexact: set[str] = set()
         self.of_batches: dict[str, list[tuple[float, int]]] = {}
         self.task, self._progress = task, progress
         self._add: Callable[[Any, Any], Any] | None = None
@@ -83,7 +85,7 @@ class Scorer:
             evaluation = _Evaluation(evaluate, counts)
             loss = read(evaluation.add)
             others, self.averaged = evaluation.numbers()
-        self.of_batches = evaluation.of_batches()
+        self.of_batches, self.inexact = evaluation.of_batches(), evaluation.inexact
         if counts[1:]:
             self._calls = (evaluation.replay.calls or 0) if evaluation.whole == others else 0
             self._proven |= {name for name, value in evaluation.whole.items() if value}  # a 0 proves nothing
@@ -105,6 +107,7 @@ class _Evaluation:
         self.replay = Replay(evaluate, counts)
         self._evaluate = self.replay.record if counts[1:] else evaluate
         self.whole: Numbers = {}
+        self.inexact: set[str] = set()
         self._totals = Totals()
         self._succeeded: list[int] = []
         self._failed = 0
@@ -132,20 +135,34 @@ class _Evaluation:
 
     def of_batches(self) -> dict[str, list[tuple[float, int]]]:
         values, counts = self._totals.averaged(), [self._counts[place] for place in self._succeeded]
-        return {name: [one for one in zip(values[name], counts) if math.isfinite(one[0])] for name in self.whole.keys() & values.keys()}
+        finite = {name: [one for one in zip(own, counts) if math.isfinite(one[0])] for name, own in values.items()}
+        return {name: own for name, own in finite.items() if own and name in self.whole}
 
     def _whole(self, averaged: dict[str, list[float]]) -> Numbers:
         @functools.cache
         def replayed(*batches: int) -> Numbers:
             return Totals().add(self.replay.result(batches)).numbers()
 
+        @functools.cache
         def is_sound(name: str) -> bool:
             """Copies of the rows change a time, a count, a rank, and all if `evaluate` sorts rows or draws random numbers."""
             finite = sorted(pair for pair in zip(averaged.get(name, ()), self._succeeded) if math.isfinite(pair[0]))
-            return not any(
-                differ(value, replayed(*[place] * _COPIES)[name], min(_MOST_CHANGE, _LEAST_CHANGE + 1.5 / self._counts[place]))
-                for value, place in {*finite[:_LOWEST], *finite[-_HIGHEST:]}
-            )
+            low, high = finite[:_PROBED], finite[-_PROBED:]
+            for value, place in {*low, *high}:
+                copied = replayed(*[place] * _COPIES)[name]
+                if differ(value, copied, min(_MOST_CHANGE, _LEAST_CHANGE + 1.5 / self._counts[place])):
+                    return False
+                self.inexact |= {name} if differ(value, copied, _ROUNDING) else set()
+            return not picks_a_row(name, [(one, other) for one in low for other in high if one[0] < other[0]])
+
+        def picks_a_row(name: str, pairs: list[tuple[tuple[float, int], tuple[float, int]]]) -> bool:
+            """Whether two batches have the value of one, as the top hit does. A maximum always has the higher one."""
+            picked = set()
+            for (lower, first), (higher, second) in pairs:
+                if (joined := replayed(first, second)[name]) not in (lower, higher):
+                    return False
+                picked.add(joined == higher)
+            return len(picked) == 2
 
         if self._succeeded and (self.replay.compares_rows(self._succeeded[0]) or not any(map(is_sound, averaged or [""]))):
             return {}

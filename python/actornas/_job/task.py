@@ -40,10 +40,15 @@ class Data:
     collate: Callable[[list[Any]], Any] | None
     fingerprints: dict[str, str] | None = None
     """Those of the caller's process, which a later call can compare with its own."""
+    mixed: frozenset[str] = frozenset()
+    """The splits that are not read in their own batches."""
 
     def splits(self) -> dict[str, Split]:
         splits = {name: split_of(name, rows, self.collate) for name, rows in self.parts.items()}
-        return {name: one if name == "train" else GivenBatches(one, self.batch_size) for name, one in splits.items()}
+        return {
+            name: one if name == "train" else GivenBatches(one, self.batch_size, name in self.mixed)
+            for name, one in splits.items()
+        }
 
 
 # The name of a run of search_model() has a hash of this code, even of a docstring. A change strands interrupted runs.

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import dataclasses
 import functools
 from collections.abc import Callable, Collection, Iterator, Mapping
 from time import monotonic
@@ -16,7 +17,10 @@ from .._client.launcher import ConfigurationError
 from .._client.wording import counted
 from .._supernet.split import Split
 from .._supernet.torch_tensors import tensors_of, to_device
+from .task import Data
 
+Accepts = Callable[[Any, bool], bool]
+"""Whether the loss on a batch is finite, and for a batch of the training also its gradient."""
 _SECONDS_PER_SPLIT, _PASSES, _TRIED_BATCHES = 0.25, 2, 3
 # nas ends a training that skips more of its steps.
 _MOST_SKIPPED = 0.1
@@ -56,25 +60,45 @@ def warn_of_own_iteration(parts: Mapping[str, Any]) -> None:
             )
 
 
-def check_data(splits: Mapping[str, Split], batch_size: int, accepts: Callable[[Any], bool], needs_valid: bool) -> None:
-    """Names the data with NaN or infinite values, unless the model accepts them. It reads each split for a moment."""
-    for name, split in splits.items():
-        bad, count, end = [], 0, monotonic() + _SECONDS_PER_SPLIT
-        for rows in _batches(name, split, batch_size):
-            floats, count = _floats(split, rows), count + 1
-            bad += [rows] * _have_gaps(floats)
-            if not floats or monotonic() > end:
-                break
-        if not (rows := next((rows for rows in bad[:_TRIED_BATCHES] if not accepts(split.take(rows))), [])):
+def check_data(data: Data, accepts: Accepts, needs_valid: bool) -> frozenset[str]:
+    """Names the data on which the loss is not finite. Returns the splits whose rows must be mixed to get one."""
+    mixed = set()
+    for name, split in data.splits().items():
+        bad, count = _with_gaps(split, _batches(name, split, data.batch_size))
+        due = bad[:_TRIED_BATCHES]
+        if name != "train":  # a batch of sorted rows may lack what the loss needs
+            given = [*_batches(name, split, data.batch_size)]
+            due += [given[0], given[-1]]
+        if not (rows := next((rows for rows in due if _verdict(accepts, name, split, rows) is False), [])):
             continue
-        row = next((row for row in rows if _have_gaps(_floats(split, [row]))), rows[0])
-        text = (
-            f"{name} has NaN or infinite values, as in row {row}, and the loss or its gradient is then not finite. "
-            f"Such rows are in {len(bad):,} of {counted(count, 'checked batch')}. Fill in or drop the missing values."
-        )
-        if len(bad) > _MOST_SKIPPED * count if name == "train" else name == "valid" and needs_valid:
-            raise ConfigurationError(text)
-        warn(text + " The training skips these batches." * (name == "train"))
+        row = row_with_gaps(split, rows)
+        if name != "train" and _accepts_mixed(data, accepts, name, rows[0] if row is None else row):
+            mixed.add(name)
+            warn(
+                f"The loss is not finite on the batch of {name} that begins with row {rows[0]}, so the call mixes the "
+                f"rows of {name}, and reads other batches than yours. Shuffle that data to choose them yourself."
+            )
+        elif row is not None:
+            text = (
+                f"{name} has NaN or infinite values, as in row {row}, and the loss or its gradient is then not finite. "
+                f"Such rows are in {len(bad) or 1:,} of {counted(count, 'checked batch')}. Fill in or drop the missing values."
+            )
+            if len(bad) > _MOST_SKIPPED * count if name == "train" else name == "valid" and needs_valid:
+                raise ConfigurationError(text)
+            warn(text + " The training skips these batches." * (name == "train"))
+    return frozenset(mixed)
+
+
+def _verdict(accepts: Accepts, name: str, split: Split, rows: list[Any]) -> bool | None:
+    with contextlib.suppress(Exception):  # other checks explain a batch that fails
+        return accepts(split.take(rows), name == "train")
+    return None
+
+
+def _accepts_mixed(data: Data, accepts: Accepts, name: str, row: Any) -> bool:
+    split = dataclasses.replace(data, mixed=frozenset([name])).splits()[name]
+    *others, last = _batches(name, split, data.batch_size)
+    return all(_verdict(accepts, name, split, rows) for rows in [*(one for one in others if row in one), last])
 
 
 def _batches(name: str, split: Split, size: int) -> Iterator[list[Any]]:
@@ -82,6 +106,24 @@ def _batches(name: str, split: Split, size: int) -> Iterator[list[Any]]:
     if name != "train":
         return (rows for _, _, rows in split.jobs(0, size))
     return map(functools.partial(split.rows_of, 0, batch_size=size), range(_PASSES * split.batches_per_pass(size)))
+
+
+def _with_gaps(split: Split, batches: Iterator[list[Any]]) -> tuple[list[list[Any]], int]:
+    """Reads for a moment. Returns the batches with NaN or infinite values, and the number of all."""
+    bad, count, end = [], 0, monotonic() + _SECONDS_PER_SPLIT
+    for rows in batches:
+        floats, count = _floats(split, rows), count + 1
+        bad += [rows] * _have_gaps(floats)
+        if not floats or monotonic() > end:
+            break
+    return bad, count
+
+
+def row_with_gaps(split: Split, rows: list[Any]) -> Any:
+    """Returns the number of a row with NaN or infinite values, or None."""
+    if not _have_gaps(_floats(split, rows)):
+        return None
+    return next((row for row in rows if _have_gaps(_floats(split, [row]))), rows[0])
 
 
 def _floats(split: Split, rows: list[Any]) -> list[Any]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from pathlib import Path
 from typing import Any
 
@@ -43,7 +44,8 @@ def folder_of(given: Path, bound: float | None) -> Path | None:
     if (start / "config.conf").exists():
         shown = call("show", "--model", "--", str(start.absolute()))
         if shown.returncode and not (start / UNTRAINED / _FILE).exists():
-            raise ConfigurationError(shown.stderr.strip().removeprefix("nas: "))
+            text = shown.stderr.strip().removeprefix("nas: ")
+            raise ConfigurationError(re.sub("Let its search finish: .*", "Repeat its call, which continues it.", text))
         start = start / UNTRAINED if shown.returncode else Path(shown.stdout.rstrip("\n"))
     places = [start.parent] if start.is_file() else [start, start / "best", *start.glob("latest*")]
     if not (files := [one / _FILE for one in places if (one / _FILE).exists()]):

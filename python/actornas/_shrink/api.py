@@ -110,7 +110,7 @@ def shrink(
     shares = {"flops": flops, "parameters": parameters, "latency": latency}
     amounts = _amounts_in({"flops": flops, "parameters": parameters, "latency_ms": latency_ms}, latency)
     shares |= {name: [_USUAL_SIZE * one / max(own) for one in own] for name, own in amounts.items()}
-    measure, bounds = bounds_of(shares, bool(least))
+    measure, bounds = bounds_of(shares, bool(least), takes_amounts=True)
     _check_runtime(latency_runtime)
     seconds = None if time is None else arguments.seconds(time)
     positive = {"batch_size": batch_size, "latency_batch_size": latency_batch_size, "minibatches": minibatches}
@@ -228,7 +228,7 @@ def _amounts_in(given: Mapping[str, Any], latency: Any) -> dict[str, list[float]
     return found
 
 
-def bounds_of(given: Mapping[str, Any], has_quality: bool) -> tuple[str, list[float]]:
+def bounds_of(given: Mapping[str, Any], has_quality: bool, takes_amounts: bool = False) -> tuple[str, list[float]]:
     named = [(measure, value) for measure, value in given.items() if value is not None]
     if len(named) + has_quality != 1:
         raise ConfigurationError(
@@ -246,5 +246,7 @@ def bounds_of(given: Mapping[str, Any], has_quality: bool) -> tuple[str, list[fl
         raise ConfigurationError(
             f"{measure} is {value!r:.80}. It must be 1 to 16 different shares of the model's {measure}, "
             "each between 0 and 1, as in [0.5, 0.25]."
+            + (" For milliseconds, pass latency_ms." if measure == "latency" else " Or all are numbers above 1.")
+            * takes_amounts
         )
     return measure, [float(one) for one in shares]

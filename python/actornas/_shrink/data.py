@@ -74,7 +74,7 @@ class _Reading(Split):
     """Reads another split without some of its rows, and in smaller batches."""
 
     def __init__(self, whole: Split, most: int | None, widens: bool, hidden: frozenset[Any] = frozenset()) -> None:
-        self.data, self.size = whole.data, whole.size - len(hidden)
+        self.data, self.size, self.is_loader = whole.data, whole.size - len(hidden), whole.is_loader
         self._whole, self._most, self._widens, self._hidden = whole, most, widens, hidden
         self._known_pieces: dict[int, int] = {}
 

@@ -13,6 +13,7 @@ import torch
 from .._client.launcher import ConfigurationError
 from .._job import checks, training_check
 from .._job.outputs import agree
+from .._job.scoring import silent_metrics
 from .._supernet.recipe import as_number
 from .._supernet.totals import Numbers, Totals, differ
 from . import (
@@ -103,6 +104,6 @@ def _numbers(goal: Goal, model: Any, batch: Any) -> Numbers:
     """Returns the numbers of the user's functions on a few rows, which may lack a class that `evaluate` needs."""
     loss, others = goal.task.loss(model, batch), {}
     if goal.task.evaluate:
-        with contextlib.suppress(ValueError, ZeroDivisionError):
+        with contextlib.suppress(ValueError, ZeroDivisionError), silent_metrics():
             others = Totals().add(goal.task.evaluate(model, batch)).numbers()
     return others | ({"loss": as_number(loss, "The result of loss")} if goal.has_loss else {})

@@ -22,7 +22,7 @@ from .._job.scoring import Scorer
 from .._job.task import Task
 from .._job.timing import wait_for
 from .._supernet.flop_counter import counted
-from .._supernet.torch_tensors import COARSE, to_device
+from .._supernet.torch_tensors import COARSE, tensors_of, to_device
 from . import distance, layers, modes, padding, word_tables
 from .data import Rows, widened
 from .distance import LOGITS, VALUES, Comparison, Output
@@ -202,7 +202,8 @@ class Original:
             self.goal = self._goal(batch, result)
         positions = self._require_finite("train", batch, result) / taken
         training_check.warn_of_own_iteration(self.request.data)
-        training_check.check_data(self.splits, self.data.batch_size, self._accepts, needs_valid=True)
+        if mixed := training_check.check_data(self.data, self._accepts, needs_valid=True):
+            self.use(dataclasses.replace(self.data, mixed=mixed))
         if not self.has_loss and self.device.type == "cpu":
             divided = ["train"] if self.task.evaluate else ["train", "valid", "test"]
             self.use(dataclasses.replace(self.data, most=dict.fromkeys(divided, self.most_rows)))
@@ -216,10 +217,15 @@ class Original:
         wait_for(self.device)
         self.row_seconds = (monotonic() - began) / taken
 
-    def _accepts(self, rows: Any) -> bool:
-        with contextlib.suppress(Exception):
-            self._require_finite("", batch := to_device(rows, self.device), self._result(batch))
-            return not self.has_loss or math.isfinite(self.task.loss(self.module, batch))
+    def _accepts(self, rows: Any, trains: bool) -> bool:
+        """Without a loss, only the inputs can spoil a batch."""
+        batch = to_device(rows, self.device)
+        if self.has_loss:
+            return math.isfinite(self.task.loss(self.module, batch))
+        with contextlib.suppress(ConfigurationError):
+            if not all(one.isfinite().all() for one in tensors_of(batch)):
+                self._require_finite("", batch, self._result(batch))
+            return True
         return False
 
     def _accept_list_of_batches(self) -> None:

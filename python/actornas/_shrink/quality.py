@@ -25,7 +25,7 @@ def least_values(given: Mapping[str, float], original: Mapping[str, float]) -> d
     if unknown := [name for name in given if names[name] not in known]:
         raise ConfigurationError(
             f"shrink() cannot require {unknown[0]}, because this call has only the numbers {known} that should be high. "
-            "Name one of these in at_least, or return the number from evaluate."
+            "Return such a number from evaluate, and name it in at_least."
         )
     wanted = {names[name]: value for name, value in given.items()}
     for name in (name for name, least in wanted.items() if shortfall(original, {name: least})):

@@ -104,6 +104,10 @@ def method(prepared: Prepared, calibrated_rows: int) -> Iterator[str]:
             * bool(original.data.held_out)
         )
         yield f"The distance compares {job.goal.comparison.text()}{held}. The repair has read {calibrated_rows:,} rows."
+    if original.request.distill == "auto" and any(
+        one.kind == LOGITS and one.channels == 1 for one in job.goal.comparison.outputs
+    ):
+        yield 'The agreement counts only the sign of a single output. For a regression, pass distill="values".'
     where = "in ONNX Runtime on cpu" if prepared.timer.is_onnx else f"on {original.device}"
     bits = ", in 32 bits" * bool(original.types)
     yield f"FLOPs are per row. Latency is for {counted(prepared.timed_rows, 'row')} {where}{bits}."

@@ -23,6 +23,8 @@ Job = tuple[int, int, list[Any]]
 class Split:
     """A Dataset, an array, or a tuple, dict or dataclass of arrays with one row per example."""
 
+    is_loader = False
+
     def __init__(self, name: str, data: Any, collate: Callable[[list[Any]], Any] | None) -> None:
         if type(data).__name__ == "TensorDataset" and collate is None:
             data = tuple(data.tensors)

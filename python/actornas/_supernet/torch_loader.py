@@ -15,6 +15,8 @@ from .split import Job, Split, require_rows
 class LoaderSplit(Split):
     """Uses the loader's sampler, batch size, collate function and loading processes."""
 
+    is_loader = True
+
     def __init__(self, name: str, loader: DataLoader[Any]) -> None:
         require_rows(f"The dataset of {name}", loader.dataset)
         self.data = loader.dataset
