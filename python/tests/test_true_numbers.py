@@ -77,6 +77,7 @@ class MeasurementTest(unittest.TestCase):
 
         self.assertAlmostEqual(measured(lambda own, y: y[own.argmax()], *data)[0], self.hits(1))
         self.assertEqual(measured(lambda own, y: own.max(), *data)[0], self.scores.max())
+        self.assertRegex(measured(lambda own, y: y[own.numpy().argmax()], *data)[1], "for all rows at once")
 
     def test_a_number_of_all_rows_is_doubted_if_its_batches_are_groups_and_the_advice_works(self):
         data = self.scores.flatten(), self.liked.flatten(), 20

@@ -76,7 +76,8 @@ def _argument(measure: str) -> str:
 
 def _checked(measure: str, given: Any) -> tuple[float, ...]:
     values = list(given) if isinstance(given, (list, tuple)) or getattr(given, "ndim", 0) == 1 else [given]
-    ranges = {FLOPS: [(0, 1), (1, math.inf)], PARAMETERS: [(0, 1), (1, math.inf)], LATENCY_SHARE: [(0, 1)]}.get(measure, [(0, math.inf)])
+    share, count = (0.0, 1.0), (1.0, math.inf)
+    ranges = {FLOPS: [share, count], PARAMETERS: [share, count], LATENCY_SHARE: [share]}.get(measure, [(0.0, math.inf)])
     if not (values and any(all(isinstance(one, numbers.Real) and low < float(one) < high for one in values) for low, high in ranges)):
         raise ConfigurationError(
             f"{_argument(measure)} is {given!r:.80}. It must be one number: the most {_EXPECTED[measure]}. "

@@ -193,6 +193,7 @@ def _copied_tensors(model: Any, device: Any, omitted: Collection[Any] = frozense
 
 
 def _copied(tensor: Any, device: Any) -> Any:
+    kind: Any = type(tensor)
     if torch.nn.parameter.is_lazy(tensor):
-        return type(tensor)(tensor.requires_grad, device or tensor.device, tensor.dtype)
+        return kind(tensor.requires_grad, device or tensor.device, tensor.dtype)
     return like(tensor, tensor.detach().to(device, copy=True))

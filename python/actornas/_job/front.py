@@ -34,7 +34,7 @@ def bounds_in(model: Path) -> list[float]:
 def as_stored(model: Path, bound: float | None) -> float | None:
     """Returns the share for which a bound of shrink() stands, if the call has given it as a number."""
     layers = json.loads((model / LAYERS).read_text(encoding="utf-8")) if (model / LAYERS).exists() else {}
-    return dict(zip(layers.get("amounts", ()), layers.get("bounds", ()))).get(bound, bound)  # type: ignore[no-any-return]
+    return dict(zip(layers.get("amounts", ()), layers.get("bounds", ()))).get(bound, bound)
 
 
 def within(best: Path, bound: float | None, given: Path) -> Path:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import math
+import random
 import statistics
 from collections.abc import Callable, Container, Mapping
 from typing import Any
@@ -92,7 +93,9 @@ class Measurement:
         own, counts = ([*column] for column in zip(*scorer.of_batches[name]))
         if not differ(whole, usual := mean(own, counts), _NOTABLE):
             return
-        if name not in scorer.inexact:
+        # The best rows of all may simply be those of one batch. A largest error is that of one batch too, but no round one.
+        is_of_a_batch = whole is not None and whole in own and (whole.is_integer() or own.count(whole) > 1)
+        if not (name in scorer.inexact or is_of_a_batch):
             if not split.is_loader:
                 return
             evaluate = scorer.task.evaluate
@@ -119,11 +122,12 @@ class Measurement:
 
     def _of_mixed_rows(self, split: Split, measure: Callable[[Any], float | None]) -> list[float]:
         batches = [rows for _, _, rows in split.jobs(self._seed, self._size)]
-        rows, values = [row for batch in batches for row in batch], []
+        rows, size, values = [row for batch in batches for row in batch], len(batches[0]), []
         seed_all(self._seed)
-        for places in torch.randperm(len(rows), device="cpu").split(len(batches[0]))[:_MIXED_BATCHES]:
+        random.shuffle(rows)
+        for start in range(0, len(rows), size)[:_MIXED_BATCHES]:
             with contextlib.suppress(Exception), silent_metrics():  # such a batch may lack a class
-                values.append(measure(to_device(split.take([rows[place] for place in places.tolist()]), self._device)))
+                values.append(measure(to_device(split.take(rows[start : start + size]), self._device)))
         return [value for value in values if value is not None and math.isfinite(value)]
 
 

@@ -7,7 +7,7 @@ import copy
 import functools
 import math
 import threading
-from collections.abc import Callable, Iterator, MutableMapping, Sequence
+from collections.abc import Callable, Container, Iterator, MutableMapping, Sequence
 from typing import Any
 
 import torch
@@ -59,12 +59,21 @@ class Replay:
                 self.calls = len(states) if states[-1:] == [_state(model)] else 0
             return result
 
-    def compares_rows(self, batch: int) -> bool:
-        """Whether a tensor grows with the square of the rows. It would fill the memory, and mean something else."""
+    def inspect(self, batch: int) -> tuple[bool, set[int]]:
+        """Returns whether `evaluate` compares pairs of rows, and which of its calls of topk and the like choose rows.
+
+        With pairs, a tensor grows with the square of the rows. It would fill the memory, and mean something else.
+        """
         once, twice = _Guard(), _Guard()
         self.result([batch], once)
         self.result([batch, batch], twice)
-        return len(once.sizes) == len(twice.sizes) and any(b >= 4 * a > 0 for a, b in zip(once.sizes, twice.sizes))
+        has_pairs = len(once.sizes) == len(twice.sizes) and any(b >= 4 * a > 0 for a, b in zip(once.sizes, twice.sizes))
+        picks = enumerate(zip(once.picks, twice.picks))
+        return has_pairs, {place for place, (one, other) in picks if other[0] > one[0] and other[1] == one[1]}
+
+    def with_other_rows(self, batches: Sequence[int], picks: Container[int]) -> Any:
+        """Returns the result if these calls choose the lowest rows in the place of the highest, and the other way round."""
+        return self.result(batches, _Guard(picks))
 
     def result(self, batches: Sequence[int], guard: _Guard | None = None) -> Any:
         """Returns the result of `evaluate` on the rows of these batches."""
@@ -100,15 +109,23 @@ class _Recorded(BaseException):
 class _Guard(torch.overrides.TorchFunctionMode):
     """Notes the size of each result. Rejects values that come from a mere shape, which some operations invent."""
 
-    def __init__(self) -> None:
+    def __init__(self, turned: Container[int] = ()) -> None:
         super().__init__()
         self.sizes: list[int] = []
+        self.picks: list[tuple[int, int]] = []
+        """The sizes of the argument and of the result in each call of topk and the like."""
+        self._turned = turned
 
     def __torch_function__(self, function: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
         name = getattr(function, "__name__", "")
         if name in ("to", "cuda", "cpu") and args[0].is_meta:
             return args[0]
+        is_pick = name in ("topk", "argmax", "argmin") and args and args[0].is_floating_point()
+        if is_pick and len(self.picks) in self._turned:
+            args = (-args[0], *args[1:])
         result = function(*args, **kwargs or {})
+        if is_pick:
+            self.picks.append((args[0].numel(), (result[0] if name == "topk" else result).numel()))
         if torch.is_tensor(made := args[0] if name == "__setitem__" else result) and not made.is_meta:
             self.sizes.append(made.numel())
             if any(torch.is_tensor(one) and one.is_meta for one in pytree.tree_leaves((args, kwargs))):

@@ -16,7 +16,9 @@ from .replay import Replay
 from .task import Task
 
 # Some batches with low and with high values show whether a number changes if each row comes several times.
-_PROBED, _COPIES = 6, 4
+_PROBED, _COPIES = 4, 4
+# So many show whether a number depends on the rows that topk or argmax choose.
+_TURNED = 16
 # It may change by this share, or by more in a small batch, as an unbiased variance does.
 _LEAST_CHANGE, _MOST_CHANGE, _ROUNDING = 0.02, 0.4, 1e-4
 
@@ -147,24 +149,21 @@ class _Evaluation:
         def is_sound(name: str) -> bool:
             """Copies of the rows change a time, a count, a rank, and all if `evaluate` sorts rows or draws random numbers."""
             finite = sorted(pair for pair in zip(averaged.get(name, ()), self._succeeded) if math.isfinite(pair[0]))
-            low, high = finite[:_PROBED], finite[-_PROBED:]
-            for value, place in {*low, *high}:
+            for value, place in {*finite[:_PROBED], *finite[-_PROBED:]}:
                 copied = replayed(*[place] * _COPIES)[name]
                 if differ(value, copied, min(_MOST_CHANGE, _LEAST_CHANGE + 1.5 / self._counts[place])):
                     return False
                 self.inexact |= {name} if differ(value, copied, _ROUNDING) else set()
-            return not picks_a_row(name, [(one, other) for one in low for other in high if one[0] < other[0]])
+            return name not in by_best_rows
 
-        def picks_a_row(name: str, pairs: list[tuple[tuple[float, int], tuple[float, int]]]) -> bool:
-            """Whether two batches have the value of one, as the top hit does. A maximum always has the higher one."""
-            picked = set()
-            for (lower, first), (higher, second) in pairs:
-                if (joined := replayed(first, second)[name]) not in (lower, higher):
-                    return False
-                picked.add(joined == higher)
-            return len(picked) == 2
-
-        if self._succeeded and (self.replay.compares_rows(self._succeeded[0]) or not any(map(is_sound, averaged or [""]))):
+        has_pairs, picks = self.replay.inspect(self._succeeded[0]) if self._succeeded else (False, set())
+        if has_pairs:
+            return {}
+        by_best_rows = set()
+        for batches in [range(len(self._counts)), *([one] for one in self._succeeded[:_TURNED])] if picks else ():
+            usual, turned = replayed(*batches), Totals().add(self.replay.with_other_rows(batches, picks)).numbers()
+            by_best_rows |= {name for name in usual if differ(usual[name], turned[name], _ROUNDING)}
+        if self._succeeded and not any(map(is_sound, averaged or [""])):
             return {}
         whole = replayed(*range(len(self._counts)))
         # The columns of a function are exact already, unless a batch has failed.
