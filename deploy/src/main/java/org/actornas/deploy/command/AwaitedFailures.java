@@ -31,7 +31,7 @@ final class AwaitedFailures {
   private final Map<String, Integer> kinds = new HashMap<>();
   private final Set<String> said = new HashSet<>();
 
-  /** The lines of a supernet's proposals that were beyond a bound, or could not run. */
+  /** The lines of a supernet's proposals that were beyond a bound, or gave no result. */
   private final Set<Integer> rejected = new HashSet<>();
 
   private boolean rejectsProposals;
@@ -107,11 +107,16 @@ final class AwaitedFailures {
     for (int i = known.cells().size() - 1; i >= 0; i--) {
       FailedRow trial = known.cells().get(i);
       String reason = trial.result().failure();
-      if (rejectsProposals && trial.invalid()) {
+      boolean isRejected = rejectsProposals && trial.invalid();
+      if (isRejected) {
         rejected.add(trial.line());
-      } else if (!before.contains(trial) && !reason.isEmpty()) {
+      }
+      if (!before.contains(trial) && !reason.isEmpty()) {
         printUnlessFrequent(
-            "trial %d of %s failed on %s".formatted(trial.step(), run, trial.worker()), reason);
+            "trial %d of %s %s on %s"
+                .formatted(
+                    trial.step(), run, isRejected ? "was rejected" : "failed", trial.worker()),
+            reason);
         if (reason.contains(RunFile.evaluation(Path.of(""), trial.step()) + "/")
             && said.add("logs")) {
           screen.print(
