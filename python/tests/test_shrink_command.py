@@ -28,6 +28,16 @@ from sentence_transformers import SentenceTransformer
 from timm.models._hub import save_for_hf
 
 
+def keys_of(value, path=""):
+    """The keys within numbers and latency_ms depend on the model and its batch."""
+    if isinstance(value, list):
+        return {key for part in value for key in keys_of(part, f"{path}[]")}
+    if not isinstance(value, dict) or path.endswith(("numbers", "latency_ms")):
+        return set()
+    paths = {f"{path}.{key}".lstrip("."): part for key, part in value.items()}
+    return paths.keys() | {key for own, part in paths.items() for key in keys_of(part, own)}
+
+
 class CommandCase(unittest.TestCase):
     def setUp(self):
         self.home = Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -69,6 +79,8 @@ class FolderTest(CommandCase):
             "given --data rows.csv --text-field review --flops 0.5 --time 40s --onnx --json --out small"
         )
 
+        listed = (Path(__file__).parents[2] / "deploy/src/test/released/interfaces.txt").read_text()
+        self.assertEqual(keys_of(json.loads(printed)), {*re.findall("(?m)^json nas shrink (.*)", listed)})
         [record] = json.loads(printed)["models"]
         self.assertEqual((record["original"]["name"], record["original"]["licence"]), ("given", {"license": "mit"}))
         self.assertLessEqual(record["numbers"]["flops_share"], 0.5)

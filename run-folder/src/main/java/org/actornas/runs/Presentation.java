@@ -102,6 +102,11 @@ public interface Presentation {
     return general;
   }
 
+  /** Returns notes on all trials of a run, of which a result's snapshot has only some. */
+  default List<Diagnostic> notesOnTrials(RunSnapshot run, List<Trial> all) {
+    return List.of();
+  }
+
   /** Says how a search could spend less on architectures beyond its constraints. */
   default Optional<String> adviceOnBounds(RunSnapshot run) {
     return Optional.empty();

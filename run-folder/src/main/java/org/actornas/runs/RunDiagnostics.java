@@ -50,7 +50,7 @@ public final class RunDiagnostics {
 
   /** Returns the notes on a result that has only some of a run's trials. */
   public static List<Diagnostic> about(RunSnapshot record, List<Trial> all) {
-    List<Diagnostic> notes = new ArrayList<>();
+    List<Diagnostic> notes = new ArrayList<>(record.presentation().notesOnTrials(record, all));
     record
         .feasibility()
         .ifPresent(

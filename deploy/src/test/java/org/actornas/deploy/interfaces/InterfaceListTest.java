@@ -2,6 +2,7 @@ package org.actornas.deploy.interfaces;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 class InterfaceListTest {
   private static final Path LIST = Path.of("src", "test", "released", "interfaces.txt");
 
+  /** Python writes these keys, and test_shrink_command.py compares them with the list. */
+  private static final String KEYS_OF_SHRINK = "json nas shrink ";
+
   private static Inventory inventory;
 
   @BeforeAll
@@ -27,7 +31,9 @@ class InterfaceListTest {
   static void find_the_interfaces_of_the_program(@TempDir Path folder) throws Exception {
     inventory =
         new Inventory(
-            Files.readAllLines(LIST).stream().filter(line -> !line.startsWith("python ")).toList());
+            Files.readAllLines(LIST).stream()
+                .filter(line -> !line.startsWith("python ") && !line.startsWith(KEYS_OF_SHRINK))
+                .toList());
     DeclaredInterfaces.addTo(inventory);
     ConfigurationInterfaces.addTo(inventory);
     EnvironmentInterfaces.addTo(inventory, folder.resolve("scripts"));
@@ -48,7 +54,8 @@ class InterfaceListTest {
   }
 
   @Test
-  void the_keys_of_every_command_with_json_are_listed() {
+  void the_keys_of_every_command_with_json_are_listed() throws IOException {
+    List<String> lines = Files.readAllLines(LIST);
     List<String> commands =
         inventory.listed("option").stream()
             .filter(option -> option.endsWith(" --json"))
@@ -57,7 +64,11 @@ class InterfaceListTest {
 
     assertThat(commands).isNotEmpty();
     requireNone(
-        commands.stream().filter(command -> inventory.listed("json " + command).isEmpty()).toList(),
+        commands.stream()
+            .filter(
+                command ->
+                    lines.stream().noneMatch(line -> line.startsWith("json " + command + " ")))
+            .toList(),
         "Run these commands with --json in RunInterfaces or HttpInterfaces");
   }
 

@@ -138,8 +138,15 @@ public final class SupernetPresentation implements Presentation {
                     .formatted(one.text(), words.shared(), words.training())));
       }
     }
+    notes.addAll(general);
+    return notes;
+  }
+
+  @Override
+  public List<Diagnostic> notesOnTrials(RunSnapshot run, List<Trial> all) {
+    List<Diagnostic> notes = new ArrayList<>();
     long rejected =
-        run.history().stream()
+        all.stream()
             .filter(
                 one ->
                     run.problem().schedule().trainsTrials()
@@ -161,7 +168,6 @@ public final class SupernetPresentation implements Presentation {
               "%d of the controller's %d trials failed. The means leave them out, and nas show --csv says why."
                   .formatted(failed, sum(run, Metric.EVALUATIONS))));
     }
-    notes.addAll(general);
     return notes;
   }
 
