@@ -1,4 +1,4 @@
-"""Six tasks for search_model, each with four designs by hand. Tune only on the first four.
+"""Tasks for search_model, each with four designs by hand.
 
 The images are Fashion-MNIST (Xiao, Rasul and Vollgraf, 2017; copyright Zalando SE, MIT licence). The table is Letter
 Recognition (Slate, 1991; CC BY 4.0). Debian has them in dataset-fashion-mnist and opencv-doc.
@@ -24,13 +24,14 @@ TABLE = Path("/usr/share/doc/opencv-doc/examples/data/letter-recognition.data")
 
 @dataclasses.dataclass
 class Task:
-    """The data is for training, validation and test. The first design has the first choices."""
+    """The data is for training, validation and test. The first design has the first choices. The user gives the rate, if any."""
 
     data: Callable[[Path], list[Rows]]
     network: Callable[[], nn.Module]
     designs: list[Choices]
     batch_size: int
     flops: float | None = None
+    rate: float | None = None
 
 
 def loss(model: Any, batch: Rows) -> Tensor:
@@ -207,6 +208,7 @@ TABLE_DESIGNS: list[Choices] = [{}, {"width": 256}, {"width": 256, "depth": 2, "
 FILLING_DESIGNS = [in_turns("3x3"), in_turns("5x5"), in_turns("3x3", "dilated"), in_turns("3x3", "coarse", "coarse", "3x3")]
 TASKS = {
     "signals": Task(signals, signal_network, SEQUENCE_DESIGNS, 16),
+    "given-rate": Task(signals, signal_network, SEQUENCE_DESIGNS, 16, rate=0.01),
     "letters": Task(letters, letter_network, SEQUENCE_DESIGNS, 16),
     "bounded": Task(images, bounded_network, BOUNDED_DESIGNS, 64, 260_000),
     "table": Task(table, table_network, TABLE_DESIGNS, 128),

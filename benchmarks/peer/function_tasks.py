@@ -21,6 +21,7 @@ class FunctionTask:
     designs: list[Choices]
     batch_size: int
     flops: float | None = None
+    rate: float | None = None
 
 
 def beginning_with(first: int, *others: int) -> list[int]:
