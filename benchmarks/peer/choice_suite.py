@@ -1,4 +1,4 @@
-"""Gives one method some seconds for a task of choice_tasks.py or function_tasks.py. The last line of the output is JSON.
+"""Gives one method some seconds for a task of choice_tasks.py, function_tasks.py or real_tasks.py. The last line is JSON.
 
     python choice_suite.py TASK search|optuna|N|aloneN|front|boundN SEED SECONDS FOLDER
 
@@ -18,11 +18,12 @@ from typing import Any
 import actornas
 import optuna
 import torch
-from actornas._choices.plan import ONLY_GIVEN
+from actornas._choices import plan
 from actornas._choices.space import ModelSpace
 from actornas.nn import LayerChoice
 from choice_tasks import TASKS, Choices, Task, loss, mean_loss
 from function_tasks import FUNCTION_TASKS, FunctionTask
+from real_tasks import REAL_TASKS
 
 RATES = 1e-3, 3e-3, 1e-2, 3e-2, 1e-1
 # The shares of a training after which it validates.
@@ -36,7 +37,7 @@ FRONT = 1, 0.5, 0.25
 class Contest:
     def __init__(self, task: str, seed: int, seconds: float, folder: Path) -> None:
         self._name, self._seed, self._seconds, self._folder = task, seed, seconds, folder
-        self._task: Task | FunctionTask = TASKS.get(task) or FUNCTION_TASKS[task]
+        self._task: Task | FunctionTask = {**TASKS, **FUNCTION_TASKS, **REAL_TASKS}[task]
         self._train, self._valid, self.test = self._task.data(folder)
         torch.manual_seed(seed)
         self._network: Any
@@ -97,10 +98,10 @@ class Contest:
     def alone(self, number: int) -> tuple[Any, str]:
         if self._space:
             self._space = {name: [value] for name, value in self._task.designs[number].items()}
-            return self.search({})
+            return self.search(plan.alone(is_function=True))
         design = self._model(self._task.designs[number])
         self._network = torch.nn.Sequential(design, LayerChoice([torch.nn.Identity(), torch.nn.Identity()]))
-        return self.search(ONLY_GIVEN)
+        return self.search(plan.alone(is_function=False))
 
     def search(self, settings: dict[str, Any], share: float = 1) -> tuple[Any, str]:
         found = self._found(settings, self._task.flops and share * self._task.flops)
@@ -119,6 +120,7 @@ class Contest:
             flops=flops,
             time=self._seconds,
             batch_size=self._task.batch_size,
+            learning_rate=self._task.rate,
             baseline=False,
             seed=self._seed,
             settings={"run.directory": str(self._folder / "runs"), **settings},

@@ -21,7 +21,7 @@ import actornas
 import choice_tasks
 import shrinking
 import torch
-from actornas._choices.plan import ONLY_GIVEN
+from actornas._choices import plan
 from actornas._client.launcher import find
 
 PORT, LONGER = 27_900, 1.3
@@ -55,7 +55,7 @@ def train(folder: Path, nodes: int, seed: int, minibatches: int) -> None:
     begun = time.monotonic()
     found = actornas.search_model(
         task.network(), loss=choice_tasks.loss, train=rows, valid=valid, batch_size=64, minibatches=minibatches,
-        baseline=False, seed=seed, name=name, cluster=CORE, quiet=True, settings={**ONLY_GIVEN, "evaluation.command": sys.executable},
+        baseline=False, seed=seed, name=name, cluster=CORE, quiet=True, settings={**plan.alone(is_function=False), "evaluation.command": sys.executable},
     )
     whole = time.monotonic() - begun
     events = [json.loads(line) for file in folder.glob(f"node-0/runs/{name}/logs/*.jsonl") for line in file.read_text().splitlines()]

@@ -1,13 +1,10 @@
 """Checks SOAP, the weight decay and the average of a model that trains alone."""
 
-import dataclasses
 import functools
 import unittest
 
 import torch
 from actornas._choices import soap
-from actornas._choices.built_server import BuiltJob
-from actornas._choices.factory import Factory
 from actornas._choices.job import Job
 from actornas._choices.preparation import Preparation
 from actornas._job.task import Data, Task, optimizer
@@ -87,21 +84,6 @@ class OwnTrainingTest(unittest.TestCase):
         lost = (usual.tensor(weight) - strong.tensor(weight)).norm() / Finalist(job()).tensor(weight).norm()
         self.assertAlmostEqual(lost.item() + 0.02 * 0.05, 1 / 600, places=5)
         self.assertEqual(usual.store[bias], strong.store[bias])
-
-    def test_a_function_with_new_batch_normalization_has_the_strong_decay_at_once(self):
-        def weights(mean, others=0, **keys):
-            def build(choices):
-                head = (nn.Linear(8, 8) for _ in range(others))
-                model = nn.Sequential(nn.Linear(8, 8), nn.Unflatten(1, (8, 1, 1)), nn.BatchNorm2d(8), nn.Flatten(), *head)
-                model[2].running_mean.fill_(mean)
-                return model
-
-            one = Finalist(BuiltJob(**vars(dataclasses.replace(job(), model=Factory(build))))).trained([0], **keys)
-            return one.store[one.first("0.weight")]
-
-        self.assertEqual(weights(0), weights(1, memorizes=True))
-        self.assertNotEqual(weights(0), weights(1))
-        self.assertEqual(weights(0, others=2), weights(1, others=2))
 
     def test_a_validation_reads_the_average_and_training_goes_on_with_the_last_weights(self):
         short, long = (Finalist(job()).trained(range(steps)) for steps in (1, 2))

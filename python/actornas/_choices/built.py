@@ -46,14 +46,6 @@ def _text(choices: Choices, name: str) -> str:
     return value if isinstance(value, str) else f"{value:.4g}" if isinstance(value, float) else as_json(value)
 
 
-def _has_new_norms(model: Any) -> bool:
-    layers = [one for one in model.modules() if [*one.parameters(recurse=False), *one.buffers(recurse=False)]]
-    means = (one.running_mean if isinstance(one, torch.nn.BatchNorm2d) else None for one in layers[1:])
-    normalized = (layer for layer, mean in zip(layers, means) if mean is not None and not mean.any())
-    count = sum(one.numel() for layer in normalized for one in layer.parameters(recurse=False))
-    return bool(2 * count > sum(one.numel() for one in model.parameters()))
-
-
 def reads_choices(optimizer: Any) -> bool:
     """Whether the user's function needs a second argument."""
     try:
@@ -71,11 +63,10 @@ class BuiltNet(Supernet):
     Attributes:
         choices: those of the model that `build` returns.
         seed: the one with which the server builds it.
-        has_new_norms: whether an untrained BatchNorm2d follows most of its weights.
     """
 
     def __init__(self, job: Setup, device: Any, splits: Mapping[str, Split], progress: Callable[[], Any] = lambda: None) -> None:
-        self.choices, self.seed, self.has_new_norms = job.first or {}, 0, False
+        self.choices, self.seed = job.first or {}, 0
         self._factory: Factory = job.model
         super().__init__(job, device, splits, progress)
         self.recipe = dataclasses.replace(self.recipe, optimizer=lambda parameters: self._optimizer(parameters, self.choices))
@@ -87,12 +78,14 @@ class BuiltNet(Supernet):
     def build(self) -> ModelSpace:
         self.free()
         self.space = BuiltSpace(self._factory.build(self.choices, self._device), self.choices, self._job.first or {})
-        self.has_new_norms = _has_new_norms(self.space.model)
         start_training(self.space.model)
         return self.space
 
     def base_rate(self) -> float:
         return float(self._job.rate and self.choices.get(RATE, self._job.rate))
+
+    def has_usual_decay(self) -> bool:
+        return DECAY not in self.choices
 
     def _optimizer(self, parameters: Any, choices: Choices) -> Any:
         if not self._job.rate:

@@ -28,7 +28,7 @@ from .unread import Effects
 
 Bound = Mapping[str, float]
 Fault = Callable[[Choices, Exception], ConfigurationError]
-_SIMILAR_DESIGNS, _DRAWS_FOR_BOUND, _DRAWS_FOR_SHARE = 100, 30, 12
+_SIMILAR_DESIGNS, _DRAWS = 100, 12
 _LEAST_WIDTH, _HALVINGS = 16, 12
 
 
@@ -98,7 +98,7 @@ class BuiltPreparation(Prepared):
         """A function that moves its model fails on the device meta, so only a real model shows where it goes."""
         most = most_numbers({**bounds, MEMORY: memory_of(torch.device("cpu"))})
         model, source = self._factory.sketch(sample), random.Random(0)
-        for choices in sample, *(self._decisions.draw(source) for _ in range(_DRAWS_FOR_SHARE)):
+        for choices in sample, *(self._decisions.draw(source) for _ in range(_DRAWS)):
             with contextlib.suppress(Exception, TooLargeError):
                 model = self._factory.build(choices, most=most) if model is None else model
         device = torch.device("meta") if model is None else checks.only_device(model)
@@ -148,7 +148,7 @@ class BuiltPreparation(Prepared):
 
     def _others_within(self, bounds: Mapping[str, float], scaling: Scaling) -> Iterator[Choices]:
         """The design may have no sizes, or another option that is too expensive."""
-        draws = (scaling.smallest(self._decisions.draw(self._source)) for _ in range(_DRAWS_FOR_BOUND))
+        draws = (scaling.smallest(self._decisions.draw(self._source)) for _ in range(_SIMILAR_DESIGNS))
         for one in self.design, *draws:
             if self._fits(bounds, one):
                 yield scaling.scaled(functools.partial(self._load, bounds), one) or one
@@ -161,17 +161,6 @@ class BuiltPreparation(Prepared):
             return f"fails with {error!r:.300}"
         beyond = self._screen.missed(costs)
         return f"has {listed(costs, beyond)}, which is beyond the bounds" if beyond else ""
-
-    def accepted_share(self) -> float:
-        """Estimates the share of the space that the constructor accepts."""
-        draws = (self._decisions.draw(self._source) for _ in range(_DRAWS_FOR_SHARE) if monotonic() < self._end)
-        accepted = [True]
-        for one in draws:
-            accepted.append(False)
-            with contextlib.suppress(Exception):
-                self._factory.sketch(one)
-                accepted[-1] = True
-        return sum(accepted) / len(accepted)
 
     def _large(self) -> Choices:
         self._net.choices = {name: value for name, value in self.scaled[0].items() if name != RATE}

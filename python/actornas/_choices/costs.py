@@ -18,7 +18,7 @@ from .._supernet.flop_counter import counted
 from .bounds import FLOPS, LATENCY
 from .space import Architecture, Branch, Condition, ModelSpace, holds
 
-_LATENCY_ROUNDS = 5
+LATENCY_ROUNDS = 7
 
 
 class Meter:
@@ -30,7 +30,7 @@ class Meter:
     @torch.no_grad()
     def total(self, measure: str, branches: Sequence[Branch]) -> float:
         if measure == LATENCY:
-            return 1000 * seconds_of([self._run], self._device, _LATENCY_ROUNDS)[0]
+            return 1000 * seconds_of([self._run], self._device, LATENCY_ROUNDS)[0]
         return round(sum(self.by_branch(measure, branches).values()))
 
     @torch.no_grad()

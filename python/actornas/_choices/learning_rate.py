@@ -6,41 +6,48 @@ import functools
 import math
 from collections.abc import Mapping
 
-from .._job.rates import best_rate
+from .._job.rates import RATES, best_rate
 from .._supernet.recipe import Choices
 from .._supernet.split import Split
 from .._supernet.torch_learner import TorchLearner
-from .supernet import Supernet
+from .supernet import SAMPLED_BATCHES, Supernet
 
 USUAL = 3e-3
 """The rate of the job's optimizer. The run stores a factor on it, so a continued call keeps its rate."""
-_VALIDATIONS, _BATCHES = 4, 8
-_WARMING_SHARE = 0.1
-# A long training does better with a share of a short one's rate, the more so if it repeats little data.
-_MOST_SHARE, _LEAST_SHARE = 0.5, 0.1
-_LOW_ENOUGH = 1e-3
+# Short trainings cannot tell two rates apart if their losses differ by less than this share.
+_TIE = 0.01
 # A short training with SOAP tolerates rates that are too noisy for a long one.
 _MOST_WITH_SOAP = 6e-3
 
 
-def found(net: Supernet, splits: Mapping[str, Split], choices: Choices, steps: int) -> float:
+def found(net: Supernet, splits: Mapping[str, Split], choices: Choices, steps: int) -> tuple[float, float]:
+    """Returns the rate for a long training, and one that may be as good. Without a doubt, they are equal."""
     train, valid, recipe = splits["train"], splits["valid"], net.recipe
-    jobs = valid.jobs(0, recipe.eval_batch_size, range(min(_BATCHES, valid.batches_per_pass(recipe.eval_batch_size))))
-
-    def loss_at(rate: float) -> float:
-        learner, losses = TorchLearner(recipe, net.build().model, lambda doubt: None), []
-        for part in range(_VALIDATIONS):
-            own = range(part * steps // _VALIDATIONS, (part + 1) * steps // _VALIDATIONS)
-            for step, batch in zip(own, train.minibatches(0, own, recipe.batch_size)):
-                factor = min(1, (step + 1) / (_WARMING_SHARE * steps)) * (1 - step / steps)
-                learner.train(choices, batch, factor * rate / USUAL)
-            with learner.evaluating(choices, lambda: train.minibatches(0, range(2), recipe.batch_size)):
-                score = functools.partial(learner.evaluate, choices)
-                losses.append(net.scorer.numbers(score, valid, jobs, only_loss=True)["loss"])
-        return min((one for one in losses if one is not None), default=math.inf)
-
-    passes = max(1, steps / train.batches_per_pass(recipe.batch_size))
-    share = max(_LEAST_SHARE, _MOST_SHARE / math.sqrt(passes))
+    jobs = valid.jobs(0, recipe.eval_batch_size, range(min(SAMPLED_BATCHES, valid.batches_per_pass(recipe.eval_batch_size))))
     most = _MOST_WITH_SOAP if net.matrix_steps.soap_size else math.inf
-    best = best_rate(lambda rate: loss_at(rate) if share * rate <= 2 * most else math.inf, USUAL)
-    return float(f"{min(most, _MOST_SHARE * best, max(share * best, _LOW_ENOUGH)):.2g}")
+
+    @functools.cache
+    def loss_at(rate: float) -> float:
+        if rate > 2 * 2 * most:
+            return math.inf
+        learner = TorchLearner(recipe, net.build().model, lambda doubt: None)
+        for step, batch in enumerate(train.minibatches(0, range(steps), recipe.batch_size)):
+            learner.train(choices, batch, min(10 * (step + 1) / steps, 1) * (1 - step / steps) * rate / USUAL)
+        with learner.evaluating(choices, lambda: train.minibatches(0, range(2), recipe.batch_size)):
+            loss = net.scorer.numbers(functools.partial(learner.evaluate, choices), valid, jobs, only_loss=True)["loss"]
+        return math.inf if loss is None else loss
+
+    def for_long(rate: float) -> float:
+        return float(f"{min(most, rate / 2):.2g}")
+
+    best = best_rate(loss_at, USUAL)
+    start = place = min(range(len(RATES)), key=lambda one: abs(math.log(RATES[one] / best)))
+
+    def ties(other: int) -> bool:
+        lowest = loss_at(RATES[start])
+        return 0 <= other < len(RATES) and loss_at(RATES[other]) - lowest <= _TIE * abs(lowest)
+
+    while ties(place + 1):  # a model that begins on a plateau needs the highest one
+        place += 1
+    place -= place == start and ties(start - 1)
+    return for_long(best), for_long(best * RATES[place] / RATES[start])

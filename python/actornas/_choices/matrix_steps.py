@@ -42,9 +42,9 @@ class MatrixSteps:
                 soap.step(matrices, optimizer.state["soap"], group["lr"], self.soap_size)
 
 
-def strong_decay(rate: float, batches_per_pass: int, passes: float = _REMEMBERED_PASSES) -> float:
+def strong_decay(rate: float, batches_per_pass: int) -> float:
     """AdamW's weights are an average over 1 / (rate x decay) steps (Wang and Aitchison, 2024, arXiv 2405.13698)."""
-    return min(_STRONGEST_DECAY, 1 / (rate * max(_REMEMBERED_STEPS, passes * batches_per_pass)))
+    return min(_STRONGEST_DECAY, 1 / (rate * max(_REMEMBERED_STEPS, _REMEMBERED_PASSES * batches_per_pass)))
 
 
 def affordable_size(uses: float) -> int:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import functools
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
@@ -17,10 +17,10 @@ from .._job.folder import GRAPH, write_latency
 from .._job.measuring import Measurement
 from .._job.scoring import Scorer
 from .._job.table import short, with_shares
-from .._supernet.recipe import Choices
 from .._supernet.weights_file import FILE
 from . import files
 from .bounds import COST, LATENCY, Bounds, load
+from .chance import SLIGHT_GAIN
 from .factory import Factory
 from .prepared import Prepared
 from .results import FoundModel, FoundModels
@@ -58,11 +58,16 @@ class Outcome:
             title = "baseline model" if name == _BASELINE else "chosen model"
             self._numbers[name] = measurement.corrected(title, functools.partial(read, folder), self._numbers[name])
         self._warnings = measurement.warnings
+        if (gain := prepared.gain(read(folders[self._winners[0]["folder"]]))) < SLIGHT_GAIN:
+            self._warnings.append(
+                f"The chosen model has hardly learned: its loss is {100 * max(0, gain):.0f} % below that of its mean output. "
+                "Unless the data allows no more, train for longer, or give another learning_rate."
+            )
         if LATENCY not in self._bounds.loosest:
             for numbers, time in zip(self._numbers.values(), prepared.milliseconds([*folders.values()], read)):
                 numbers[LATENCY] = time
 
-    def result(self, baseline_note: Callable[[Choices], str], has_time: bool) -> FoundModel | FoundModels:
+    def result(self, baseline_note: str, has_time: bool) -> FoundModel | FoundModels:
         baseline = self._model(_BASELINE) if _BASELINE in self._numbers else None
         models = [self._model(one["folder"]) for one in self._winners]
         for found, entrant in zip(models, self._winners):
@@ -77,7 +82,7 @@ class Outcome:
         if has_time and (steps := models[0].minibatches) < _HARDLY_TRAINED:
             warnings.append(f"The time has allowed only {counted(steps, 'minibatch')}. Give the call more time.")
         if baseline and not self._is_unrivalled(models[0]):
-            self._compare(models, baseline, baseline_note(baseline._description["choices"]), notes, warnings)
+            self._compare(models, baseline, baseline_note, notes, warnings)
         if change := next(filter(None, (one._description.get("reload_failure") for one in models)), None):
             warnings.append(f"After save_pretrained and from_pretrained, the model {change}. Use actornas.restore or torch.save.")
         for text in warnings:

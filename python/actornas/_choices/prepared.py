@@ -20,13 +20,12 @@ from .._supernet.torch_tensors import to_device
 from .._supernet.totals import Numbers
 from . import files, learning_rate
 from .bounds import COST, FLOPS, LATENCY, PARAMETERS
+from .costs import LATENCY_ROUNDS
 from .first_step import FirstStep
 from .matrix_steps import affordable_size
 from .setup import Setup
-from .supernet import Supernet
+from .supernet import TIMED_STEPS, Supernet
 
-_TIMED_STEPS = 3
-_LATENCY_ROUNDS = 9
 _SMALL_MODEL, _LONG_STEP, _FLOPS_PER_WEIGHT = 2e6, 1e7, 200
 
 
@@ -91,7 +90,7 @@ class Prepared:
     def _time(self, usual: Choices, first: Choices, others: Sequence[Choices] = ()) -> None:
         """The others take one step each, which shows that they can."""
         size, valid, model = self._job.data.batch_size, self.splits["valid"], self._net.space.model
-        batches = self.splits["train"].minibatches(0, range(4 + len(others) + 2 * (_TIMED_STEPS + 1)), size)
+        batches = self.splits["train"].minibatches(0, range(4 + len(others) + 2 * (TIMED_STEPS + 1)), size)
 
         def step(one: Choices) -> None:
             learner.train(one, next(batches), 0.0)
@@ -108,7 +107,7 @@ class Prepared:
             for one in others:
                 step(one)
             steps = [functools.partial(step, one) for one in (usual, first)]
-            self.step_seconds, self.baseline_seconds = seconds_of(steps, self.device, _TIMED_STEPS)
+            self.step_seconds, self.baseline_seconds = seconds_of(steps, self.device, TIMED_STEPS)
         except Exception as error:
             hint = " Use sparse=False, or pass your own optimizer." * ("sparse gradients" in str(error))
             hint += f" {checks.hint(error)}".rstrip()
@@ -135,10 +134,13 @@ class Prepared:
         work = flops * len(self.splits["train"].rows_of(0, 0, self._job.data.batch_size))
         return bool(self.device.type == "cpu" and parameters <= _SMALL_MODEL and work >= _LONG_STEP + _FLOPS_PER_WEIGHT * parameters)
 
-    def learning_rate(self, steps: int, soap_size: int) -> float:
+    def learning_rate(self, steps: int, soap_size: int) -> tuple[float, float]:
         """Tries rates for some steps each. A large architecture within the bounds does that, as it diverges first."""
         self._net.matrix_steps.soap_size = soap_size
         return learning_rate.found(self._net, self.splits, self._large(), steps)
+
+    def gain(self, module: Any) -> float:
+        return self._net.gain(module, self.splits["valid"])
 
     def _large(self) -> Choices:
         raise NotImplementedError
@@ -149,5 +151,5 @@ class Prepared:
         names = [repr(files.choices_in(one)) for one in folders]
         modules = {name: load(one) for name, one in zip(names, folders)}
         runs = [functools.partial(self._net.runner(one), one) for one in modules.values()]
-        seconds = dict(zip(modules, seconds_of(runs, self.device, _LATENCY_ROUNDS)))
+        seconds = dict(zip(modules, seconds_of(runs, self.device, LATENCY_ROUNDS)))
         return [1000 * seconds[name] for name in names]

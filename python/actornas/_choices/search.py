@@ -13,12 +13,14 @@ from typing import Any
 from .._client import configuration
 from .._client.diagnostics import warn
 from .._client.fingerprint import fingerprint
+from .._client.launcher import ConfigurationError
 from .._client.status_line import step
 from .._client.wording import counted
 from .._job.launch import Kind, Launch
 from .._supernet.recipe import Choices
 from . import plan
 from .bounds import LATENCY, Bounds, listed
+from .factory import RATE, Factory
 from .learning_rate import USUAL
 from .outcome import Outcome
 from .prepared import Prepared
@@ -28,37 +30,50 @@ from .setup import Setup
 _KIND = Kind("search_model", "actornas._choices")
 # The names of runs have a hash of these values, whatever the plan of a search is.
 _IN_NAMES = {"search.controller-steps": 20, "finals.candidates": 4, "finals.halving-share": 0.2}
-_STARTING_SECONDS = 6
 _SHAPING = "start-with", "yardstick", "constraints", "search.", "finals."
-_CLOSING_SECONDS = 5
+# Of a budget of time, about so much goes to starting and saving.
+_OVERHEAD_SECONDS = 6
 _SLOW_BASELINE = 2.5
-# The training at each of about four learning rates: its share of all steps, and its limits.
-_PROBE_SHARE, _SHORTEST_PROBE, _LONGEST_PROBE = 0.02, 8, 200
+_SHORTEST_PROBE = 8
+_TEAM_MOMENTUM, _SHORTEST_PERIOD = 0.6, 20
 
 
 class ModelSearch(abc.ABC):
-    """One call of search_model(). A subclass says how architectures are proposed."""
+    """One call of search_model(). A subclass says how architectures are proposed.
 
-    _ONLY_OWN: str
+    Attributes:
+        _usual: an architecture within the bounds.
+        _note: describes the baseline model.
+    """
 
-    def __init__(self, job: Setup, prepared: Prepared, is_local: bool, quiet: bool) -> None:
-        self._job, self._prepared, self._bounds = job, prepared, job.bounds or Bounds()
+    _usual: Choices
+    _note: str
+
+    def __init__(self, job: Setup, prepared: Prepared, decisions: list[Any], is_local: bool, quiet: bool) -> None:
+        self._job, self._prepared, self._decisions, self._bounds = job, prepared, decisions, job.bounds or Bounds()
         self._is_local, self._quiet, self._has_baseline = is_local, quiet, True
         self._launch = Launch(_KIND, job, prepared.device, quiet)
         self._designs: list[dict[str, Any]] = []
+        self._rate = 0.0
 
-    @abc.abstractmethod
-    def add_design(self, name: str, choices: Mapping[str, Any]) -> None: ...
+    def add_design(self, name: str, choices: Mapping[str, Any]) -> None:
+        try:
+            fault = self._prepared.fault_of(design := self._completed(choices))
+        except ConfigurationError as error:
+            raise ConfigurationError(f"The design {name!r} is wrong. {error}") from None
+        if fault:
+            raise ConfigurationError(f"The design {name!r} {fault}.")
+        self._designs.append(named(design, name))
 
     def run(
         self, given: Mapping[str, Any], baseline: bool, deadline: float | None, cluster: str | None, finds_rate: bool
     ) -> FoundModel | FoundModels:
         self._has_baseline, bounds = baseline, self._bounds
-        keys = self._with_defaults(self._keys(baseline) | dict(given))
+        keys, identity = self._stated(given)
         if bounds.front:
             keys["objectives"] = [*keys["objectives"], {"name": bounds.measure, "goal": "min"}]
             keys["finals.bounds"] = sorted(bounds.stated.front, reverse=True)
-        stem = self._stem(_IN_NAMES | keys, cluster)
+        stem = self._stem(_IN_NAMES | keys, identity, cluster)
         keys["constraints"] = [*map(self._constraint, bounds.loosest), *keys.get("constraints", ())]
         if bounds.front:
             keys["finals.bounds"] = sorted(bounds.front, reverse=True)
@@ -69,24 +84,19 @@ class ModelSearch(abc.ABC):
             self._launch.fitted |= self._optimizer(keys, 2 * keys["finals.minibatches"] if left is None else max(0, left))
         else:  # an earlier call with this name may have found one
             keys.setdefault("supernet.rate-factor", 1.0)
-        seconds = deadline and max(1, round(deadline - monotonic() - _CLOSING_SECONDS - self._measuring_seconds()))
-        if seconds and self._is_too_short(given, seconds) and (alone := self._only_own()):
-            warn(f"The time is too short for a search. Unless this call continues one, {self._ONLY_OWN}.")
-            self._launch.fitted |= alone
-        else:
-            self._launch.fitted |= self._plan(keys, seconds) | ({"finals.candidates": 4} if keys.get("finals.rounds") else {})
-        self._launch.fitted |= plan.of_teams(self._prepared.averages_cheaply() and "workers.devices" not in keys)
+        seconds = deadline and max(1, round(deadline - monotonic() - self._measuring_seconds()))
+        self._launch.fitted |= self._fitted(keys, given, seconds)
         if seconds:
-            self._job.usual, keys["budget.time"] = self._usual(), timedelta(seconds=seconds)
+            self._job.usual, keys["budget.time"] = self._usual, timedelta(seconds=seconds)
             self._warn_of_slow_baseline()
-        scope = f"with {counted(self._decision_count(), 'decision')}" + f" and at most {listed(bounds.loosest)}" * bool(bounds.loosest)
+        scope = f"with {counted(len({one['name'] for one in self._decisions}), 'decision')}" + f" and at most {listed(bounds.loosest)}" * bool(bounds.loosest)
         scope += f", for {counted(len(bounds.front), 'model')}" * bool(bounds.front)
         self._prepared.free()
         trials = self._launch.search(keys, stem, cluster, scope)
         outcome = Outcome(self._job, trials, *self._launch.trained(trials), keys["objectives"][0]["goal"] == "max")
         with step("measuring the chosen model", self._quiet):
             outcome.measure(self._prepared, keys["run.seed"])
-        return outcome.result(self._baseline_note, has_time=bool(seconds))
+        return outcome.result(self._note, has_time=bool(seconds))
 
     def _measuring_seconds(self) -> float:
         splits = self._prepared.splits
@@ -105,68 +115,61 @@ class ModelSearch(abc.ABC):
         """Returns the keys for the optimizer of a call that has time for so many steps."""
         if not isinstance(size := keys.get("supernet.soap-size"), int):
             size = self._prepared.soap_size() if self._is_local else 0
-        probe, factor = round(min(_LONGEST_PROBE, _PROBE_SHARE * steps, math.sqrt(steps))), 1.0
+        # Each of about four rates trains for this long, and for at most 2 % of the time.
+        probe, factors = round(min(math.sqrt(steps), steps / 50)), {"supernet.rate-factor": 1.0}
         if probe >= _SHORTEST_PROBE:
             with step("choosing the learning rate", self._quiet):
-                factor = self._rate_factor(self._prepared.learning_rate(probe, size))
-        return {
-            "supernet.rate-factor": factor,
-            "supernet.warm-up": 0 if self._job.schedule else probe // 2,
-            "supernet.soap-size": size,
-        }
+                self._rate, other = self._prepared.learning_rate(probe, size)
+            if all(one["name"] != RATE for one in self._decisions) or not isinstance(self._job.model, Factory):
+                factors = {"supernet.rate-factor": round(self._rate / USUAL, 6), "supernet.other-rate": round(other / self._rate, 3)}
+        return {**factors, "supernet.warm-up": 0 if self._job.schedule else probe // 2, "supernet.soap-size": size}
 
-    def _rate_factor(self, rate: float) -> float:
-        return round(rate / USUAL, 6)
-
-    def _steps_in(self, keys: Mapping[str, Any], seconds: float) -> float:
+    def _fitted(self, keys: Mapping[str, Any], given: Mapping[str, Any], seconds: float | None) -> dict[str, Any]:
+        """Returns the keys that follow from the time of a new search."""
+        steps = keys["finals.minibatches"] if seconds is None else max(1, (seconds - _OVERHEAD_SECONDS) / self._prepared.step_seconds)
         workers = count if isinstance(count := keys.get("workers.count"), int) else 1
-        return max(1, (seconds - _STARTING_SECONDS) / self._prepared.step_seconds) * workers
-
-    def _is_too_short(self, given: Mapping[str, Any], seconds: float) -> bool:
-        """Other workers may be many or faster, and a user who shapes the search wants one."""
+        averages_often = self._prepared.averages_cheaply() and "workers.devices" not in keys
+        of_teams = {"supernet.team-momentum": _TEAM_MOMENTUM, "finals.average-every": _SHORTEST_PERIOD * averages_often}
+        # Other workers may be many or faster, and a user who shapes the search wants one.
         is_shaped = self._designs or self._bounds.front or any(key.startswith(_SHAPING) for key in given)
-        return self._is_local and self._steps_in(given, seconds) < plan.SHORTEST and not is_shaped
+        if seconds and steps * workers < plan.SHORTEST and self._is_local and not is_shaped and (alone := self._alone()):
+            warn("The time is too short for a search. Unless this call continues one, only your design trains.")
+            return alone | of_teams
+        return self._plan(keys, steps, workers, bool(seconds)) | of_teams | ({"finals.candidates": 4} if keys.get("finals.rounds") else {})
 
-    def _stem(self, keys: Mapping[str, Any], cluster: str | None) -> str:
+    def _stem(self, keys: Mapping[str, Any], identity: tuple[Any, ...], cluster: str | None) -> str:
         """Returns the beginning of the names of this call's runs. Trainable weights may differ at each start."""
         job = self._job
         further = filter(None, [job.schedule, job.objective != "loss" and job.task.evaluate, job.cost and job.cost.function])
         call = (
             configuration.hocon({key: value for key, value in keys.items() if not key.startswith("workers.")}),
-            *self._identity(),
+            *identity,
             [fingerprint(one) for one in (job.task.loss, job.optimizer, *further)],
             [split.fingerprint() for split in self._prepared.splits.values()],
             (dict(self._bounds.stated.loosest), job.data.batch_size, job.latency_rows, job.max_gradient_norm, job.fixed_tensors(), cluster),
         )
         return f"model-{hashlib.sha256(repr(call).encode()).hexdigest()[:8]}-"
 
-    def _with_defaults(self, keys: dict[str, Any]) -> dict[str, Any]:
-        return keys
+    @abc.abstractmethod
+    def _completed(self, choices: Mapping[str, Any]) -> Choices:
+        """Checks a design, and adds the decisions that it lacks."""
 
     @abc.abstractmethod
-    def _keys(self, baseline: bool) -> dict[str, Any]:
-        """Returns the keys that no measured time changes."""
-
-    @abc.abstractmethod
-    def _plan(self, keys: Mapping[str, Any], seconds: float | None) -> dict[str, Any]:
-        """Returns the further keys of a new search."""
-
-    @abc.abstractmethod
-    def _only_own(self) -> dict[str, Any]:
-        """Returns the keys with which only the user's design trains, or none if it cannot."""
-
-    @abc.abstractmethod
-    def _identity(self) -> tuple[Any, ...]:
-        """Describes the model for the name of the run."""
+    def _stated(self, given: Mapping[str, Any]) -> tuple[dict[str, Any], tuple[Any, ...]]:
+        """Returns the keys that no measured time changes, and a description of the model. They name the run."""
 
     @abc.abstractmethod
     def _constraint(self, measure: str) -> dict[str, Any]: ...
 
     @abc.abstractmethod
-    def _usual(self) -> Choices: ...
+    def _plan(self, keys: Mapping[str, Any], steps: float, workers: int, has_time: bool) -> dict[str, Any]:
+        """Returns the further keys of a new search."""
 
     @abc.abstractmethod
-    def _decision_count(self) -> int: ...
+    def _alone(self) -> dict[str, Any]:
+        """Returns the keys with which only the user's design trains, or none if it cannot."""
 
-    @abc.abstractmethod
-    def _baseline_note(self, choices: Choices) -> str: ...
+
+def named(choices: Choices, name: str, **marks: bool) -> dict[str, Any]:
+    """Returns an entry of `start-with`."""
+    return {**choices, "nas": {"name": name, **marks}}

@@ -4,37 +4,32 @@ from __future__ import annotations
 
 import contextlib
 import functools
-import math
 import re
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from torch import nn
-
 from .._job.server import JobServer
 from .._runtime.channel import Channel
 from .._supernet.recipe import Choices
+from .._supernet.server import EVALUATIONS_PER_STEP
 from .._supernet.torch_tensors import worker_device
 from .._supernet.totals import Numbers
-from .bounds import COST
+from .bounds import COST, LATENCY
+from .chance import CLEAR_GAIN
 from .matrix_steps import strong_decay
 from .own_cost import CostError
+from .plan import TRIALS_PER_BATCH
 from .setup import Setup
 from .supernet import Supernet
 
 _MOST_CAUSES = 3
-_WORTH_OF_IMAGES = 6
-TRIALS_PER_BATCH = 20
-_LOSS_BATCHES, METRIC_BATCHES = 2, 8
-"""The batches of a trial. A number of evaluate is coarser than the loss."""
+_TRIAL_BATCHES = 4
 
 
 class ChoiceServer(JobServer):
-    """Adds the costs to each result. Successive trials read the same batches, so that they compare better."""
+    """Adds the costs to each result."""
 
     _NET: type[Supernet] = Supernet
-    _MEASURED_ONCE: tuple[str, ...] = (COST,)
-    """A finalist keeps the values of these costs, on whichever worker it trains."""
 
     def __init__(self, channel: Channel, job: Setup) -> None:
         splits = job.data.splits()
@@ -51,12 +46,12 @@ class ChoiceServer(JobServer):
         self._net.free()  # or else a slow collection of garbage would look for it
         super()._replace_model()
 
-    def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
-        return 1 if is_trial else self._recipe.calibration_batches
+    def _trial_steps(self) -> int:
+        """Returns 0 unless this request measures a short training."""
+        return int(self._request.get("trained", 0)) if self._request.get("batch") is not None else 0
 
-    def _worth_of_batch(self) -> int:
-        norms = (one for one in self._net.space.model.modules() if hasattr(one, "running_var"))
-        return _WORTH_OF_IMAGES if all(isinstance(one, (nn.BatchNorm2d, nn.BatchNorm3d)) for one in norms) else 1
+    def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
+        return 1 if is_trial and not self._trial_steps() else self._recipe.calibration_batches
 
     def _highest_rate(self) -> float:
         """Returns 0 for shared weights, and for the user's optimizer."""
@@ -65,11 +60,8 @@ class ChoiceServer(JobServer):
     def _train(self, steps: list[dict[str, Any]]) -> dict[str, Any]:
         rate, matrices = self._highest_rate(), self._net.matrix_steps
         matrices.soap_size = self._request.get("soap_size", 0)
-        matrices.decay = self._decay(rate) if rate else 0
+        matrices.decay = strong_decay(rate, self._pass) if rate and self._request.get("memorizes") and self._net.has_usual_decay() else 0
         return super()._train(steps)
-
-    def _decay(self, rate: float) -> float:
-        return strong_decay(rate, self._pass) if self._request.get("memorizes") else 0
 
     def _train_step(self, choices: Choices, batch: Any, rate: float) -> float | None:
         if repr(choices) not in self._impossible:
@@ -116,22 +108,24 @@ class ChoiceServer(JobServer):
                     numbers[measure] = value if measure == COST else round(value)
                 else:
                     numbers[measure] = self._cost(measure, choices)
-        if self._request.get("hints"):
-            numbers["nas.slowness"] = net.slowness(choices) if job.usual else 1
-            if job.objective == "loss":  # the loss of a row varies about as much as it is large
-                numbers["nas.noise"] = abs(numbers["loss"] or 0) / math.sqrt(self._splits["valid"].size)
+            if self._request.get("hints"):
+                numbers["nas.learned"] = float(not net.gain(net.space.model, self._splits["valid"]) < CLEAR_GAIN)
+        if self._request.get("hints") and job.usual:
+            numbers["nas.slowness"] = net.slowness(choices)
         return {"numbers": numbers}
 
     def _measure(self, evaluate: Callable[[Any], Any], data: str, batch: int | None) -> Numbers:
+        """All short trainings read the same batches, which take a small part of their time."""
         split, size, objective = self._splits[data], self._recipe.eval_batch_size, self._job.objective
-        count = _LOSS_BATCHES if objective == "loss" else METRIC_BATCHES
-        if batch is None or (objective != "loss" and split.batches_per_pass(size) <= count):
+        count = max(_TRIAL_BATCHES, self._trial_steps() // EVALUATIONS_PER_STEP)
+        needs_all_numbers = objective != "loss" or self._trial_steps()
+        if batch is None or (needs_all_numbers and split.batches_per_pass(size) <= count):
             return super()._measure(evaluate, data, None)
         count = min(count, split.batches_per_pass(size))
         jobs = split.jobs(self._seed, size, range(count * batch, count * (batch + 1)))
-        if objective == "loss":  # a second pass through the model would cost time
-            return self._scorer.numbers(evaluate, split, jobs, only_loss=True)
-        return self._scorer.sample(evaluate, split, jobs, size, objective)
+        if needs_all_numbers:
+            return self._scorer.sample(evaluate, split, jobs, size, objective)
+        return self._scorer.numbers(evaluate, split, jobs, only_loss=True)  # a second pass would cost time
 
     def _validated_batches(self) -> float:
         return super()._validated_batches() * (2 if self._job.task.evaluate else 1)
@@ -141,8 +135,9 @@ class ChoiceServer(JobServer):
         return super()._export(choices, folder)
 
     def _cost(self, measure: str, choices: Choices) -> float:
+        """A finalist keeps its measured costs, on whichever worker it trains."""
         key = repr((measure, choices))
-        if measure in self._MEASURED_ONCE and measure in (known := self._request.get("costs", {})):
+        if measure in (COST, LATENCY) and measure in (known := self._request.get("costs", {})):
             return float(known[measure])
         if key not in self._costs:
             net = self._net

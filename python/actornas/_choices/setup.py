@@ -32,7 +32,6 @@ class Setup:
         rate: the learning rate of the optimizer, or 0 if that is the user's.
         objective: the number that ranks architectures.
         first: the choices of a function's baseline model.
-        slowest: with a budget of time, a trial takes at most so many times as long as the usual architecture's.
         screened: the costs of the function's models that the preparation has measured.
     """
 
@@ -51,7 +50,6 @@ class Setup:
     bounds: Bounds | None = None
     cost: OwnCost | None = None
     first: Choices | None = None
-    slowest: float = 1.0
     screened: dict[str, dict[str, float]] | None = None
 
     def server(self, channel: Channel) -> Server:

@@ -18,15 +18,15 @@ from .._runtime.randomness import rows, seed_all
 from .._supernet.recipe import Choices, Recipe
 from .._supernet.split import Split
 from .._supernet.torch_tensors import to_device
-from . import files
+from . import chance, files
 from .costs import Meter
 from .matrix_steps import MatrixSteps
 from .setup import Setup
 from .space import Branch, ModelSpace
 
-# Batches for the statistics of batch normalization, where the numbers are reported.
-_IN_RESULTS = 8
-_TIMED_STEPS = 3
+SAMPLED_BATCHES = 8
+"""So many batches stand for all, as in the statistics of batch normalization."""
+TIMED_STEPS = 3
 
 
 class Supernet:
@@ -53,7 +53,7 @@ class Supernet:
             extract=None,
             batch_size=job.data.batch_size,
             eval_batch_size=job.data.batch_size,
-            calibration_batches=_IN_RESULTS,
+            calibration_batches=SAMPLED_BATCHES,
             max_gradient_norm=job.max_gradient_norm,
             evaluate_saved=self.scorer.of_batch,
             save=self._save,
@@ -107,6 +107,21 @@ class Supernet:
         """Returns the learning rate before any factor, or 0 for the user's optimizer."""
         return self._job.rate
 
+    def has_usual_decay(self) -> bool:
+        """False if the user's space sets the weight decay."""
+        return True
+
+    def gain(self, model: Any, split: Split) -> float:
+        """Returns the share by which a model's loss is below chance. The data may be sorted."""
+        size = self._job.data.batch_size
+        steps = sorted({split.batches_per_pass(size) * part // SAMPLED_BATCHES for part in range(SAMPLED_BATCHES)})
+
+        def loss() -> float:
+            batches = (batch for batch, _ in split.counted(split.jobs(0, size, steps)))
+            return sum(float(self.task.loss(model, to_device(batch, self._device))) for batch in batches)
+
+        return chance.gain(model, loss)
+
     def _plain(self, choices: Choices, device: Any = None) -> Any:
         self._selected = None
         return self.space.plain(self.space.architecture(choices), device)
@@ -129,7 +144,7 @@ class Supernet:
         """Returns the time of a forward and a backward pass, as a multiple of that of the job's usual architecture."""
         if repr(choices) not in self._slowness:
             runs = [self._passes(one) for one in (choices, self._job.usual or {})]
-            own, usual = seconds_of(runs, self._device, _TIMED_STEPS)
+            own, usual = seconds_of(runs, self._device, TIMED_STEPS)
             self._slowness[repr(choices)] = own / usual
         return self._slowness[repr(choices)]
 

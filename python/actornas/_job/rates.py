@@ -6,7 +6,7 @@ import functools
 import math
 from collections.abc import Callable
 
-_RATES = [1e-5, 3e-5, 1e-4, 3e-4, 1e-3, 3e-3, 1e-2, 3e-2]
+RATES = [1e-5, 3e-5, 1e-4, 3e-4, 1e-3, 3e-3, 1e-2, 3e-2]
 
 
 def best_rate(loss_at: Callable[[float], float], usual: float) -> float:
@@ -14,9 +14,9 @@ def best_rate(loss_at: Callable[[float], float], usual: float) -> float:
 
     @functools.cache
     def result(place: int) -> float:
-        return loss_at(_RATES[place]) if 0 <= place < len(_RATES) else math.inf
+        return loss_at(RATES[place]) if 0 <= place < len(RATES) else math.inf
 
-    place = _RATES.index(usual)
+    place = RATES.index(usual)
     while result(place) == math.inf and place > 0:
         place -= 1
     direction = 1 if result(place + 1) < result(place) else -1
@@ -26,4 +26,4 @@ def best_rate(loss_at: Callable[[float], float], usual: float) -> float:
     curvature = below - 2 * best + above
     # The lowest point of a parabola through the three results lies between two of the rates.
     offset = (below - above) / curvature / 2 if 0 < curvature < math.inf else 0
-    return float(f"{_RATES[place] * 10 ** (offset / 2):.2g}")
+    return float(f"{RATES[place] * 10 ** (offset / 2):.2g}")

@@ -28,7 +28,7 @@ _ROUNDING = 0.01
 _CHECK_EXTRACT = "Check extract, or pass evaluate_saved if evaluate does more with the model than call it"
 # The batches that show whether a number is a mean, and the share by which it may then depend on their size.
 _HALVED_BATCHES, _BY_SIZE = 16, 0.02
-_EVALUATIONS_PER_STEP = 3
+EVALUATIONS_PER_STEP = 3
 # Weights that have trained alone get one batch for their statistics for so many steps, up to a limit.
 _IN_VALIDATION, _IN_EXPORT = (32, 64), (4, 256)
 
@@ -199,7 +199,7 @@ class Server:
                 "parameters and buffers": f"{len(self._layout)} tensors, types and shapes {layout}",
             },
             "pass": self._pass,
-            "validation_cost": self._validated_batches() / _EVALUATIONS_PER_STEP,
+            "validation_cost": self._validated_batches() / EVALUATIONS_PER_STEP,
         }
 
     def _validated_batches(self) -> float:
@@ -268,10 +268,10 @@ class Server:
         return self._learner.train(choices, batch, rate)
 
     def _rate(self, step: Mapping[str, Any]) -> float:
-        """The user's schedule replaces the linear fall, which the rate includes."""
+        """The user's schedule replaces the linear fall."""
         if self._recipe.schedule is None or "progress" not in step:
             return float(step["rate"])
-        return float(step["rate"] / (1 - step["progress"]) * self._recipe.schedule(step["progress"]))
+        return float(step["peak"] * self._recipe.schedule(step["progress"]))
 
     def _evaluate(self, choices: Choices, batch: int | None) -> dict[str, Any]:
         with self._evaluating(choices, is_trial=batch is not None):
@@ -340,7 +340,7 @@ class Server:
         steps = list(range(self._calibration_batches(choices, is_trial)))
         if steps and not is_trial and (trained := self._request.get("trained")):
             per_batch, most = _IN_EXPORT if self._request["type"] == "export" else _IN_VALIDATION
-            count = min(self._pass, max(len(steps), min(most, trained // per_batch) // self._worth_of_batch()))
+            count = min(self._pass, max(len(steps), min(most, trained // per_batch)))
             steps = [self._pass * one // count for one in range(count)]  # the data may be sorted
         with (
             self._learner.averaged() if self._request.get("averaged") else contextlib.nullcontext(),
@@ -352,10 +352,6 @@ class Server:
 
     def _calibration_batches(self, choices: Choices, is_trial: bool) -> int:
         return self._recipe.calibration_batches
-
-    def _worth_of_batch(self) -> int:
-        """Returns the batches of a table that give statistics as good as one of this model's batches."""
-        return 1
 
     def _calibration(self, steps: list[int]) -> Iterator[Any]:
         for batch in self._splits["train"].minibatches(self._seed, steps, self._recipe.batch_size):

@@ -55,7 +55,7 @@ public final class Benchmarks implements Callable<Integer> {
       description =
           "Parts to measure: step, mixture, profile, checkpoint, scaling, slow_worker, stopped, ranking, demo, writing, words; transfer, which needs 8 GiB of disk; one_stage, which needs 7z and zpaq;"
               + " optuna, conditions and held_out, which need Optuna; pytorch, inference, worth, supernet_overhead, supernet_memory,"
-              + " supernet_optuna, final_step, checks, between_leases, two_nodes, choices, functions, bounds, small_tables, shrink, shrink_search, shrink_onnx and shrink_with_loss, which need PyTorch. Default: those that need nothing.")
+              + " supernet_optuna, final_step, checks, between_leases, two_nodes, choices, choices_optuna, bounds, small_tables, shrink, shrink_search, shrink_onnx and shrink_with_loss, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
       EnumSet.of(
           Part.STEP,
@@ -216,7 +216,7 @@ public final class Benchmarks implements Callable<Integer> {
       case SUPERNET_MEMORY -> SupernetMemory.measure(jobs, shown);
 
       case CHOICES -> LayerChoices.measure(jobs, shown);
-      case FUNCTIONS -> LayerChoices.measureFunctions(jobs, shown);
+      case CHOICES_OPTUNA -> LayerChoices.measureRivals(jobs, shown);
       case BOUNDS -> LayerChoices.measureBounds(jobs, shown);
       case FINAL_STEP -> FinalStep.measure(jobs, shown);
       case CHECKS -> PublishedModels.measure("call_checks.py", jobs, data, shown);

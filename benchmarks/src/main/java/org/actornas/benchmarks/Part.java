@@ -57,7 +57,7 @@ enum Part {
   SHRINK_ONNX,
   SHRINK_WITH_LOSS,
   CHOICES,
-  FUNCTIONS,
+  CHOICES_OPTUNA,
   BOUNDS,
   SMALL_TABLES,
   SUPERNET_OPTUNA;
@@ -89,7 +89,7 @@ enum Part {
           SHRINK_ONNX,
           SHRINK_WITH_LOSS,
           CHOICES,
-          FUNCTIONS,
+          CHOICES_OPTUNA,
           BOUNDS,
           SMALL_TABLES,
           SUPERNET_OPTUNA ->

@@ -10,27 +10,42 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.actornas.benchmarks.harness.NasCommand;
 import org.actornas.benchmarks.harness.Result;
 import org.actornas.benchmarks.harness.SupernetJobs;
 import org.actornas.runs.FinalsResult;
 
 /**
- * Compares {@code actornas.search_model} with Optuna and with four designs by hand. Two jobs run
- * side by side, each with all its processes on one core.
+ * Compares {@code actornas.search_model} with the best of four designs by hand, and with Optuna.
+ * Two jobs run side by side, each with all its processes on one core.
  */
 public final class LayerChoices {
   private static final List<String> TASKS =
-      List.of("signals", "letters", "bounded", "table", "holes", "strips");
-  private static final List<String> FUNCTIONS = List.of("widths", "transformer");
+      List.of(
+          "signals",
+          "given-rate",
+          "letters",
+          "bounded",
+          "table",
+          "holes",
+          "strips",
+          "topics",
+          "widths",
+          "transformer",
+          "prices",
+          "heartbeats");
   private static final int BOUNDS = 3;
   private static final List<String> DESIGNS = List.of("0", "1", "2", "3");
   private static final int CORES = 2;
-  private static final int SEED_OF_CHOICES = 7;
-  private static final int SEED_OF_FUNCTIONS = 10;
+  private static final int FIRST_SEED = 13;
+  private static final int SECONDS = 90;
 
-  /** The seed that tunes the rates of the designs, and chooses the best design. */
+  /** The seed and the time with which the best design is chosen. */
   private static final int CHOOSING_SEED = 1;
+
+  private static final int CHOOSING_SECONDS = 40;
 
   private record Job(String task, String method, int seed) {
     String name() {
@@ -40,26 +55,23 @@ public final class LayerChoices {
 
   private LayerChoices() {}
 
+  /** The design gets the training of search_model. */
   public static void measure(SupernetJobs jobs, Consumer<Result> results)
       throws IOException, InterruptedException {
-    compare(
-        jobs,
-        "Choices in a model",
-        jobs.smoke() ? TASKS.subList(0, CORES) : TASKS,
-        seeds(jobs, SEED_OF_CHOICES),
-        results);
+    compare(jobs, "A search against designs", "alone", List.of(), results);
   }
 
-  public static void measureFunctions(SupernetJobs jobs, Consumer<Result> results)
+  /** The design and Optuna train with plain AdamW. */
+  public static void measureRivals(SupernetJobs jobs, Consumer<Result> results)
       throws IOException, InterruptedException {
-    compare(jobs, "A model from a function", FUNCTIONS, seeds(jobs, SEED_OF_FUNCTIONS), results);
+    compare(jobs, "A search against plain loops", "", List.of("optuna"), results);
   }
 
   /** Compares one search for three bounds, which has twice the time, with a search for each. */
   public static void measureBounds(SupernetJobs jobs, Consumer<Result> results)
       throws IOException, InterruptedException {
-    String task = FUNCTIONS.get(0);
-    List<Integer> seeds = seeds(jobs, SEED_OF_FUNCTIONS);
+    String task = "widths";
+    List<Integer> seeds = seeds(jobs);
     List<Job> all = new ArrayList<>();
     seeds.forEach(seed -> all.add(new Job(task, "front", seed)));
     for (int bound = 0; bound < BOUNDS; bound++) {
@@ -83,15 +95,18 @@ public final class LayerChoices {
     }
   }
 
-  private static List<Integer> seeds(SupernetJobs jobs, int first) {
-    return jobs.smoke() ? List.of(first) : List.of(first, first + 1, first + 2);
+  private static List<Integer> seeds(SupernetJobs jobs) {
+    return IntStream.range(FIRST_SEED, FIRST_SEED + (jobs.smoke() ? 1 : 3)).boxed().toList();
   }
 
+  /**
+   * @param training the beginning of the method that trains a design
+   */
   private static void compare(
       SupernetJobs jobs,
       String title,
-      List<String> tasks,
-      List<Integer> seeds,
+      String training,
+      List<String> others,
       Consumer<Result> results)
       throws IOException, InterruptedException {
     jobs.await(
@@ -99,40 +114,38 @@ public final class LayerChoices {
         jobs.start(
             "corpus",
             List.of(NasCommand.OWN, "corpus", "--out=" + jobs.folder().resolve("glosses"))));
-    for (String task : tasks) {
-      String design = bestDesign(jobs, task);
+    for (String task : jobs.smoke() ? TASKS.subList(0, 1) : TASKS) {
+      String design = bestDesign(jobs, task, training);
       List<Job> all = new ArrayList<>();
-      for (int seed : seeds) {
-        List.of("search", "optuna", design, "alone" + design)
+      for (int seed : seeds(jobs)) {
+        Stream.concat(Stream.of("search", design), others.stream())
             .forEach(method -> all.add(new Job(task, method, seed)));
       }
       run(jobs, all);
       Map<String, Double> loss = new HashMap<>();
       int proposed = 0;
-      double longest = 0;
       for (Job job : all) {
-        JsonNode measured = read(jobs, job.name());
-        loss.merge(job.method, measured.required("test").asDouble() / seeds.size(), Double::sum);
-        longest = Math.max(longest, measured.required("seconds").asDouble());
-        proposed += measured.required("origin").asText().equals(FinalsResult.SAMPLE) ? 1 : 0;
+        loss.merge(job.method, testLoss(jobs, job) / seeds(jobs).size(), Double::sum);
+        proposed +=
+            read(jobs, job.name()).required("origin").asText().equals(FinalsResult.SAMPLE) ? 1 : 0;
       }
       double search = loss.getOrDefault("search", Double.NaN);
-      results.accept(
+      Result result =
           Result.of(title, task)
               .with("test loss", search)
               .with("search / best design", search / loss.getOrDefault(design, Double.NaN))
-              .with("search / Optuna", search / loss.getOrDefault("optuna", Double.NaN))
-              .with(
-                  "search / design in search_model",
-                  search / loss.getOrDefault("alone" + design, Double.NaN))
-              .with("models from the controller", proposed)
-              .with("most seconds", longest));
+              .with("models from the strategy", proposed);
+      for (String other : others) {
+        result = result.with("search / " + other, search / loss.getOrDefault(other, Double.NaN));
+      }
+      results.accept(result);
     }
   }
 
-  private static String bestDesign(SupernetJobs jobs, String task)
+  private static String bestDesign(SupernetJobs jobs, String task, String training)
       throws IOException, InterruptedException {
-    List<Job> all = DESIGNS.stream().map(one -> new Job(task, one, CHOOSING_SEED)).toList();
+    List<Job> all =
+        DESIGNS.stream().map(one -> new Job(task, training + one, CHOOSING_SEED)).toList();
     run(jobs, all);
     Job best = all.get(0);
     for (Job job : all) {
@@ -164,7 +177,8 @@ public final class LayerChoices {
               job.task,
               job.method,
               job.seed,
-              (jobs.smoke() ? 10 : 180) * (job.method.equals("front") ? 2 : 1),
+              (jobs.smoke() ? 10 : job.seed == CHOOSING_SEED ? CHOOSING_SECONDS : SECONDS)
+                  * (job.method.equals("front") ? 2 : 1),
               jobs.folder()));
       running.put(job.name(), jobs.start(job.name(), command));
     }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.actornas.controller.task.Finalist;
 import org.actornas.controller.task.SimpleDesigns;
@@ -12,27 +11,39 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.Work;
 import org.actornas.runs.FinalsResult;
+import org.actornas.runs.plan.FinalsPlan;
+import org.actornas.runs.plan.Variant;
 
 /**
- * The rules of {@link Finals} in which {@link SimpleDesigns} take part. Shared weights favour what
- * learns first, so most places go to designs. Mixtures of the leaders join the first round when the
- * others have finished it.
+ * Says which models train in each round of {@link Finals} with {@link SimpleDesigns}.
+ *
+ * <ol>
+ *   <li>The first round has the user's designs, the strategy's best proposal and simple designs. It
+ *       goes on until its leader has learned.
+ *   <li>Mixtures of its leaders get half of the places in the second round.
+ *   <li>The user's best design stays until the last comparison, unless it is far behind.
+ * </ol>
  *
  * @param given the user's architectures
- * @param candidates the number of final candidates. Mixtures have the numbers after theirs
+ * @param candidates the number of final candidates. Further models have the numbers after theirs
+ * @param otherRate unless 1, a design also enters with this factor on its learning rate
  */
 record DesignContest(
-    SimpleDesigns designs, List<Architecture> given, Objectives objectives, int candidates) {
-  // One in so many places goes to a mixture, and one in so many to the strategy.
-  private static final int PER_MIXTURE = 4;
-  private static final int PER_SAMPLE = 6;
+    SimpleDesigns designs,
+    List<Architecture> given,
+    Objectives objectives,
+    int candidates,
+    float otherRate) {
+  /** With a budget of time, the first round has only as many models as can get so many steps. */
+  static final int FIRST_ROUND = 150;
+
+  /** A model is far behind if its objective is worse than the leader's by this share. */
+  private static final double FAR = 0.2;
 
   /** Longer training gains less, so a slow model loses only this share of the latest gain. */
   private static final double LATER_GAIN = 0.2;
-
-  /** The factor on a speed that is beyond the noise of its measurement. */
-  private static final double FASTER = 1.25;
 
   /** The designs among the final candidates. The strategy keeps a quarter of the free places. */
   List<Architecture> required() {
@@ -40,118 +51,58 @@ record DesignContest(
     int free = Math.max(0, candidates - own.size());
     return Stream.concat(own.stream(), designs.all().stream())
         .distinct()
-        .limit((long) own.size() + free - (coversSpace() ? 0 : (free + 3) / 4))
+        .limit((long) own.size() + free - (free + 3) / 4)
         .toList();
   }
 
-  private boolean coversSpace() {
-    return designs.isWholeSpace() && designs.all().size() <= candidates;
+  /**
+   * Fills the first round.
+   *
+   * @param found the candidates besides the user's, best first
+   */
+  List<Finalist> entering(List<Trial> own, List<Trial> found, int places) {
+    boolean triesRate = otherRate != 1 && own.size() < places;
+    int free = Math.max(0, places - own.size() - (triesRate ? 1 : 0));
+    Stream<Trial> proposal = found.stream().filter(one -> !isDesign(one)).limit(free > 1 ? 1 : 0);
+    Stream<Trial> others =
+        Stream.of(proposal, found.stream().filter(this::isDesign), found.stream())
+            .flatMap(some -> some)
+            .distinct()
+            .limit(free);
+    List<Finalist> all = new ArrayList<>();
+    Stream.concat(own.stream(), others)
+        .forEach(one -> all.add(Finalist.entering(one, false, Optional.empty())));
+    List<Report.NamedNumber> rate =
+        List.of(new Report.NamedNumber(Work.TrainModel.OTHER_RATE, otherRate));
+    Stream.concat(own.stream(), found.stream().filter(this::isDesign))
+        .findFirst()
+        .filter(any -> triesRate)
+        .map(one -> numbered(one, all.size(), one.architecture(), one.result()))
+        .map(one -> Finalist.entering(one, false, Optional.of(variantOf(one, rate))))
+        .ifPresent(all::add);
+    return all;
   }
 
-  private boolean mixes() {
-    return designs.isOn() && !coversSpace();
+  private static Variant variantOf(Trial trial, List<Report.NamedNumber> settings) {
+    return new Variant(0, trial.architecture().size(), settings);
   }
 
-  /** The most finalists, if so many candidates are usable. */
-  int mostAmong(int usable) {
-    return usable + (mixes() ? usable / (PER_MIXTURE - 1) : 0);
-  }
-
-  /** Chooses among candidates that are in the order of the shared weights. */
-  List<Trial> entering(List<Trial> found, int finalists, int taken) {
-    int places = Math.max(0, finalists - taken - (mixes() ? finalists / PER_MIXTURE : 0));
-    Stream<Trial> samples =
-        found.stream()
-            .filter(one -> !isDesign(one))
-            .limit(Math.min(places / 2, Math.max(1, finalists / PER_SAMPLE)));
-    return Stream.of(samples, found.stream().filter(this::isDesign), found.stream())
-        .flatMap(some -> some)
-        .distinct()
-        .limit(places)
-        .toList();
+  private Trial numbered(Trial like, int place, Architecture architecture, Report result) {
+    Trial.Position position =
+        new Trial.Position(like.stage(), like.epoch(), (long) candidates + place);
+    return new Trial(position, architecture, result, like.origin());
   }
 
   private boolean isDesign(Trial candidate) {
     return designs.all().contains(candidate.architecture());
   }
 
-  /** Fills the free places of a first round whose models are ranked. */
-  StageRound withMixtures(StageRound round) {
-    List<Finalist> present = round.all().stream().filter(one -> !one.yardstick()).toList();
-    List<Finalist> all = new ArrayList<>(round.all());
-    Trial leader = present.get(0).trial();
-    int count = present.size();
-    for (Architecture mixture :
-        designs.mixtures(usable(round).map(one -> one.trial().architecture()).toList())) {
-      if (count < round.plan().finalists()
-          && present.stream().noneMatch(one -> one.trial().architecture().equals(mixture))) {
-        Trial.Position position =
-            new Trial.Position(leader.stage(), leader.epoch(), (long) candidates + count);
-        // the leader's costs are not the mixture's
-        Report guess = objectives.main().report(objectives.of(leader), leader.reward());
-        Trial trial = new Trial(position, mixture, guess, leader.origin());
-        all.add(count++, Finalist.entering(trial, false, Optional.empty()));
-      }
-    }
-    return new StageRound(round.plan().withBrackets(List.of(count)), all, 0);
-  }
-
-  /**
-   * Orders the models of a round. One that is twice as slow would get half the steps. Among models
-   * that overfit, the best validation is partly luck, so the user's must lose by more than the
-   * noise.
-   */
+  /** Orders the models of a round. With a budget of time, one twice as slow gets half the steps. */
   Comparator<Finalist> bestFirst(StageRound ended, boolean timeCounts) {
     double perDoubling = timeCounts ? LATER_GAIN * gain(ended) : 0;
-    boolean arePastBest =
-        ended.field().stream()
-            .min(Comparator.comparing(Finalist::trial, objectives.bestFirst()))
-            .filter(one -> one.kept().filter(own -> own.minibatches() < one.done()).isPresent())
-            .isPresent();
     return Comparator.comparingDouble((Finalist one) -> objectives.violation(one.trial().result()))
         .thenComparingDouble(
-            one ->
-                objectives.cost(one.trial())
-                    + perDoubling * log2(one.hints().slowness())
-                    - (arePastBest && given.contains(one.trial().architecture())
-                        ? one.hints().noise()
-                        : 0));
-  }
-
-  /**
-   * The first round cannot tell what further steps are worth. So the best model that is clearly
-   * faster than the leader gets the second place.
-   */
-  StageRound withFasterSecond(StageRound round) {
-    double leader = round.all().get(0).hints().slowness();
-    return withSecond(round, one -> FASTER * one.hints().slowness() < leader);
-  }
-
-  /**
-   * Short trainings propose shallow models, which lead early and end worse. So the best of the
-   * given designs stays until the last comparison, even in place of a faster model.
-   *
-   * @param certain those that are not optional
-   */
-  StageRound withGivenSecond(StageRound round, List<Architecture> certain) {
-    return designs.isOn()
-        ? round
-        : withSecond(round, one -> certain.contains(one.trial().architecture()));
-  }
-
-  /** Moves the best wanted model up to the second place. */
-  private StageRound withSecond(StageRound round, Predicate<Finalist> isWanted) {
-    List<Finalist> ranked = new ArrayList<>(round.all());
-    usable(round)
-        .filter(isWanted)
-        .findFirst()
-        .filter(one -> ranked.indexOf(one) > 1)
-        .ifPresent(one -> ranked.add(1, ranked.remove(ranked.indexOf(one))));
-    return round.with(ranked);
-  }
-
-  private Stream<Finalist> usable(StageRound round) {
-    return round.contenders().filter(one -> objectives.violation(one.trial().result()) == 0);
+            one -> objectives.cost(one.trial()) + perDoubling * log2(one.facts().slowness()));
   }
 
   /** What a doubling of the steps has gained in a round; 0 for the first one. */
@@ -162,18 +113,73 @@ record DesignContest(
         .mapToDouble(
             one ->
                 objectives.main().cost(one.leader().getAsDouble()) - objectives.cost(one.trial()))
-        .filter(gain -> gain > 0)
-        .map(gain -> gain / doublings)
-        .max()
-        .orElse(0);
+        .reduce(0, (most, gain) -> Math.max(most, gain / doublings));
   }
 
   private static double log2(double value) {
     return Math.log(value) / Math.log(2);
   }
 
-  boolean isMixture(Finalist one) {
-    return one.number() >= candidates;
+  /**
+   * Doubles a ranked first round whose leader has yet to learn. That round gets at most half of a
+   * training, and half of the time.
+   */
+  Optional<StageRound> prolonged(StageRound ranked, StageBudget budget) {
+    FinalsPlan plan = ranked.plan();
+    double taken = budget.spent() - plan.plannedAt();
+    boolean fits =
+        2 * ranked.goal() <= plan.total() / 2
+            && (!budget.hasTime() || 2 * taken <= (taken + budget.left(0)) / 2);
+    return usable(ranked)
+        .findFirst()
+        .filter(leader -> ranked.index() == 0 && fits)
+        .filter(leader -> !leader.facts().hasLearned() && !leader.facts().overfits())
+        .map(leader -> new StageRound(plan.delayedBy(ranked.goal()), ranked.all(), 0));
+  }
+
+  /** Puts the models of the next round first. */
+  StageRound goingOn(StageRound ranked, List<Architecture> certain) {
+    List<Finalist> rivals = usable(ranked).toList();
+    int places = Math.min(rivals.size(), ranked.plan().field(ranked.index() + 1));
+    if (places < 2) {
+      return ranked;
+    }
+    List<Finalist> mixtures = mixtures(ranked, rivals, ranked.index() == 0 ? places / 2 : 0);
+    List<Finalist> next = new ArrayList<>(rivals.subList(0, places - mixtures.size()));
+    next.addAll(mixtures);
+    double lead = objectives.cost(rivals.get(0).trial());
+    rivals.stream()
+        .filter(one -> certain.contains(one.trial().architecture()))
+        .findFirst()
+        .filter(own -> objectives.cost(own.trial()) - lead <= FAR * Math.abs(lead))
+        .filter(own -> !next.contains(own))
+        .ifPresent(own -> next.set(places - 1, own));
+    return ranked.with(Stream.concat(next.stream(), ranked.all().stream()).distinct().toList());
+  }
+
+  /** Mixtures train at the leader's rate. Their costs are unknown until then. */
+  private List<Finalist> mixtures(StageRound round, List<Finalist> bestFirst, int most) {
+    Trial leader = bestFirst.get(0).trial();
+    Report guess = objectives.main().report(objectives.of(leader), leader.reward());
+    List<Finalist> mixtures = new ArrayList<>();
+    for (Architecture mixture :
+        designs.mixtures(bestFirst.stream().map(one -> one.trial().architecture()).toList())) {
+      if (mixtures.size() < most
+          && round.all().stream().noneMatch(one -> one.trial().architecture().equals(mixture))) {
+        Trial trial = numbered(leader, round.all().size() + mixtures.size(), mixture, guess);
+        mixtures.add(Finalist.entering(trial, false, bestFirst.get(0).variant()));
+      }
+    }
+    return mixtures;
+  }
+
+  private Stream<Finalist> usable(StageRound round) {
+    return round.contenders().filter(one -> objectives.violation(one.trial().result()) == 0);
+  }
+
+  /** Whether a model has joined the candidates, so that no trial has shown that it can run. */
+  boolean isUntried(Finalist one) {
+    return one.number() >= candidates && one.done() == 0;
   }
 
   /** Says where a finalist comes from. */
@@ -181,8 +187,9 @@ record DesignContest(
     if (given.contains(one.trial().architecture())) {
       return FinalsResult.GIVEN;
     }
-    return isMixture(one)
-        ? FinalsResult.MIXTURE
-        : isDesign(one.trial()) ? FinalsResult.DESIGN : FinalsResult.SAMPLE;
+    if (isDesign(one.trial())) {
+      return FinalsResult.DESIGN;
+    }
+    return one.number() >= candidates ? FinalsResult.MIXTURE : FinalsResult.SAMPLE;
   }
 }

@@ -22,9 +22,7 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
-import org.actornas.runs.plan.FinalStageRules;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.Variants;
 import org.actornas.runs.plan.WinnerRules;
@@ -50,12 +48,6 @@ public final class FinalStage {
   /** A yardstick is timed on one of this many parts of its training. */
   private static final int TIMED_PART = 100;
 
-  /** A lease is planned for at most half of the time that is left, and may take this share. */
-  private static final double DEADLINE = 0.75;
-
-  /** The last lease is planned for all that time. */
-  private static final double LAST_DEADLINE = 1.25;
-
   /** A shorter training goes on even if it seems to overfit, because its best may be luck. */
   private static final int LEAST_BEFORE_OVERFITTING = 1000;
 
@@ -67,6 +59,7 @@ public final class FinalStage {
   private final StageBudget budget;
   private final StageSchedule schedule;
   private final Terms terms;
+  private final Deadlines deadlines;
   private final Optional<DesignContest> contest;
   private final Map<Long, Task.ModelTraining> open = new LinkedHashMap<>();
 
@@ -155,7 +148,8 @@ public final class FinalStage {
                         designs,
                         StartingPoint.architecturesOf(subject.named(), Integer.MAX_VALUE),
                         objectives,
-                        budget.candidates()));
+                        budget.candidates(),
+                        rules.otherRate()));
     if (rules.stage() instanceof WinnerRules winner) {
       schedule = new WinnerTraining(winner, budget);
       terms = new Terms(PERCENT_BEFORE_WINNER, List.of(winner.standard()), Optional.empty(), true);
@@ -165,10 +159,14 @@ public final class FinalStage {
       schedule =
           new Finals(
               subject,
-              new FinalsPace(
-                  budget, rules.limits(), variants, hasOwnYardstick(), contest.isPresent()),
+              new FinalsPace(budget, rules.limits(), variants, hasOwnYardstick()),
               contest);
       int percent = trains ? PERCENT_BEFORE_FINALS : PERCENT_BEFORE_DERIVATION;
+      if (trains && contest.isPresent() && budget.trainsTrials()) {
+        // short trainings are one more round
+        int rounds = Math.max(1, FinalsPlan.halvings(rules.limits().finalists()));
+        percent = Math.max(1, Math.round(100 * rules.limits().halvingShare() / rounds));
+      }
       terms =
           new Terms(
               percent,
@@ -176,6 +174,7 @@ public final class FinalStage {
               variants.selection().yardstick(),
               false);
     }
+    deadlines = new Deadlines(budget, rules.stage(), !terms.followsTeam());
   }
 
   public Terms terms() {
@@ -213,12 +212,12 @@ public final class FinalStage {
       open.put(first, new Task.ModelTraining(first, untimed().orElseThrow(), until, total));
       return List.copyOf(open.values());
     }
-    isCut &= mayEndRoundAt(round.furthest());
+    isCut &= deadlines.mayEndAt(round, round.furthest());
     if (isCut && open.isEmpty()) {
       isCut = false;
       round = round.shortenedTo(round.furthest());
     }
-    if (open.isEmpty() && !isLastRound() && round.behind(round.goal()).isEmpty()) {
+    if (open.isEmpty() && !round.isLast() && round.behind(round.goal()).isEmpty()) {
       if (!teamHasChanged) {
         budget.notePace(round);
       }
@@ -243,10 +242,6 @@ public final class FinalStage {
     return tasks;
   }
 
-  private boolean isLastRound() {
-    return round.goal() >= round.plan().total();
-  }
-
   /**
    * Ends a task. The winners' last trials enter the history only when the stage is over.
    *
@@ -257,9 +252,7 @@ public final class FinalStage {
     Task.ModelTraining planned = Objects.requireNonNull(open.remove(task.id()));
     Finalist before = task.finalist();
     Trial trial = event.trial().with(completed(event.report(), before));
-    // no trial has shown that a mixture can run at all
-    boolean isUntried =
-        before.done() == 0 && contest.filter(own -> own.isMixture(before)).isPresent();
+    boolean isUntried = contest.filter(own -> own.isUntried(before)).isPresent();
     Finalist after =
         objectives.succeeded(trial)
             ? before.trained(trial, task.until())
@@ -269,10 +262,10 @@ public final class FinalStage {
       planAfterTiming(after);
     } else {
       replace(after);
-      if (task.until() < planned.until() && mayEndRoundAt(after.done())) {
-        boolean isLate = isPastDeadline(after, after.done());
+      if (task.until() < planned.until() && deadlines.mayEndAt(round, after.done())) {
+        boolean isLate = deadlines.isPast(round, after, after.done());
         teamHasChanged = !isLate && terms.followsTeam() && models() == 1;
-        isCut |= teamHasChanged || (isLate && round.goal() - after.done() > shortestRound());
+        isCut |= teamHasChanged || (isLate && deadlines.isWorthARound(round.goal() - after.done()));
       }
     }
     if (round.index() >= round.plan().halvings() && after.done() == 0) {
@@ -354,8 +347,7 @@ public final class FinalStage {
             .max()
             .orElseThrow();
     boolean overfits =
-        round.field().stream()
-            .allMatch(one -> one.kept().filter(KeptWeights::overfits).isPresent());
+        round.field().stream().allMatch(one -> one.done() > 0 && one.facts().overfits());
     FinalsPlan plan = round.plan();
     long end = reached + reached / COOLING_PART;
     if (overfits
@@ -374,51 +366,10 @@ public final class FinalStage {
 
   /** Whether a lease that has come so far should end now, because the time would not suffice. */
   public boolean isOverdue(Task.ModelTraining task, long minibatches) {
-    return mayEndRoundAt(minibatches)
-        && task.until() - minibatches > shortestRound()
+    return deadlines.mayEndAt(round, minibatches)
+        && deadlines.isWorthARound(task.until() - minibatches)
         && minibatches >= round.furthest()
-        && (isCut || isPastDeadline(task.finalist(), minibatches));
-  }
-
-  private long shortestRound() {
-    return budget.shortestRound(budget.pace(subject.finalsRules().stage().cost()));
-  }
-
-  private boolean isPastDeadline(Finalist model, long minibatches) {
-    FinalStageRules rules = subject.finalsRules().stage();
-    double taken = budget.spent() - round.plan().plannedAt();
-    double available = taken + budget.left(rules.closing() * budget.pace(rules.cost()));
-    double allowed =
-        isLastRound()
-            ? LAST_DEADLINE
-                * (terms.followsTeam() ? available : Math.max(available, budget.grace()))
-            : DEADLINE * available;
-    // a round that began after the end of the time is the very last
-    return available > 0 && taken * untilAllCatchUp(model, minibatches) > allowed;
-  }
-
-  /**
-   * The factor by which a round gets longer while models that share workers reach the same step.
-   */
-  private double untilAllCatchUp(Finalist model, long minibatches) {
-    long start = round.plan().goal(round.index() - 1);
-    List<Finalist> models = round.behind(Long.MAX_VALUE);
-    double done =
-        models.stream()
-            .mapToLong(one -> one.is(model) ? minibatches : Math.min(one.done(), minibatches))
-            .map(position -> Math.max(0, position - start))
-            .sum();
-    return models.size() <= budget.workers() || done == 0
-        ? 1
-        : (double) models.size() * (minibatches - start) / done;
-  }
-
-  /** Rivals get their whole round, and a model that began again must catch up first. */
-  private boolean mayEndRoundAt(long minibatches) {
-    return budget.hasTime()
-        && round.index() >= round.plan().halvings()
-        && round.endsPlan()
-        && minibatches > round.plan().goal(round.index() - 1);
+        && (isCut || deadlines.isPast(round, task.finalist(), minibatches));
   }
 
   double stepsLeft(int workers) {
@@ -436,7 +387,7 @@ public final class FinalStage {
     List<Report.NamedNumber> numbers = new ArrayList<>(report.numbers());
     Report earlier = before.trial().result();
     Stream<Report.NamedNumber> lasting =
-        before.variant().isPresent() && before.done() > 0
+        contest.isEmpty() && before.variant().isPresent() && before.done() > 0
             ? earlier.numbers().stream().filter(one -> !one.name().equals(objectives.main().name()))
             : tradeOffs(earlier).filter(any -> !before.yardstick());
     lasting.filter(one -> !report.numbersByName().containsKey(one.name())).forEach(numbers::add);
@@ -456,7 +407,7 @@ public final class FinalStage {
 
   /** A cell's line has only the objectives and constraints, as for the other stages. */
   private Trial line(Trial trial) {
-    Report all = KeptWeights.removedFrom(trial.result());
+    Report all = trial.result();
     Report only = objectives.main().report(objectives.of(trial), all.reward());
     List<Report.NamedNumber> numbers =
         objectives.main().ofPaper()
@@ -528,7 +479,7 @@ public final class FinalStage {
         .min(
             Comparator.comparing(Finalist::yardstick)
                 .thenComparing(Finalist::trial, objectives.bestFirst()))
-        .map(one -> one.trial().with(KeptWeights.removedFrom(one.trial().result())));
+        .map(Finalist::trial);
   }
 
   /** The planned minibatches. */

@@ -64,28 +64,38 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
   @Override
   public StageRound next(StageRound ended) {
     StageRound ranked = ended.index() < 0 ? ended : ranked(ended);
-    if (contest.isPresent() && ended.index() == 0 && pace.hasOneWinner(ended.plan())) {
-      StageRound joined = contest.get().withMixtures(ranked);
-      if (joined.all().size() > ended.all().size()) {
-        return joined;
+    if (contest.isPresent() && ended.index() >= 0 && ended.index() < ended.plan().halvings()) {
+      Optional<StageRound> longer = contest.get().prolonged(ranked, pace.budget());
+      if (longer.isPresent() && pace.limits().rounds().isEmpty()) {
+        return longer.get();
       }
-      ranked = pace.budget().hasTime() ? contest.get().withFasterSecond(joined) : joined;
+      if (pace.hasOneWinner(ended.plan())) {
+        ranked = contest.get().goingOn(ranked, certainStarts());
+      }
     }
-    if (contest.isPresent() && ended.index() >= 0 && pace.hasOneWinner(ended.plan())) {
-      ranked = contest.get().withGivenSecond(ranked, certainStarts());
-    }
-    if (ended.index() + 1 == ended.plan().halvings()
-        && ranked.contenders().limit(1).anyMatch(this::standsForYardstick)) {
-      List<Finalist> candidates = ranked.all().stream().filter(one -> !one.yardstick()).toList();
-      ranked = new StageRound(ranked.plan().withYardstick(false), candidates, ranked.index());
+    if (contest.isPresent() && ended.index() + 1 == ended.plan().halvings()) {
+      ranked = withYardstickOfWinner(ranked);
     }
     double slowing =
-        slowness(new StageRound(ranked.plan(), ranked.all(), ended.index() + 1)) / slowness(ended);
+        slowness(new StageRound(ranked.plan(), ranked.all(), ended.index() + 1))
+            / slowness(ended)
+            / catchingUp(ended);
     FinalsPlan plan =
         ended.endsPlan()
             ? pace.extend(ranked.plan(), yardstickPace(ranked), slowing)
             : ranked.plan();
     return new StageRound(plan, ranked.all(), ended.index() + 1);
+  }
+
+  /** The yardstick gets the winner's learning rate, unless it is the winner. */
+  private StageRound withYardstickOfWinner(StageRound ranked) {
+    Finalist winner = ranked.contenders().findFirst().orElse(ranked.all().get(0));
+    List<Finalist> all = new ArrayList<>(ranked.all());
+    all.replaceAll(one -> one.yardstick() ? one.as(winner.variant()) : one);
+    boolean isNeedless = !winner.hasGivenUp() && standsForYardstick(winner);
+    all.removeIf(one -> isNeedless && one.yardstick());
+    return new StageRound(
+        isNeedless ? ranked.plan().withYardstick(false) : ranked.plan(), all, ranked.index());
   }
 
   /** The yardstick's rough timing must shorten no comparison, unless it is a slow finalist too. */
@@ -96,7 +106,7 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
                 .contenders()
                 .filter(this::standsForYardstick)
                 .anyMatch(
-                    one -> one.hints().slowness() <= SLOW * ended.all().get(0).hints().slowness());
+                    one -> one.facts().slowness() <= SLOW * ended.all().get(0).facts().slowness());
     return keepsUp
         ? Double.NaN
         : ended.yardsticks().findFirst().map(Finalist::secondsPerStep).orElse(Double.NaN);
@@ -110,7 +120,16 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
   }
 
   private static double slowness(StageRound round) {
-    return round.field().stream().mapToDouble(one -> one.hints().slowness()).average().orElse(1);
+    return round.field().stream().mapToDouble(one -> one.facts().slowness()).average().orElse(1);
+  }
+
+  /** The factor by which a round has had more steps, because models have joined it untrained. */
+  private static double catchingUp(StageRound ended) {
+    double length = Math.max(1, ended.goal() - ended.plan().goal(ended.index() - 1));
+    return ended.field().stream()
+        .mapToDouble(one -> one.leader().isEmpty() && one.done() > 0 ? one.done() / length : 1)
+        .average()
+        .orElse(1);
   }
 
   /** Ranks the models, so that the better half goes on. */

@@ -63,20 +63,23 @@ final class FinalsField {
     List<Integer> sizes = new ArrayList<>();
     boolean isAlone = contest.isPresent() && pace.limits().finalists() == 1;
     int least = 1;
+    int rates = contest.filter(own -> own.otherRate() != 1).isPresent() ? 1 : 0;
     for (int i = 0; i < given.size(); i++) {
-      int usable = given.get(i).size() + found.get(i).size();
-      sizes.add(contest.map(own -> own.mostAmong(usable)).orElse(usable));
+      sizes.add(given.get(i).size() + found.get(i).size() + rates);
       least = Math.max(least, given.get(i).size() + Math.min(isAlone ? 0 : 1, found.get(i).size()));
     }
+    int shortest = contest.isPresent() ? DesignContest.FIRST_ROUND : FinalsPlan.SHORTEST_ROUND;
     FinalsPlan plan =
-        pace.begin(usual.withBrackets(sizes), least, Collections.max(sizes), Variants.NONE);
+        pace.begin(
+            usual.withBrackets(sizes), least, Collections.max(sizes), Variants.NONE, shortest);
     List<Finalist> all = new ArrayList<>();
     for (int i = 0; i < given.size(); i++) {
+      if (contest.isPresent()) {
+        all.addAll(contest.get().entering(given.get(i), found.get(i), plan.finalists()));
+        continue;
+      }
       List<Trial> field = new ArrayList<>(given.get(i));
-      field.addAll(
-          contest.isPresent()
-              ? contest.get().entering(found.get(i), plan.finalists(), field.size())
-              : diverse(found.get(i), plan.finalists() - field.size()));
+      field.addAll(diverse(found.get(i), plan.finalists() - field.size()));
       for (Trial trial : field) {
         all.add(Finalist.entering(trial, false, Optional.empty()).in(i));
       }
@@ -94,7 +97,9 @@ final class FinalsField {
     List<Finalist> models = models(given, selection.finalists(found), pace.variants().all());
     Variants tried =
         new Variants(models.stream().map(one -> one.variant().orElseThrow()).toList(), 1, 0);
-    FinalsPlan plan = pace.begin(usual, Math.min(least, models.size()), models.size(), tried);
+    FinalsPlan plan =
+        pace.begin(
+            usual, Math.min(least, models.size()), models.size(), tried, FinalsPlan.SHORTEST_ROUND);
     List<Finalist> all = new ArrayList<>(models.subList(0, plan.finalists()));
     Trial first = all.get(0).trial();
     Trial yardstick = selection.yardstick().map(first::with).orElse(first);

@@ -13,82 +13,31 @@ import org.actornas.runs.plan.Variants;
  * hardly off. Times are in seconds.
  */
 record FinalsPace(
-    StageBudget budget,
-    FinalsPlan.Limits limits,
-    Variants variants,
-    boolean hasOwnYardstick,
-    boolean hasDesigns) {
-  /**
-   * Unlike kinds of layers begin at unlike speeds, so their first round gets this share of all
-   * rounds.
-   */
-  private static final double FIRST_SHARE = 0.5;
-
-  /** A round of designs takes at most this share of the time, so a yardstick can catch up. */
-  private static final double MOST_FOR_ROUND = 0.2;
-
-  // The first round has so many minibatches, or else one of so many parts of the winner's. With
-  // a budget of time, these are parts of what it would get without any rival.
-  private static final int FIRST_ROUND = 250;
-  private static final int PART = 10;
-  private static final int PART_WITH_TIME = 31;
-
+    StageBudget budget, FinalsPlan.Limits limits, Variants variants, boolean hasOwnYardstick) {
   /**
    * Returns the plan with which finals begin.
    *
    * @param usual the plan without a budget of time
    * @param least the number of finalists that must take part
    * @param tried the variant of each candidate
+   * @param shortest the fewest minibatches that a budget of time should give each in the first
+   *     round
    */
-  FinalsPlan begin(FinalsPlan usual, int least, int candidates, Variants tried) {
-    if (!budget.hasTime() && !(hasDesigns && limits.rounds().isEmpty())) {
+  FinalsPlan begin(FinalsPlan usual, int least, int candidates, Variants tried, int shortest) {
+    if (!budget.hasTime()) {
       return usual.withRoomFor(least).among(candidates).trying(tried);
     }
     for (int count = Math.max(least, Math.min(limits.finalists(), candidates)); ; count--) {
-      FinalsPlan plan =
-          budget.hasTime()
-              ? extend(usual.unplanned(count).trying(tried), Double.NaN, 1)
-              : fixed(usual, count);
-      double parts = budget.hasTime() ? PART_WITH_TIME * winnersShare(plan, 0) : PART;
-      long wanted = hasDesigns ? Math.min(FIRST_ROUND, (long) (plan.total() / parts)) : 0;
-      if (count == least || plan.goal(0) >= Math.max(wanted, FinalsPlan.SHORTEST_ROUND)) {
+      FinalsPlan plan = extend(usual.unplanned(count).trying(tried), Double.NaN, 1);
+      if (count == least || plan.goal(0) >= shortest) {
         return plan;
       }
     }
   }
 
-  /** Plans all rounds of designs without a budget of time. They end halfway through a training. */
-  private FinalsPlan fixed(FinalsPlan usual, int count) {
-    FinalsPlan plan = usual.unplanned(count);
-    long total = Math.max(usual.total(), plan.halvings() + 1);
-    for (int round = 0; round < plan.halvings(); round++) {
-      double length = share(plan, round) * total / (1 - limits.halvingShare()) / plan.field(round);
-      long steps = Math.max(1, Math.min(Math.round(length), total / 2 / plan.halvings()));
-      plan = plan.plus(new FinalsPlan.Stretch(plan.goal(round - 1) + steps, total), 0);
-    }
-    return plan.plus(new FinalsPlan.Stretch(total, total), 0);
-  }
-
   /** Whether any architecture within the constraints may win, as it may not along a front. */
   boolean hasOneWinner(FinalsPlan plan) {
     return plan.brackets().size() == 1 && limits.front().bounds().isEmpty();
-  }
-
-  /** The share of the budget for a round that drops models. */
-  private double share(FinalsPlan plan, int round) {
-    double most = hasDesigns && budget.hasTime() ? MOST_FOR_ROUND : 1;
-    if (hasDesigns && plan.halvings() > 1) {
-      double first = Math.min(most, FIRST_SHARE * limits.halvingShare());
-      return round == 0
-          ? first
-          : Math.min(most, (limits.halvingShare() - first) / (plan.halvings() - 1));
-    }
-    return Math.min(most, limits.halvingShare() / plan.halvings());
-  }
-
-  /** The share that the rounds from one on leave to the winner. */
-  private double winnersShare(FinalsPlan plan, int first) {
-    return 1 - IntStream.range(first, plan.halvings()).mapToDouble(one -> share(plan, one)).sum();
   }
 
   /**
@@ -118,9 +67,9 @@ record FinalsPace(
         budget.hasTime()
             ? budget.left(tests)
             : pace * steps(plan, last, done, plan.total(), workers);
-    double share = round < plan.halvings() ? share(plan, round) : 0;
+    double share = round < plan.halvings() ? limits.halvingShare() / plan.halvings() : 0;
     // the minibatches that fit into the rounds of the winner, one after another
-    double room = left / pace * winnersShare(plan, round);
+    double room = left / pace * (1 - share * (last - round));
     double further =
         (room - steps(plan, last, done, done, workers, slowness))
             / steps(plan, last, 0, 1, workers, slowness);

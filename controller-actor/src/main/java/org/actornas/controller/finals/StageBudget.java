@@ -83,6 +83,10 @@ public final class StageBudget {
     return settings.candidates().count();
   }
 
+  boolean trainsTrials() {
+    return settings.trainsTrials();
+  }
+
   int workers() {
     return workers;
   }

@@ -30,6 +30,10 @@ record StageRound(FinalsPlan plan, List<Finalist> all, int index) {
     return index == plan.rounds().size() - 1;
   }
 
+  boolean isLast() {
+    return goal() >= plan.total();
+  }
+
   /** The number of its models, whether or not they have reached the goal. */
   int models() {
     return plan.contenders(Math.max(0, index)) + plan.yardsticksIn(Math.max(0, index));

@@ -8,7 +8,6 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.task.Finalist;
 import org.actornas.controller.task.StartingPoint;
 import org.actornas.protocol.trial.Objective;
-import org.actornas.protocol.work.KeptWeights;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.plan.FinalsPlan;
 
@@ -55,25 +54,34 @@ public record TrainedModels(
 
   /** A reward is not among the numbers of its report. */
   private static Map<String, Double> withMain(Finalist one, Objective main) {
-    Map<String, Double> numbers = KeptWeights.removedFrom(one.trial().result()).numbersByName();
+    Map<String, Double> numbers = one.trial().result().numbersByName();
     numbers.putIfAbsent(main.name(), main.of(one.trial().result()));
     return numbers;
+  }
+
+  /** A design with another learning rate is an entrant like the others. */
+  private boolean triesSettings(Finalist one) {
+    return one.variant().isPresent() && origins.isEmpty();
   }
 
   public FinalsResult numbers(Objective main, List<StartingPoint> starts) {
     Finalist winner = winner();
     Map<String, Long> kept = new TreeMap<>();
-    winners.forEach(one -> one.kept().ifPresent(own -> kept.put(folder(one), own.minibatches())));
-    yardstick
-        .flatMap(Finalist::kept)
-        .ifPresent(own -> kept.put(RunFile.YARDSTICK.toString(), own.minibatches()));
+    winners.forEach(one -> kept.put(folder(one), one.facts().kept()));
+    yardstick.ifPresent(one -> kept.put(RunFile.YARDSTICK.toString(), one.facts().kept()));
+    kept.values().removeIf(minibatches -> minibatches < 0);
+    List<FinalsResult.Entrant> entrants =
+        all.stream()
+            .filter(one -> !triesSettings(one) && !one.yardstick())
+            .map(one -> entrant(one, main, starts))
+            .toList();
     return new FinalsResult(
-        plan.contenders(0),
+        Math.max(plan.contenders(0), entrants.size()),
         winner.done(),
-        KeptWeights.removedFrom(winner.trial().result()).numbersByName(),
+        winner.trial().result().numbersByName(),
         yardstick.map(one -> withMain(one, main)).orElse(Map.of()),
         all.stream()
-            .filter(one -> one.variant().isPresent() && (one.done() > 0 || one.restarts() > 0))
+            .filter(one -> triesSettings(one) && (one.done() > 0 || one.restarts() > 0))
             .map(
                 one ->
                     new FinalsResult.Model(
@@ -82,10 +90,7 @@ public record TrainedModels(
                         one.done(),
                         one.trial().result().numbersByName()))
             .toList(),
-        all.stream()
-            .filter(one -> one.variant().isEmpty() && !one.yardstick())
-            .map(one -> entrant(one, main, starts))
-            .toList(),
+        entrants,
         kept);
   }
 }

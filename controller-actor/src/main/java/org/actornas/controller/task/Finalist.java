@@ -9,9 +9,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.protocol.work.ComparisonHints;
-import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.TrainingFacts;
 import org.actornas.protocol.work.Work;
 import org.actornas.runs.plan.Variant;
 
@@ -53,6 +52,10 @@ public record Finalist(
     return new Finalist(trial, yardstick, restarts, done, variant, place, leader);
   }
 
+  public Finalist as(Optional<Variant> other) {
+    return new Finalist(trial, yardstick, restarts, done, other, bracket, leader);
+  }
+
   public Finalist ledBy(double value) {
     return new Finalist(
         trial, yardstick, restarts, done, variant, bracket, OptionalDouble.of(value));
@@ -78,13 +81,9 @@ public record Finalist(
     return trial.result().number(SECONDS_PER_STEP);
   }
 
-  /** Empty unless its latest result says which weights it is about. */
-  public Optional<KeptWeights> kept() {
-    return KeptWeights.in(trial.result()).filter(any -> done > 0);
-  }
-
-  public ComparisonHints hints() {
-    return ComparisonHints.in(trial.result());
+  /** What its latest lease has shown. */
+  public TrainingFacts facts() {
+    return trial.result().training();
   }
 
   /** Whether both are the same model, at any point of its training. */

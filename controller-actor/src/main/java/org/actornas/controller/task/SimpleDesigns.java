@@ -27,8 +27,6 @@ public final class SimpleDesigns {
   private final List<List<Integer>> groups;
   private final List<Double> shares;
   private final int[] base;
-  private final boolean isWholeSpace;
-  private final boolean isOn;
   private final List<Architecture> designs;
 
   /**
@@ -41,16 +39,6 @@ public final class SimpleDesigns {
       Architecture given,
       ToDoubleFunction<Architecture> load,
       List<Double> front) {
-    this(space, given, load, front, true);
-  }
-
-  private SimpleDesigns(
-      SearchSpace space,
-      Architecture given,
-      ToDoubleFunction<Architecture> load,
-      List<Double> front,
-      boolean isOn) {
-    this.isOn = isOn;
     this.shares =
         front.isEmpty()
             ? List.of(1.0)
@@ -70,29 +58,20 @@ public final class SimpleDesigns {
                 .values());
     this.base = continued(given);
     List<Architecture> first = new Untried(space).stream().limit(SMALL + 1).toList();
-    this.isWholeSpace = first.size() <= SMALL;
     this.designs =
-        within(Stream.concat(variations(), isWholeSpace ? first.stream() : Stream.empty()));
+        within(
+            Stream.concat(variations(), first.size() <= SMALL ? first.stream() : Stream.empty()));
   }
 
   /** For a search whose strategy has compared models with their own weights. */
   public static SimpleDesigns none(SearchSpace space) {
     return new SimpleDesigns(
-        space, Architecture.of(new int[space.size()]), any -> 0, List.of(), false);
+        space, Architecture.of(new int[space.size()]), any -> Double.POSITIVE_INFINITY, List.of());
   }
 
   /** The designs within the bounds. Any first few of them vary as many groups as they can. */
   public List<Architecture> all() {
     return designs;
-  }
-
-  public boolean isWholeSpace() {
-    return isWholeSpace;
-  }
-
-  /** False for {@link #none}. */
-  public boolean isOn() {
-    return isOn;
   }
 
   private Stream<Architecture> variations() {
@@ -127,26 +106,16 @@ public final class SimpleDesigns {
   }
 
   /**
-   * Mixes the first three of some architectures. A mixture either has all their changes to the
-   * user's design, or lets two of them take turns in like places. Then the first one gets the
-   * changes of each other one.
+   * Mixes architectures. The first mixture has the changes that the three leaders have made to the
+   * user's design. In the further ones, the best takes turns with another in like places, or takes
+   * its changes.
    */
   public List<Architecture> mixtures(List<Architecture> bestFirst) {
-    List<int[]> leaders = bestFirst.stream().limit(LEADERS).map(this::continued).toList();
-    List<int[]> mixed = new ArrayList<>();
-    List<int[]> reversed = new ArrayList<>();
-    leaders.stream().reduce(this::joined).ifPresent(mixed::add);
-    for (int second = 1; second < leaders.size(); second++) {
-      for (int[] better : leaders.subList(0, second)) {
-        mixed.addAll(
-            List.of(joined(better, leaders.get(second)), inTurns(better, leaders.get(second))));
-        reversed.addAll(
-            List.of(joined(leaders.get(second), better), inTurns(leaders.get(second), better)));
-      }
-    }
-    bestFirst.forEach(other -> reversed.add(joined(continued(other), leaders.get(0))));
+    List<int[]> all = bestFirst.stream().distinct().map(this::continued).toList();
+    Stream<int[]> pairs =
+        all.stream().flatMap(one -> Stream.of(inTurns(all.get(0), one), joined(one, all.get(0))));
     return within(
-        Stream.concat(mixed.stream(), reversed.stream())
+        Stream.concat(all.stream().limit(LEADERS).reduce(this::joined).stream(), pairs)
             .map(space::architecture)
             .filter(one -> !bestFirst.contains(one)));
   }
@@ -188,6 +157,6 @@ public final class SimpleDesigns {
   }
 
   private List<Architecture> within(Stream<Architecture> all) {
-    return isOn ? all.distinct().filter(one -> load.applyAsDouble(one) <= 1).toList() : List.of();
+    return all.distinct().filter(one -> load.applyAsDouble(one) <= 1).toList();
   }
 }

@@ -22,9 +22,9 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.StreamCursor;
+import org.actornas.protocol.work.TrainingFacts;
 import org.actornas.runs.FinalsResult;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.FinalsPlan;
@@ -52,13 +52,13 @@ class DesignContestTest {
   private Duration time = Duration.ofMinutes(10);
   private double slownessOfTwos = 1;
   private double ownSlowness = 1;
-  private boolean overfits;
+  private long plateau;
+  private float otherRate = 1;
   private Optional<StartingPoint> yardstick = Optional.empty();
   private StartingPoint start =
       new StartingPoint(SPACE, Map.of(), OWN, 4, Optional.empty(), "", false);
   private SimpleDesigns designs = new SimpleDesigns(SPACE, OWN, any -> 0, List.of());
   private double firstDelay;
-  private float halvingShare = 0.4f;
   private int finalists = 8;
   private double now;
 
@@ -74,7 +74,8 @@ class DesignContestTest {
         .containsEntry(end.winner().number(), FinalsResult.MIXTURE)
         .containsValues(FinalsResult.GIVEN, FinalsResult.DESIGN, FinalsResult.SAMPLE);
     assertThat(end.plan().goal(0)).isGreaterThanOrEqualTo(250);
-    assertThat(end.all()).hasSize(end.plan().contenders(0));
+    assertThat(end.numbers(Objectives.REWARD.main(), List.of()).finalists())
+        .isEqualTo(end.all().size());
   }
 
   @ParameterizedTest
@@ -88,13 +89,66 @@ class DesignContestTest {
     assertThat(now).isBetween(585.0, 605.0);
   }
 
-  @ParameterizedTest
-  @CsvSource({"true, 0.04, 0", "true, 0.06, 1", "false, 0.04, 1"})
-  void the_users_design_does_not_lose_to_a_lucky_best(boolean past, double lead, int kind) {
-    overfits = past;
+  @Test
+  void the_last_two_are_compared_after_a_real_share_of_the_winners_training() {
+    FinalsPlan plan = play(Map.of()).plan();
 
-    assertThat(play(Map.of("1 1 1 1", lead)).winner().trial().architecture().decisions())
-        .containsOnly(kind);
+    assertThat(plan.halvings()).isEqualTo(3);
+    assertThat((double) plan.goal(2) / plan.total()).isBetween(0.12, 0.2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "600, 1200, 2100, 2300",
+    "600, 1000, 1000, 1200",
+    "600, 99999, 2100, 2300",
+    "0, 1200, 2000, 2000",
+    "0, 99999, 4000, 4000"
+  })
+  void no_model_is_dropped_before_the_leader_has_learned_unless_the_time_runs_out(
+      int seconds, long steps, long least, long most) {
+    time = Duration.ofSeconds(seconds);
+    plateau = steps;
+
+    TrainedModels end = play(Map.of());
+
+    assertThat(end.all()).allSatisfy(one -> assertThat(one.done()).isGreaterThanOrEqualTo(least));
+    assertThat(end.plan().goal(0)).isBetween(least, most);
+    assertThat(end.plan().rounds())
+        .map(FinalsPlan.Stretch::goal)
+        .isSorted()
+        .doesNotHaveDuplicates();
+    assertThat(seconds == 0 ? 600 : now).isBetween(585.0, 605.0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.5, 3", "-0.5, 1"})
+  void a_doubtful_rate_competes_and_the_mixtures_and_the_yardstick_get_the_better_one(
+      double lead, float better) {
+    otherRate = 3;
+    yardstick = Optional.of(start);
+
+    TrainedModels end =
+        play(
+            Map.of(
+                "other rate",
+                lead,
+                "1 1 1 1",
+                0.1,
+                "2 2 2 2",
+                0.05,
+                "0 1 0 1",
+                0.3,
+                "1 2 1 2",
+                0.3));
+
+    assertThat(end.origins()).containsEntry(end.winner().number(), FinalsResult.MIXTURE);
+    assertThat(List.of(end.winner(), end.yardstick().orElseThrow()))
+        .map(one -> one.work(1, 1).rateFactor())
+        .containsOnly(better);
+    assertThat(end.numbers(Objectives.REWARD.main(), List.of()).entrants())
+        .filteredOn(one -> one.name().equals(FinalsResult.GIVEN))
+        .hasSize(2);
   }
 
   @ParameterizedTest
@@ -122,29 +176,30 @@ class DesignContestTest {
         .hasSize(isOptional ? 0 : 1);
   }
 
-  @Test
-  void after_short_trainings_the_users_design_stays_until_the_last_comparison() {
-    designs = SimpleDesigns.none(SPACE);
+  @ParameterizedTest
+  @CsvSource({"true, -0.1, 1", "false, -0.1, 1", "true, -0.3, 0", "false, -0.3, 0"})
+  void the_users_design_stays_until_the_last_comparison_unless_it_is_far_behind(
+      boolean isFunction, double quality, int count) {
+    designs = isFunction ? SimpleDesigns.none(SPACE) : designs;
 
-    TrainedModels end = play(Map.of("0 0 0 0", -1.0));
+    TrainedModels end = play(Map.of("0 0 0 0", quality));
 
     assertThat(end.all())
         .filteredOn(one -> one.done() >= end.plan().goal(end.plan().halvings() - 1))
-        .map(one -> one.trial().architecture().equals(OWN))
-        .containsExactly(false, true);
+        .hasSize(2)
+        .filteredOn(one -> one.trial().architecture().equals(OWN))
+        .hasSize(count);
   }
 
   @Test
-  void a_fast_design_survives_a_first_round_in_which_it_is_last() {
+  void a_fast_design_of_the_user_wins_although_it_is_last_after_equal_steps() {
     ownSlowness = 0.25;
 
     assertThat(play(Map.of("0 0 0 0", -0.02)).winner().trial().architecture()).isEqualTo(OWN);
   }
 
   @Test
-  void a_fast_design_that_is_last_does_not_count_as_a_leader() {
-    ownSlowness = 0.25;
-
+  void the_leader_mixes_with_the_next_two() {
     TrainedModels end =
         play(Map.of("0 0 0 0", -1.0, "1 1 1 1", 0.3, "2 2 2 2", 0.2, "3 3 3 3", 0.1));
 
@@ -155,30 +210,15 @@ class DesignContestTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, 1", "4, 3", "8, 3", "8, 4"})
-  void the_yardstick_catches_up_with_long_comparisons_in_time(int count, double slowness) {
+  @CsvSource({"2, 1", "4, 3", "8, 3", "8, 4", "8, 10"})
+  void the_yardstick_catches_up_in_time(int count, double slowness) {
     yardstick = Optional.of(start);
-    halvingShare = 0.7f;
     finalists = count;
     ownSlowness = slowness;
 
     play(Map.of("0 0 0 0", -1.0));
 
     assertThat(now).isBetween(585.0, 612.0);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"600", "80"})
-  void spare_time_goes_to_the_later_rounds(int seconds) {
-    time = Duration.ofSeconds(seconds);
-    FinalsPlan usual = play(Map.of()).plan();
-    now = 0;
-    halvingShare = 0.7f;
-
-    FinalsPlan ample = play(Map.of()).plan();
-
-    assertThat(ample.goal(0)).isEqualTo(usual.goal(0));
-    assertThat(ample.goal(2)).isGreaterThan(usual.goal(2) * 3 / 2);
   }
 
   @Test
@@ -262,15 +302,16 @@ class DesignContestTest {
             Objectives.REWARD,
             id -> new StreamCursor(id, 0, new float[0]),
             OptionalDouble.empty(),
-            Optional.of(new FinalsPlan(1, 50, 9000, 1000).withYardstick(yardstick.isPresent())),
+            Optional.of(new FinalsPlan(8, 1000, 9000, 1000).withYardstick(yardstick.isPresent())),
             List.of(start),
             SmallFinals.OF_PROGRAM,
             new FinalsRules(
-                new FinalsPlan.Limits(1, halvingShare, finalists, 1000),
+                new FinalsPlan.Limits(1, 0.45f, finalists, 1000),
                 Variants.NONE,
                 yardstick,
                 TaskSizes.UNKNOWN,
-                Optional.of(designs)));
+                Optional.of(designs),
+                otherRate));
     FinalStage finals = new FinalStage(subject, budget);
     List<Architecture> candidates = new ArrayList<>(finals.terms().required());
     IntStream.range(0, 12).forEach(i -> candidates.add(Architecture.of(0, 3, i / 4, i % 4)));
@@ -288,17 +329,22 @@ class DesignContestTest {
       double slowness =
           text.equals("2 2 2 2") ? slownessOfTwos : text.equals(OWN.text()) ? ownSlowness : 1;
       spend(budget, STEP * slowness * (task.until() - task.finalist().done()));
+      float rate = task.finalist().work(task.until(), task.until()).rateFactor();
       Report report =
           Report.of(
-              quality.getOrDefault(text, 0.0) + 0.1 * Math.log((double) task.until()),
-              Report.NamedNumber.all(Map.of("nas.slowness", slowness, "nas.noise", 0.05)));
+              quality.getOrDefault(text, 0.0)
+                  + 0.1 * Math.log((double) task.until())
+                  + (rate == 1 ? 0 : quality.getOrDefault("other rate", 0.0)),
+              List.of());
       next +=
           finals
               .finish(
                   new SearchEvent.ModelTrained(
                       task,
                       "w",
-                      new KeptWeights(overfits ? 1 : task.until(), false).addedTo(report)),
+                      report.with(
+                          new TrainingFacts(
+                              task.until(), false, slowness, task.until() > plateau))),
                   next)
               .tasks()
               .size();

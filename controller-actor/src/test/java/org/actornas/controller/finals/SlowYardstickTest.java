@@ -19,9 +19,9 @@ import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
 import org.actornas.protocol.trial.Trial;
-import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.TrainingFacts;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.runs.plan.SearchSettings;
@@ -100,8 +100,8 @@ class SlowYardstickTest {
       now = first.getValue();
       ends.remove(task);
       spend(budget, now, workers);
-      KeptWeights kept = new KeptWeights(1, overfits.test(task.finalist()));
-      Outcome outcome = Outcome.Evaluated.of(List.of(kept.addedTo(Report.of(1, List.of()))));
+      TrainingFacts kept = new TrainingFacts(1, overfits.test(task.finalist()), 1, true);
+      Outcome outcome = Outcome.Evaluated.of(List.of(Report.of(1, List.of()).with(kept)));
       next +=
           finals
               .finish((SearchEvent.ModelTrained) SearchEvent.ofResult(task, "w", outcome), next)

@@ -83,7 +83,8 @@ record SmallFinals(FinalsPlan.Limits limits, Variants variants, ResultRules rule
                 variants,
                 yardstick.map(SmallFinals::named),
                 TaskSizes.UNKNOWN,
-                Optional.empty()));
+                Optional.empty(),
+                1));
     return new FinalStage(subject, budget);
   }
 

@@ -9,7 +9,6 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.BlockName;
-import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
 
 /** The weights that had the best validation of one training. */
@@ -94,12 +93,12 @@ final class BestWeights {
     return blocks;
   }
 
-  /** Returns their numbers, with {@link KeptWeights}. A pass has so many minibatches. */
+  /** Returns their numbers, with the step of these weights. A pass has so many minibatches. */
   Report report(double pass) {
     boolean overfits =
         latest >= Math.max(PASSES * pass, PATIENCE * (double) best.minibatches)
             && latestLoss < best.laterLoss - FALL * Math.abs(best.laterLoss);
-    return new KeptWeights(best.minibatches, overfits).addedTo(best.report);
+    return best.report.with(best.report.training().keeping(best.minibatches, overfits));
   }
 
   void save(Path state, Map<BlockName, float[]> current) throws IOException {

@@ -40,7 +40,8 @@ final class ProgramModel {
   /**
    * One step of training. The choices are JSON.
    *
-   * @param progress the share that is done of a model's own training; NaN for shared weights
+   * @param progress the share that is done of a model's own training, with which the rate falls to
+   *     0; NaN if the rate stays
    * @param average the share by which the average of the weights then moves towards them
    */
   record Step(long number, double rate, double progress, double average, String choices) {}
@@ -281,9 +282,11 @@ final class ProgramModel {
       if (step.average() > 0) {
         one.put("average", step.average());
       }
-      with(
-          Double.isNaN(step.progress()) ? one : one.put("progress", step.progress()),
-          step.choices());
+      if (!Double.isNaN(step.progress())) {
+        one.put("rate", step.rate() * (1 - step.progress()));
+        one.put("progress", step.progress()).put("peak", step.rate());
+      }
+      with(one, step.choices());
     }
     AtomicBoolean isStopped = new AtomicBoolean();
     JsonNode done =

@@ -1,9 +1,12 @@
 package org.actornas.programs.supernet;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,10 +46,12 @@ record SearchWorth(RunSnapshot run, FinalsResult finals) {
   private String text(FinalsResult.Entrant chosen) {
     List<FinalsResult.Entrant> rivals =
         finals.entrants().stream().filter(one -> one.bracket() == chosen.bracket()).toList();
+    // a design may have entered with two learning rates, of which the better one is first
+    Set<String> named = new HashSet<>(Set.of(chosen.architecture()));
     return Stream.concat(
             rivals.stream().filter(one -> !FOUND.contains(one.name())),
             rivals.stream().filter(one -> one.name().equals(FinalsResult.DESIGN)).limit(1))
-        .filter(rival -> !rival.equals(chosen) && rival.minibatches() > 0)
+        .filter(rival -> rival.minibatches() > 0 && named.add(rival.architecture()))
         .flatMap(rival -> lead(chosen, rival).stream())
         .collect(
             Collectors.joining(
@@ -99,11 +104,14 @@ record SearchWorth(RunSnapshot run, FinalsResult finals) {
     return finals.entrants().stream().filter(wanted).findFirst();
   }
 
-  /** A finalist's last result up to the end of a round, which counts from 0. */
+  /** An architecture's best result in its last round up to one, which counts from 0. */
   private Optional<Report> after(FinalsResult.Entrant one, int round) {
+    Objective main = run.objectives().main();
     return lines(one, Phase.FINALS)
         .filter(line -> line.promotions() <= round)
-        .reduce((earlier, later) -> later);
+        .max(
+            Comparator.comparingInt(Report::promotions)
+                .thenComparingDouble(line -> -main.cost(main.of(line))));
   }
 
   private Stream<Report> lines(FinalsResult.Entrant one, Phase stage) {

@@ -57,7 +57,7 @@ public final class SupernetEngine implements Engine {
         throw new ExplainedFailureException(
             report.failure() + ". Return each number that objectives and constraints name");
       }
-      return report;
+      return report.withFactsApart();
     }
   }
 

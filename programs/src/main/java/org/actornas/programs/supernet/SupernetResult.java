@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.trial.Objective;
-import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.json.JsonText;
 
@@ -30,12 +29,12 @@ public record SupernetResult(
   }
 
   public SupernetResult(long minibatches, Map<String, Double> numbers, Report validated) {
-    this(minibatches, numbers, KeptWeights.in(validated).map(KeptWeights::minibatches).orElse(0L));
+    this(minibatches, numbers, Math.max(0, validated.training().kept()));
   }
 
   /** The numbers of a report, with its main objective even if that is the reward. */
   public static Map<String, Double> numbers(Report report, Objective main) {
-    Map<String, Double> numbers = KeptWeights.removedFrom(report).numbersByName();
+    Map<String, Double> numbers = report.numbersByName();
     numbers.put(main.name(), main.of(report));
     return numbers;
   }

@@ -14,7 +14,6 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.programs.supernet.ProgramModel.Changes;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.work.DataParallel;
-import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.Engine;
@@ -243,7 +242,7 @@ final class TrainableSubnet implements Trainable {
         rules.designs(),
         // at the end, the rate has fallen and the weights are as steady as their average
         averages() && minibatches < work.total(),
-        rules.designs() && best.map(BestWeights::memorizes).orElse(teamMemorizes),
+        best.map(BestWeights::memorizes).orElse(teamMemorizes),
         rules.soapSize(),
         work.costs());
   }
@@ -282,7 +281,7 @@ final class TrainableSubnet implements Trainable {
     long number =
         work.team().map(own -> (from + index) * own.workers() + own.rank()).orElse(from + index);
     long done = minibatchesAfter(index);
-    double rate = work.rateFactor() * work.cooling(done) * rules.rate().after(done);
+    double rate = work.rateFactor() * rules.rate().after(done);
     double average = averages() ? TrainingRules.shareInAverage(from + index) : 0;
     return new ProgramModel.Step(number, rate, (double) done / work.total(), average, choices);
   }
@@ -299,12 +298,12 @@ final class TrainableSubnet implements Trainable {
 
   @Override
   public Report export(Report validated, Path folder) throws IOException {
-    Optional<KeptWeights> kept = KeptWeights.in(validated);
+    Optional<Long> kept = Optional.of(validated.training().kept()).filter(step -> step >= 0);
     best.filter(own -> !own.areAmong(blocks)).ifPresent(own -> model.hold(own.blocks()));
     Map<String, Double> numbers =
         model.export(
             choices,
-            kept.map(one -> ownTraining(one.minibatches())),
+            kept.map(this::ownTraining),
             Files.createDirectories(RunFile.BEST.in(folder)),
             SupernetResult.numbers(validated, settings.objectives().main()));
     Report report = settings.report(numbers);
@@ -318,6 +317,6 @@ final class TrainableSubnet implements Trainable {
                 .writerWithDefaultPrettyPrinter()
                 .writeValueAsString(new SupernetResult(work.total(), numbers, validated))
             + "\n");
-    return kept.map(one -> one.addedTo(report)).orElse(report);
+    return report.with(validated.training());
   }
 }

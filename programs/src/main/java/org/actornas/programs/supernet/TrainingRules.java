@@ -36,8 +36,9 @@ public record TrainingRules(
    *
    * @param factor multiplies each rate
    * @param warmUp the minibatches in which the rate of each training rises from 0
+   * @param other a further factor with which one design enters the finals; 1 for none
    */
-  public record Rate(float factor, int warmUp) {
+  public record Rate(float factor, int warmUp, float other) {
     /** The factor on the learning rate after some minibatches. */
     double after(long minibatches) {
       return factor * Math.min(1, (minibatches + 1.0) / (warmUp + 1));

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.actornas.protocol.trial.Objectives;
-import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.TrainingFacts;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +31,9 @@ class BestWeightsTest {
 
     best.offer(step, Report.of(reward, List.of()), loss, Map::of);
 
-    assertThat(KeptWeights.in(best.report(10))).as(name).contains(new KeptWeights(kept, overfits));
+    assertThat(best.report(10).facts())
+        .as(name)
+        .contains(new TrainingFacts(kept, overfits, 1, true));
     assertThat(best.report(10).reward()).isEqualTo(0.8);
   }
 

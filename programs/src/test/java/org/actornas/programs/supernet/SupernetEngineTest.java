@@ -24,9 +24,9 @@ import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.weights.BlockValue;
 import org.actornas.protocol.weights.OpenSupernet;
 import org.actornas.protocol.work.DataParallel;
-import org.actornas.protocol.work.KeptWeights;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.Report;
+import org.actornas.protocol.work.TrainingFacts;
 import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.ExplainedFailureException;
@@ -47,7 +47,7 @@ class SupernetEngineTest {
 
   @TempDir private Path folder;
   private TrainingRules rules =
-      new TrainingRules(false, new TrainingRules.Rate(1, 0), 0, false, 0, 0, false);
+      new TrainingRules(false, new TrainingRules.Rate(1, 0, 1), 0, false, 0, 0, false);
   private int trialMinibatches;
   private Duration timeout = Duration.ofMinutes(1);
 
@@ -90,12 +90,14 @@ class SupernetEngineTest {
           .isEqualTo(Map.of("accuracy", 5.0, "steps", 5.0, "batch", 0.0));
       assertThat(rejected.isInvalid()).isTrue();
       assertThat(rejected.numbersByName()).isEqualTo(Map.of("size", 9.0));
-      assertThat(folder.resolve("program-1/stdout.txt"))
-          .hasContent("reset\nreset\ntrain\nevaluate\nreset");
       assertThat(evaluate(engine).numbers()).isEqualTo(first.numbers());
       set("data");
       assertThatThrownBy(() -> evaluate(engine)).isInstanceOf(UnfitEngineException.class);
     }
+    // the file is complete only when the program has ended
+    assertThat(folder.resolve("program-1/stdout.txt"))
+        .content()
+        .startsWith("reset\nreset\ntrain\nevaluate\nreset\nreset\n");
   }
 
   @Test
@@ -178,7 +180,7 @@ class SupernetEngineTest {
       assertThat(meetings).containsExactly(10L, 20L, share.steps(40), 10L);
     }
     set("");
-    rules = new TrainingRules(false, new TrainingRules.Rate(1, 0), 0, false, 0, 0.5f, false);
+    rules = new TrainingRules(false, new TrainingRules.Rate(1, 0, 1), 0, false, 0, 0.5f, false);
     try (Engine engine = engine("")) {
       // three mean changes of 2 give the velocities 2, 3 and 3.5
       assertThat(engine.trainModel(work, other).reports().get(0).number("accuracy"))
@@ -359,7 +361,7 @@ class SupernetEngineTest {
 
   @Test
   void each_saved_state_has_the_model_of_the_best_validation() throws IOException {
-    rules = new TrainingRules(true, new TrainingRules.Rate(1, 0), 0, false, 0, 0, false);
+    rules = new TrainingRules(true, new TrainingRules.Rate(1, 0, 1), 0, false, 0, 0, false);
     try (Engine engine = engine("overfits")) {
       for (int from : List.of(0, 15, 60)) {
         int until = from == 0 ? 15 : from + 45;
@@ -377,7 +379,7 @@ class SupernetEngineTest {
   @Test
   void an_extracted_finalist_is_validated_before_its_first_step_and_trials_do_not_see_it()
       throws IOException {
-    rules = new TrainingRules(true, new TrainingRules.Rate(1, 0), 0, false, 0, 0, true);
+    rules = new TrainingRules(true, new TrainingRules.Rate(1, 0, 1), 0, false, 0, 0, true);
     try (Engine engine = engine("")) {
       List<BlockValue> base = engine.initialValues();
       engine.install(base);
@@ -406,7 +408,7 @@ class SupernetEngineTest {
   @ParameterizedTest
   @CsvSource({"15", "20", "150"})
   void a_finalist_ends_with_its_best_weights_wherever_a_lease_ends(int pause) throws IOException {
-    rules = new TrainingRules(true, new TrainingRules.Rate(1, 0), 0, false, 0, 0, false);
+    rules = new TrainingRules(true, new TrainingRules.Rate(1, 0, 1), 0, false, 0, 0, false);
     try (Engine engine = engine("overfits")) {
       Report last = Report.failed("no lease");
       for (int from : List.of(0, pause)) {
@@ -417,7 +419,7 @@ class SupernetEngineTest {
       }
       FolderShelf.in(folder).load("finals-0-400", folder.resolve("winner"), () -> {});
 
-      assertThat(KeptWeights.in(last)).contains(new KeptWeights(20, true));
+      assertThat(last.facts()).contains(new TrainingFacts(20, true, 1, true));
       assertThat(SupernetResult.read(folder.resolve("winner")).orElseThrow().text())
           .endsWith("minibatch 20")
           .doesNotContain("nas.");
@@ -427,7 +429,7 @@ class SupernetEngineTest {
 
   @Test
   void a_finalist_is_validated_with_its_average_until_its_last_step() throws IOException {
-    rules = new TrainingRules(true, new TrainingRules.Rate(1, 0), 0, true, 0, 0, false);
+    rules = new TrainingRules(true, new TrainingRules.Rate(1, 0, 1), 0, true, 0, 0, false);
     try (Engine engine = engine("averages")) {
       assertThat(leg(engine, 0, 0, 2).number("batch")).isEqualTo(1);
       assertThat(leg(engine, 0, 2, 4).number("batch")).isZero();
@@ -436,12 +438,23 @@ class SupernetEngineTest {
 
   @Test
   void shared_weights_and_finalists_warm_up_to_the_factor_on_the_rate() throws IOException {
-    rules = new TrainingRules(false, new TrainingRules.Rate(64, 63), 0, false, 0, 0, false);
+    rules = new TrainingRules(false, new TrainingRules.Rate(64, 63, 1), 0, false, 0, 0, false);
     try (Engine engine = engine("")) {
       train(engine, engine.initialValues(), false);
 
       assertThat(evaluate(engine).reward()).isEqualTo(0.5 * (41 + 42 + 43));
       assertThat(leg(engine, 0, 0, 4).reward()).isEqualTo(1 + 2 * 0.75 + 3 * 0.5 + 4 * 0.25);
+    }
+  }
+
+  @Test
+  void a_finalist_with_another_rate_takes_longer_steps() throws IOException {
+    List<Report.NamedNumber> rate = List.of(new Report.NamedNumber(Work.TrainModel.OTHER_RATE, 4));
+    try (Engine engine = engine("")) {
+      Work.TrainModel work = new Work.TrainModel(List.of(A), "finals-9", false, 0, 0, 4, 4, rate);
+
+      assertThat(engine.trainModel(work, () -> {}).reports().get(0).reward())
+          .isEqualTo(4 * leg(engine, 0, 0, 4).reward());
     }
   }
 

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The result of evaluating an architecture, by a user's program or with shared weights.
@@ -27,8 +28,9 @@ import java.util.Optional;
  * @param promotions the number of {@linkplain Rungs rungs} that the program has passed
  * @param course only the history stores it, and no checkpoint
  * @param cause empty unless the failure has one of these causes. Only the history stores it
+ * @param facts empty unless it is about a finalist of a supernet
  */
-@JsonIgnoreProperties({"course", "cause"})
+@JsonIgnoreProperties({"course", "cause", "facts"})
 public record Report(
     double reward,
     List<NamedNumber> numbers,
@@ -36,7 +38,8 @@ public record Report(
     boolean stopped,
     int promotions,
     Optional<Course> course,
-    Optional<FailureCause> cause) {
+    Optional<FailureCause> cause,
+    Optional<TrainingFacts> facts) {
   /**
    * Orders reports from worst to best: the failed ones, then those that were stopped early, then
    * the complete ones. An early reward can be compared only with rewards at the same rung.
@@ -49,14 +52,51 @@ public record Report(
     numbers = List.copyOf(numbers);
   }
 
-  @JsonCreator
   public Report(
+      double reward, List<NamedNumber> numbers, String failure, boolean stopped, int promotions) {
+    this(
+        reward,
+        numbers,
+        failure,
+        stopped,
+        promotions,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  @JsonCreator
+  static Report ofStored(
       @JsonProperty("reward") double reward,
       @JsonProperty("numbers") List<NamedNumber> numbers,
       @JsonProperty("failure") String failure,
       @JsonProperty("stopped") boolean stopped,
       @JsonProperty("promotions") int promotions) {
-    this(reward, numbers, failure, stopped, promotions, Optional.empty(), Optional.empty());
+    return new Report(reward, numbers, failure, stopped, promotions).withFactsApart();
+  }
+
+  @JsonProperty("numbers")
+  List<NamedNumber> storedNumbers() {
+    return Stream.concat(numbers.stream(), facts.stream().flatMap(own -> own.asNumbers().stream()))
+        .toList();
+  }
+
+  /** Returns a copy of this report in which the numbers that are facts have become its facts. */
+  public Report withFactsApart() {
+    List<NamedNumber> plain =
+        numbers.stream().filter(one -> !TrainingFacts.NAMES.contains(one.name())).toList();
+    return plain.size() == numbers.size()
+        ? this
+        : withNumbers(plain).with(TrainingFacts.among(this));
+  }
+
+  public Report with(TrainingFacts known) {
+    return new Report(
+        reward, numbers, failure, stopped, promotions, course, cause, Optional.of(known));
+  }
+
+  public TrainingFacts training() {
+    return facts.orElse(TrainingFacts.UNKNOWN);
   }
 
   /** The report of a program that was not stopped. */
@@ -66,37 +106,38 @@ public record Report(
 
   /** Returns a copy of this report, marked as stopped early. */
   public Report asLast() {
-    return new Report(reward, numbers, failure, true, promotions, course, cause);
+    return new Report(reward, numbers, failure, true, promotions, course, cause, facts);
   }
 
   /** Returns a copy of this report with the given number of passed rungs. */
   public Report promoted(int rungs) {
-    return new Report(reward, numbers, failure, stopped, rungs, course, cause);
+    return new Report(reward, numbers, failure, stopped, rungs, course, cause, facts);
   }
 
   /** Returns a copy of this report with another reward. */
   public Report rewarded(double other) {
-    return new Report(other, numbers, failure, stopped, promotions, course, cause);
+    return new Report(other, numbers, failure, stopped, promotions, course, cause, facts);
   }
 
   public Report withNumbers(List<NamedNumber> others) {
-    return new Report(reward, others, failure, stopped, promotions, course, cause);
+    return new Report(reward, others, failure, stopped, promotions, course, cause, facts);
   }
 
   public Report with(Course taken) {
-    return new Report(reward, numbers, failure, stopped, promotions, Optional.of(taken), cause);
+    return new Report(
+        reward, numbers, failure, stopped, promotions, Optional.of(taken), cause, facts);
   }
 
   /** Returns a copy of this failure with a time limit as its cause. */
   public Report timedOut(Duration limit) {
     Optional<FailureCause> late = Optional.of(new FailureCause.TimedOut(limit));
-    return new Report(reward, numbers, failure, stopped, promotions, course, late);
+    return new Report(reward, numbers, failure, stopped, promotions, course, late, facts);
   }
 
   /** Returns a copy of this failure with an invalid combination of choices as its cause. */
   public Report asInvalid() {
     Optional<FailureCause> invalid = Optional.of(new FailureCause.Invalid());
-    return new Report(reward, numbers, failure, stopped, promotions, course, invalid);
+    return new Report(reward, numbers, failure, stopped, promotions, course, invalid, facts);
   }
 
   /** Whether the failure is the program's verdict on the choices. */
@@ -109,7 +150,7 @@ public record Report(
   public Report ofNormalEnd() {
     Optional<FailureCause> lack = Optional.of(new FailureCause.NoResult());
     return hasMalfunctioned()
-        ? new Report(reward, numbers, failure, stopped, promotions, course, lack)
+        ? new Report(reward, numbers, failure, stopped, promotions, course, lack, facts)
         : this;
   }
 
@@ -135,7 +176,7 @@ public record Report(
 
   /** Returns a copy of this report with another sentence about its failure. */
   public Report explained(String text) {
-    return new Report(reward, numbers, text, stopped, promotions, course, cause);
+    return new Report(reward, numbers, text, stopped, promotions, course, cause, facts);
   }
 
   /** The course, unless it is {@linkplain Course#untimed untimed}. */

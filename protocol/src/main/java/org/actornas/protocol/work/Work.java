@@ -186,6 +186,9 @@ public sealed interface Work {
     /** The beginning of each name. */
     public static final String PREFIX = "finals-";
 
+    /** The setting with a factor on the learning rate. */
+    public static final String OTHER_RATE = "other-rate";
+
     public TrainModel {
       architectures = List.copyOf(architectures);
       settings = List.copyOf(settings);
@@ -319,9 +322,10 @@ public sealed interface Work {
           costs);
     }
 
-    /** The factor by which the restarts have lowered the learning rate. */
+    /** The factor on the learning rate. Each restart lowers it. */
     public float rateFactor() {
-      return List.of(1f, 1f / 2, 1f / 8, 1f / 64).get(restarts);
+      double other = Report.NamedNumber.find(settings, OTHER_RATE);
+      return List.of(1f, 1f / 2, 1f / 8, 1f / 64).get(restarts) * (other > 0 ? (float) other : 1);
     }
 
     /** The factor by which the learning rate has fallen at a step, on a straight line to 0. */

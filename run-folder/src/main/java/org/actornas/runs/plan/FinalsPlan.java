@@ -228,6 +228,15 @@ public record FinalsPlan(
         brackets);
   }
 
+  /** The plan whose comparisons come so many minibatches later. The winner's training stays. */
+  public FinalsPlan delayedBy(long minibatches) {
+    List<Stretch> later = new ArrayList<>(rounds);
+    later
+        .subList(0, Math.min(halvings(), rounds.size()))
+        .replaceAll(one -> new Stretch(one.goal() + minibatches, one.total()));
+    return new FinalsPlan(finalists, later, lease, yardsticks, plannedAt, brackets);
+  }
+
   /** The plan whose latest round has a nearer goal. */
   public FinalsPlan shortenedTo(long goal) {
     List<Stretch> shorter = new ArrayList<>(rounds);

@@ -420,7 +420,8 @@ final class SearchKeys {
               record(
                   TrainingRules.Rate.class,
                   real("supernet.rate-factor", Range.POSITIVE),
-                  whole("supernet.warm-up", 0, 1_000_000_000)),
+                  whole("supernet.warm-up", 0, 1_000_000_000),
+                  real("supernet.other-rate", Range.POSITIVE)),
               real("supernet.uniform-share", Range.BELOW_ONE),
               flag("supernet.designs"),
               whole("supernet.soap-size", 0, 4096),

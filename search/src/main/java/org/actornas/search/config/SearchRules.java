@@ -278,6 +278,7 @@ final class SearchRules {
     unlessRead(keys, Keys.SUPERNET, "supernet.rate-factor", (Float one) -> one == 1, onlySupernet);
     unlessRead(
         keys, Keys.SUPERNET, "supernet.uniform-share", (Float one) -> one == 0, onlySupernet);
+    unlessRead(keys, Keys.SUPERNET, "supernet.other-rate", (Float one) -> one == 1, onlySupernet);
     unlessRead(keys, Keys.SUPERNET, "supernet.extract", (Boolean one) -> !one, onlySupernet);
     unlessRead(keys, Keys.SUPERNET, "supernet.settings", String::isEmpty, onlySupernet);
     unlessRead(keys, Keys.SUPERNET, "supernet.designs", (Boolean one) -> !one, onlySupernet);

@@ -259,7 +259,8 @@ public final class SearchParts {
                 work().finalStage(),
                 config.yardstickPoint(),
                 work().sizes(),
-                designs())),
+                designs(),
+                config.supernet().rate().other())),
         new LeaseDesk.Rules(
             corpusHash(),
             config.workers().leaseTimeout(),

@@ -2,28 +2,39 @@ package org.actornas.protocol.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.junit.jupiter.api.Test;
 
-class KeptWeightsTest {
+class TrainingFactsTest {
   private static Report report(Map<String, Number> numbers) {
     return Report.of(0, Report.NamedNumber.all(numbers));
   }
 
   @Test
-  void theStepAndTheHintsTravelInAReportButNoUserSeesThem() {
+  void theHintsOfAProgramLeaveItsNumbers() {
     Report plain = report(Map.of("loss", 0.5));
-    Report hinted = report(Map.of("loss", 0.5, "nas.slowness", 2, "nas.noise", 0.1));
-    Report sent = new KeptWeights(120, true).addedTo(hinted);
+    Report hinted =
+        report(Map.of("loss", 0.5, "nas.slowness", 2, "nas.noise", 0.1, "nas.learned", 0));
 
-    assertThat(KeptWeights.in(sent)).contains(new KeptWeights(120, true));
-    assertThat(ComparisonHints.in(sent)).isEqualTo(new ComparisonHints(2, 0.1));
-    assertThat(KeptWeights.removedFrom(sent)).isEqualTo(plain);
-    assertThat(KeptWeights.in(plain)).isEmpty();
-    assertThat(ComparisonHints.in(plain)).isEqualTo(new ComparisonHints(1, 0));
+    assertThat(hinted.withFactsApart())
+        .isEqualTo(plain.with(new TrainingFacts(-1, false, 2, false)));
+    assertThat(plain.withFactsApart().facts()).isEmpty();
+  }
+
+  @Test
+  void aStoredReportKeepsItsFactsInTheReleasedForm() throws IOException {
+    JsonMapper json = new JsonMapper();
+    Report sent = report(Map.of("loss", 0.5)).with(new TrainingFacts(120, true, 2, true));
+
+    String stored = json.writeValueAsString(sent);
+
+    assertThat(stored).contains("{\"name\":\"nas.kept_minibatches\",\"value\":120.0}");
+    assertThat(json.readValue(stored, Report.class)).isEqualTo(sent);
   }
 
   @Test
