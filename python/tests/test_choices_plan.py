@@ -5,7 +5,7 @@ import unittest
 
 import actornas
 import torch
-from actornas._choices import chance, plan
+from actornas._choices import chance, learning_rate, plan
 from search_case import SearchCase
 from torch import nn
 from torch.nn import functional as F
@@ -24,6 +24,18 @@ class PlanTest(unittest.TestCase):
 
         for key in "search.trial-minibatches", "search.controller-steps":
             self.assertAlmostEqual(long[key] / short[key], 10, delta=0.2)
+
+
+class RateTest(unittest.TestCase):
+    def test_only_a_tie_gives_another_rate(self):
+        curves = {
+            "clear": (lambda rate: 1 + math.log10(rate / 1e-3) ** 2, (1e-3, 1e-3)),
+            "flat": (lambda rate: 2 + 0.002 * math.log(rate), (3e-3, 3e-2)),
+            "flat below": (lambda rate: 2 + 0.002 * math.log(rate) + (rate > 3e-3), (3e-3, 1e-3)),
+        }
+        for name, (loss_at, rates) in curves.items():
+            for found, wanted in zip(learning_rate.best_and_other(loss_at), rates):
+                self.assertAlmostEqual(found / wanted, 1, delta=0.15, msg=name)
 
 
 class ChanceTest(unittest.TestCase):
@@ -86,5 +98,5 @@ class SlowStartTest(SearchCase):
         self.assertLess(self.search().numbers["loss"], 0.2)
 
     def test_a_model_that_has_hardly_learned_gets_a_warning(self):
-        with self.assertWarnsRegex(UserWarning, "hardly learned.* 0 %"):
+        with self.assertWarnsRegex(UserWarning, "hardly learned.* 100 %"):
             self.search(learning_rate=1e-4, minibatches=200)

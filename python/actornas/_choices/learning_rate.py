@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import functools
 import math
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 
 from .._job.rates import RATES, best_rate
 from .._supernet.recipe import Choices
@@ -40,14 +40,23 @@ def found(net: Supernet, splits: Mapping[str, Split], choices: Choices, steps: i
     def for_long(rate: float) -> float:
         return float(f"{min(most, rate / 2):.2g}")
 
+    best, other = best_and_other(loss_at)
+    return for_long(best), for_long(other)
+
+
+def best_and_other(loss_at: Callable[[float], float]) -> tuple[float, float]:
+    """Returns the best rate of short trainings, and the furthest one that ties with it."""
     best = best_rate(loss_at, USUAL)
-    start = place = min(range(len(RATES)), key=lambda one: abs(math.log(RATES[one] / best)))
+    start = min(range(len(RATES)), key=lambda one: abs(math.log(RATES[one] / best)))
+    lowest = loss_at(RATES[start])
 
     def ties(other: int) -> bool:
-        lowest = loss_at(RATES[start])
         return 0 <= other < len(RATES) and loss_at(RATES[other]) - lowest <= _TIE * abs(lowest)
 
+    if RATES[start] < USUAL and ties(RATES.index(USUAL)):  # noise has led downhill
+        best, start = USUAL, RATES.index(USUAL)
+    place = start
     while ties(place + 1):  # a model that begins on a plateau needs the highest one
         place += 1
     place -= place == start and ties(start - 1)
-    return for_long(best), for_long(best * RATES[place] / RATES[start])
+    return best, best * RATES[place] / RATES[start]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import re
 from collections.abc import Mapping
@@ -58,11 +59,13 @@ class Outcome:
             title = "baseline model" if name == _BASELINE else "chosen model"
             self._numbers[name] = measurement.corrected(title, functools.partial(read, folder), self._numbers[name])
         self._warnings = measurement.warnings
-        if (gain := prepared.gain(read(folders[self._winners[0]["folder"]]))) < SLIGHT_GAIN:
-            self._warnings.append(
-                f"The chosen model has hardly learned: its loss is {100 * max(0, gain):.0f} % below that of its mean output. "
-                "Unless the data allows no more, train for longer, or give another learning_rate."
-            )
+        # An overconfident model may be good by another objective. A model that does not load has its own warning.
+        with contextlib.suppress(Exception):
+            if job.objective == "loss" and (gain := prepared.gain(read(folders[self._winners[0]["folder"]]))) < SLIGHT_GAIN:
+                self._warnings.append(
+                    f"The chosen model has hardly learned: its loss is {100 * (1 - gain):.0f} % of that of its mean output. "
+                    "Unless the data allows no more, train for longer, or give another learning_rate."
+                )
         if LATENCY not in self._bounds.loosest:
             for numbers, time in zip(self._numbers.values(), prepared.milliseconds([*folders.values()], read)):
                 numbers[LATENCY] = time

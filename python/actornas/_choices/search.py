@@ -120,7 +120,8 @@ class ModelSearch(abc.ABC):
         if probe >= _SHORTEST_PROBE:
             with step("choosing the learning rate", self._quiet):
                 self._rate, other = self._prepared.learning_rate(probe, size)
-            if all(one["name"] != RATE for one in self._decisions) or not isinstance(self._job.model, Factory):
+            is_decision = isinstance(self._job.model, Factory) and any(one["name"] == RATE for one in self._decisions)
+            if not is_decision and "supernet.rate-factor" not in keys:
                 factors = {"supernet.rate-factor": round(self._rate / USUAL, 6), "supernet.other-rate": round(other / self._rate, 3)}
         return {**factors, "supernet.warm-up": 0 if self._job.schedule else probe // 2, "supernet.soap-size": size}
 

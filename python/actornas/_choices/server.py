@@ -38,6 +38,7 @@ class ChoiceServer(JobServer):
         self._scorer, self._fingerprints = self._net.scorer, job.data.fingerprints
         self._impossible: dict[str, str] = {}
         self._causes: set[str] = set()
+        self._learned: set[str] = set()
         self._costs: dict[str, float] = {}
         super().__init__(channel, self._net.recipe, splits)
         self._facts["frozen tensors"] = job.fixed_tensors()
@@ -109,7 +110,10 @@ class ChoiceServer(JobServer):
                 else:
                     numbers[measure] = self._cost(measure, choices)
             if self._request.get("hints"):
-                numbers["nas.learned"] = float(not net.gain(net.space.model, self._splits["valid"]) < CLEAR_GAIN)
+                model = repr((choices, self._highest_rate()))
+                if model in self._learned or not net.gain(net.space.model, self._splits["valid"]) < CLEAR_GAIN:
+                    self._learned.add(model)
+                numbers["nas.learned"] = float(model in self._learned)
         if self._request.get("hints") and job.usual:
             numbers["nas.slowness"] = net.slowness(choices)
         return {"numbers": numbers}

@@ -73,7 +73,9 @@ record DesignContest(
     Stream.concat(own.stream(), others)
         .forEach(one -> all.add(Finalist.entering(one, false, Optional.empty())));
     List<Report.NamedNumber> rate =
-        List.of(new Report.NamedNumber(Work.TrainModel.OTHER_RATE, otherRate));
+        List.of(
+            new Report.NamedNumber(
+                Work.TrainModel.OTHER_RATE, Double.parseDouble(Float.toString(otherRate))));
     Stream.concat(own.stream(), found.stream().filter(this::isDesign))
         .findFirst()
         .filter(any -> triesRate)
@@ -121,14 +123,14 @@ record DesignContest(
   }
 
   /**
-   * Doubles a ranked first round whose leader has yet to learn. That round gets at most half of a
-   * training, and half of the time.
+   * Doubles a ranked first round whose leader has yet to learn. That round gets at most a quarter
+   * of a training, and half of the time.
    */
   Optional<StageRound> prolonged(StageRound ranked, StageBudget budget) {
     FinalsPlan plan = ranked.plan();
     double taken = budget.spent() - plan.plannedAt();
     boolean fits =
-        2 * ranked.goal() <= plan.total() / 2
+        2 * ranked.goal() <= plan.total() / 4
             && (!budget.hasTime() || 2 * taken <= (taken + budget.left(0)) / 2);
     return usable(ranked)
         .findFirst()

@@ -63,10 +63,12 @@ final class FinalsField {
     List<Integer> sizes = new ArrayList<>();
     boolean isAlone = contest.isPresent() && pace.limits().finalists() == 1;
     int least = 1;
-    int rates = contest.filter(own -> own.otherRate() != 1).isPresent() ? 1 : 0;
+    int rates = contest.filter(own -> own.otherRate() != 1 && !isAlone).isPresent() ? 1 : 0;
     for (int i = 0; i < given.size(); i++) {
       sizes.add(given.get(i).size() + found.get(i).size() + rates);
-      least = Math.max(least, given.get(i).size() + Math.min(isAlone ? 0 : 1, found.get(i).size()));
+      least =
+          Math.max(
+              least, given.get(i).size() + rates + Math.min(isAlone ? 0 : 1, found.get(i).size()));
     }
     int shortest = contest.isPresent() ? DesignContest.FIRST_ROUND : FinalsPlan.SHORTEST_ROUND;
     FinalsPlan plan =

@@ -99,11 +99,12 @@ class DesignContestTest {
 
   @ParameterizedTest
   @CsvSource({
-    "600, 1200, 2100, 2300",
     "600, 1000, 1000, 1200",
+    "600, 1200, 2100, 2300",
     "600, 99999, 2100, 2300",
+    "0, 900, 1000, 1000",
     "0, 1200, 2000, 2000",
-    "0, 99999, 4000, 4000"
+    "0, 99999, 2000, 2000"
   })
   void no_model_is_dropped_before_the_leader_has_learned_unless_the_time_runs_out(
       int seconds, long steps, long least, long most) {
@@ -118,7 +119,9 @@ class DesignContestTest {
         .map(FinalsPlan.Stretch::goal)
         .isSorted()
         .doesNotHaveDuplicates();
-    assertThat(seconds == 0 ? 600 : now).isBetween(585.0, 605.0);
+    if (seconds > 0) {
+      assertThat(now).isBetween(585.0, 605.0);
+    }
   }
 
   @ParameterizedTest
@@ -149,6 +152,17 @@ class DesignContestTest {
     assertThat(end.numbers(Objectives.REWARD.main(), List.of()).entrants())
         .filteredOn(one -> one.name().equals(FinalsResult.GIVEN))
         .hasSize(2);
+  }
+
+  @Test
+  void a_doubtful_rate_does_not_take_the_place_of_the_only_rival() {
+    otherRate = 3;
+    finalists = 2;
+
+    TrainedModels end = play(Map.of("0 0 0 0", -1.0));
+
+    assertThat(end.all()).filteredOn(one -> one.trial().architecture().equals(OWN)).hasSize(2);
+    assertThat(end.winner().trial().architecture()).isNotEqualTo(OWN);
   }
 
   @ParameterizedTest
@@ -218,7 +232,7 @@ class DesignContestTest {
 
     play(Map.of("0 0 0 0", -1.0));
 
-    assertThat(now).isBetween(585.0, 612.0);
+    assertThat(now).isBetween(570.0, 612.0);
   }
 
   @Test

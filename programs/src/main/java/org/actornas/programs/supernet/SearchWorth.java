@@ -63,19 +63,20 @@ record SearchWorth(RunSnapshot run, FinalsResult finals) {
   private Optional<String> lead(FinalsResult.Entrant chosen, FinalsResult.Entrant rival) {
     Objective main = run.objectives().main();
     return after(rival, Integer.MAX_VALUE)
-        .flatMap(
-            last ->
-                after(chosen, last.promotions())
-                    .map(
-                        own ->
-                            String.format(
-                                Locale.ROOT,
-                                " After %5$,d minibatches, it had %1$s %2$s against %3$s (%4$s).",
-                                main.name(),
-                                main.text(main.of(own)),
-                                main.text(main.of(last)),
-                                (FOUND.contains(rival.name()) ? "best " : "") + rival.name(),
-                                rival.minibatches())));
+        .map(
+            last -> {
+              // a mixture has joined after the first round
+              Optional<Double> own = after(chosen, last.promotions()).map(main::of);
+              return String.format(
+                  Locale.ROOT,
+                  " After %,d minibatches, %s had %s %s against %s (%s).",
+                  rival.minibatches(),
+                  own.isPresent() ? "it" : "the leader",
+                  main.name(),
+                  main.text(own.orElse(rival.leader())),
+                  main.text(main.of(last)),
+                  (FOUND.contains(rival.name()) ? "best " : "") + rival.name());
+            });
   }
 
   /** Whether the shared weights and the first round agree on at most half of the pairs. */

@@ -16,14 +16,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SearchWorthTest {
   @ParameterizedTest
-  @CsvSource({"1, search-worth", "-1, search-worth shared-weights-misleading"})
-  void each_lead_is_from_the_last_round_of_the_rival(int sharedSign, String codes) {
+  @CsvSource({
+    "1, 0, search-worth, it had loss 0.5000",
+    "-1, 0, search-worth shared-weights-misleading, it had loss 0.5000",
+    "1, 1, search-worth, the leader had loss 0.5100"
+  })
+  void each_lead_is_from_the_last_round_of_the_rival(
+      int sharedSign, int winnersFirstRound, String codes, String lead) {
     List<Trial> history = new ArrayList<>();
     List<FinalsResult.Entrant> entrants = new ArrayList<>();
     for (int rank = 0; rank < 6; rank++) {
       int rounds = Math.max(1, 3 - rank);
       history.add(line(Phase.DERIVATION, rank, 0, sharedSign * rank));
-      for (int round = 0; round < rounds; round++) {
+      for (int round = rank == 0 ? winnersFirstRound : 0; round < rounds; round++) {
         history.add(line(Phase.FINALS, rank, round, 0.5 + 0.01 * rank - 0.1 * round));
       }
       String name =
@@ -36,7 +41,7 @@ class SearchWorthTest {
               rank == 0 ? "best" : "",
               100L * rounds,
               Map.of(),
-              0));
+              0.51));
     }
 
     List<Diagnostic> notes =
@@ -49,7 +54,7 @@ class SearchWorthTest {
     assertThat(notes.get(0).text())
         .contains(
             "6 finalists: strategy's proposal.",
-            "100 minibatches, it had loss 0.5000 against 0.5500 (your design)",
+            "100 minibatches, " + lead + " against 0.5500 (your design)",
             "200 minibatches, it had loss 0.4000 against 0.4100 (best simple design)");
   }
 
