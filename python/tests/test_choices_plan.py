@@ -98,5 +98,5 @@ class SlowStartTest(SearchCase):
         self.assertLess(self.search().numbers["loss"], 0.2)
 
     def test_a_model_that_has_hardly_learned_gets_a_warning(self):
-        with self.assertWarnsRegex(UserWarning, "hardly learned.* 100 %"):
+        with self.assertWarnsRegex(UserWarning, "hardly learned.* 0 %"):
             self.search(learning_rate=1e-4, minibatches=200)

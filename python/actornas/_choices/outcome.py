@@ -63,8 +63,8 @@ class Outcome:
         with contextlib.suppress(Exception):
             if job.objective == "loss" and (gain := prepared.gain(read(folders[self._winners[0]["folder"]]))) < SLIGHT_GAIN:
                 self._warnings.append(
-                    f"The chosen model has hardly learned: its loss is {100 * (1 - gain):.0f} % of that of its mean output. "
-                    "Unless the data allows no more, train for longer, or give another learning_rate."
+                    f"The chosen model has hardly learned: its loss is {100 * max(0, gain):.0f} % lower than with one output "
+                    "for all rows. Check the data and learning_rate. If the loss was still falling, train for longer."
                 )
         if LATENCY not in self._bounds.loosest:
             for numbers, time in zip(self._numbers.values(), prepared.milliseconds([*folders.values()], read)):

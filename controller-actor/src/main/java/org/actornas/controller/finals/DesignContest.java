@@ -1,7 +1,6 @@
 package org.actornas.controller.finals;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -41,9 +40,6 @@ record DesignContest(
 
   /** A model is far behind if its objective is worse than the leader's by this share. */
   private static final double FAR = 0.2;
-
-  /** Longer training gains less, so a slow model loses only this share of the latest gain. */
-  private static final double LATER_GAIN = 0.2;
 
   /** The designs among the final candidates. The strategy keeps a quarter of the free places. */
   List<Architecture> required() {
@@ -97,29 +93,6 @@ record DesignContest(
 
   private boolean isDesign(Trial candidate) {
     return designs.all().contains(candidate.architecture());
-  }
-
-  /** Orders the models of a round. With a budget of time, one twice as slow gets half the steps. */
-  Comparator<Finalist> bestFirst(StageRound ended, boolean timeCounts) {
-    double perDoubling = timeCounts ? LATER_GAIN * gain(ended) : 0;
-    return Comparator.comparingDouble((Finalist one) -> objectives.violation(one.trial().result()))
-        .thenComparingDouble(
-            one -> objectives.cost(one.trial()) + perDoubling * log2(one.facts().slowness()));
-  }
-
-  /** What a doubling of the steps has gained in a round; 0 for the first one. */
-  private double gain(StageRound ended) {
-    double doublings = log2((double) ended.goal() / ended.plan().goal(ended.index() - 1));
-    return ended.field().stream()
-        .filter(one -> one.leader().isPresent())
-        .mapToDouble(
-            one ->
-                objectives.main().cost(one.leader().getAsDouble()) - objectives.cost(one.trial()))
-        .reduce(0, (most, gain) -> Math.max(most, gain / doublings));
-  }
-
-  private static double log2(double value) {
-    return Math.log(value) / Math.log(2);
   }
 
   /**

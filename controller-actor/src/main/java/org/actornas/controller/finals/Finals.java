@@ -140,10 +140,6 @@ record Finals(Subject subject, FinalsPace pace, Optional<DesignContest> contest)
         Comparator.comparing(Finalist::yardstick)
             .thenComparingLong(one -> -one.done())
             .thenComparing(
-                contest
-                    .map(own -> own.bestFirst(ended, pace.budget().hasTime()))
-                    .orElse(Comparator.comparingInt(any -> 0)))
-            .thenComparing(
                 one -> pace.variants().selection().charged(one.trial()), objectives.bestFirst()));
     for (List<Finalist> rivals : Finalist.byBracket(ended.with(all).field().stream())) {
       double best = objectives.of(rivals.get(0).trial());

@@ -79,8 +79,8 @@ class DesignContestTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.11, 1", "0.15, 2", "0.9, 2"})
-  void a_slow_design_wins_only_with_a_clear_lead_and_ends_in_time(double quality, int kind) {
+  @CsvSource({"0.09, 1", "0.11, 2"})
+  void the_finals_end_in_time_whether_a_slow_design_wins_or_not(double quality, int kind) {
     slownessOfTwos = 4;
 
     TrainedModels end = play(Map.of("1 1 1 1", 0.1, "2 2 2 2", quality));
@@ -203,13 +203,6 @@ class DesignContestTest {
         .hasSize(2)
         .filteredOn(one -> one.trial().architecture().equals(OWN))
         .hasSize(count);
-  }
-
-  @Test
-  void a_fast_design_of_the_user_wins_although_it_is_last_after_equal_steps() {
-    ownSlowness = 0.25;
-
-    assertThat(play(Map.of("0 0 0 0", -0.02)).winner().trial().architecture()).isEqualTo(OWN);
   }
 
   @Test

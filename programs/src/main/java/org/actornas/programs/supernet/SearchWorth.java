@@ -71,7 +71,7 @@ record SearchWorth(RunSnapshot run, FinalsResult finals) {
                   Locale.ROOT,
                   " After %,d minibatches, %s had %s %s against %s (%s).",
                   rival.minibatches(),
-                  own.isPresent() ? "it" : "the leader",
+                  own.isPresent() ? "it" : "the best finalist",
                   main.name(),
                   main.text(own.orElse(rival.leader())),
                   main.text(main.of(last)),

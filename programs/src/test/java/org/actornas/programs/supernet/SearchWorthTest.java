@@ -19,7 +19,7 @@ class SearchWorthTest {
   @CsvSource({
     "1, 0, search-worth, it had loss 0.5000",
     "-1, 0, search-worth shared-weights-misleading, it had loss 0.5000",
-    "1, 1, search-worth, the leader had loss 0.5100"
+    "1, 1, search-worth, the best finalist had loss 0.5100"
   })
   void each_lead_is_from_the_last_round_of_the_rival(
       int sharedSign, int winnersFirstRound, String codes, String lead) {

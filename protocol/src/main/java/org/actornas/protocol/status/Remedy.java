@@ -6,7 +6,8 @@ package org.actornas.protocol.status;
  */
 public enum Remedy {
   DIVERGED_SEARCH("lower nas.search.learning-rate.initial or nas.model.initial-range"),
-  DIVERGED_SUPERNET("lower nas.search.learning-rate.initial or check the evaluation"),
+  DIVERGED_SUPERNET(
+      "lower nas.search.learning-rate.initial or check the evaluation. For search_model, lower learning_rate"),
   SHORT_SEARCH("raise nas.search.epochs or nas.search.shared-minibatches"),
   SHORT_POLICY_TRAINING("raise nas.search.epochs or nas.search.controller-steps"),
   COLLAPSED_POLICY("raise nas.policy.entropy-weight or lower nas.policy.learning-rate"),
