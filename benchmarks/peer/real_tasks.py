@@ -15,7 +15,16 @@ from typing import Any
 
 import numpy as np
 import torch
-from choice_tasks import LENGTH, SEQUENCE_DESIGNS, WIDTH, Added, Choices, Task, divided, sequence_layers
+from choice_tasks import (
+    LENGTH,
+    SEQUENCE_DESIGNS,
+    WIDTH,
+    Added,
+    Choices,
+    Task,
+    divided,
+    sequence_layers,
+)
 from function_tasks import FunctionTask
 from shrinking import Rows
 from torch import Tensor, nn

@@ -38,7 +38,9 @@ def found(net: Supernet, splits: Mapping[str, Split], choices: Choices, steps: i
         return math.inf if loss is None else loss
 
     def for_long(rate: float) -> float:
-        return float(f"{min(most, rate / 2):.2g}")
+        """A long training does better with half the rate, and with less if even the short one repeats its data."""
+        passes = max(1, steps / train.batches_per_pass(recipe.batch_size))
+        return float(f"{min(most, rate / 2 / math.sqrt(passes)):.2g}")
 
     best, other = best_and_other(loss_at)
     return for_long(best), for_long(other)
