@@ -102,7 +102,7 @@ class Forecaster(nn.Module):
         self.last = nn.Sequential(nn.Flatten(), nn.Linear(PAST // 4 * width, width), nn.GELU(), nn.Linear(width, FUTURE))
 
     def forward(self, x: Tensor) -> Any:
-        x = self.first(x.unflatten(1, (-1, 4)))
+        x = self.first(x.reshape(len(x), -1, 4))
         return self.last(self.recurrent(x)[0] if self.recurrent else self.blocks(x.mT))
 
 

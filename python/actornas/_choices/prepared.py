@@ -142,6 +142,10 @@ class Prepared:
     def gain(self, module: Any) -> float:
         return self._net.gain(module, self.splits["valid"])
 
+    def fault_of(self, choices: Choices) -> str:
+        """Says why a design cannot compete, or returns an empty text."""
+        raise NotImplementedError
+
     def _large(self) -> Choices:
         raise NotImplementedError
 
