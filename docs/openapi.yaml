@@ -1195,6 +1195,7 @@ components:
             reward: {$ref: "#/components/schemas/Number", description: mean over the cells evaluated in the epoch}
             baseline: {$ref: "#/components/schemas/Number"}
             entropy: {$ref: "#/components/schemas/Number", description: mean over the cells evaluated in the epoch}
+            policy_loss: {$ref: "#/components/schemas/Number", description: mean policy-gradient loss of the epoch}
             reconstruction_loss: {$ref: "#/components/schemas/Number", description: mean of the epoch}
             buffer_size: {type: integer, description: cells in the memory buffer}
             buffer_capacity: {type: integer}

@@ -103,7 +103,7 @@ public final class ExampleNode {
   private static SearchStatus search(String name, boolean byProgram) {
     Objectives objectives = byProgram ? Objectives.REWARD : Objectives.PERPLEXITY;
     Map<String, Number> values = new HashMap<>();
-    Metric.ofStatus(objectives).forEach(metric -> values.put(metric.column(objectives), 1));
+    Metric.carried(objectives).forEach(metric -> values.put(metric.column(objectives), 1));
     WorkerStatus.HeldLease lease = new WorkerStatus.HeldLease(new LeaseId(7, 1, 1), "evaluate");
     Status status =
         new Status(

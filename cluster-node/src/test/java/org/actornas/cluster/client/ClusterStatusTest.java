@@ -111,7 +111,7 @@ class ClusterStatusTest {
                 "{'stage':'running','run':'r','priority':1,'weight':2,'message':'','search':{'epoch':2,'epochs':9,"
                     + "'phase':'shared','done':1,'total':6,'train_loss':4.0,'mean_perplexity':null,"
                     + "'best_perplexity':7.5,'reward':1.25,'baseline':1.5,'entropy':30.0,"
-                    + "'reconstruction_loss':null,'buffer_size':7,'buffer_capacity':9,"
+                    + "'reconstruction_loss':null,'buffer_size':7,'policy_loss':null,'buffer_capacity':9,"
                     + "'last_failure':'the worker is gone','failure_seconds':70.0,"
                     + "'checkpoint_seconds':12.0,'checkpoint_fails':true,"
                     + "'elapsed_seconds':60.0,'remaining_seconds':null,"

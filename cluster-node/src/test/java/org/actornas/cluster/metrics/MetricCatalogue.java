@@ -121,7 +121,7 @@ public final class MetricCatalogue {
   private static SearchStatus search(String run, boolean byProgram) {
     Objectives objectives = byProgram ? Objectives.REWARD : Objectives.PERPLEXITY;
     Map<String, Number> values =
-        Metric.ofStatus(objectives).stream()
+        Metric.carried(objectives).stream()
             .collect(toMap(metric -> metric.column(objectives), metric -> 1.0));
     Standing standing =
         new Standing(1, 1, "controller", 1, 1, 1, 1, objectives, Report.NamedNumber.all(values))

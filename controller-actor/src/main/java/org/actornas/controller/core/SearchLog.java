@@ -262,6 +262,7 @@ public final class SearchLog {
             Metric.BEST_VALUE.column(objectives), roundedToFourDigits(Metric.BEST_VALUE.of(epoch))),
         roundedToFourDigits(Metric.MEAN_REWARD.of(epoch)),
         roundedToFourDigits(Metric.MEAN_ENTROPY.of(epoch)),
+        known("policy_loss", roundedToFourDigits(Metric.POLICY_LOSS.of(epoch))),
         epoch.statistics().reconstructionLoss().isPresent()
             ? roundedToFourDigits(Metric.RECONSTRUCTION_LOSS.of(epoch))
             : "none",

@@ -355,7 +355,8 @@ class SharedWeightsScheduleTest {
             "mean_reward",
             "baseline",
             "reconstruction_loss",
-            "buffer_size");
+            "buffer_size",
+            "policy_loss");
     assertThat(Metric.byKey(standing)).containsEntry("buffer_size", 0);
   }
 }

@@ -72,6 +72,7 @@ public final class ProgressView {
           "buffer",
           part(Metric.BUFFER_SIZE.of(now.standing()).intValue(), standing.bufferCapacity()));
     }
+    add(controller, Metric.POLICY_LOSS, now, last, style);
     FittedLine machine = named("machine", style);
     add(machine, "workers", part(now.busyWorkers(), now.workers()) + " busy");
     if (objectives.main().ofPaper()) {

@@ -59,6 +59,8 @@ final class ExampleProgress {
                     28.4,
                     "reconstruction_loss",
                     1.234,
+                    "policy_loss",
+                    -0.25,
                     "buffer_size",
                     2000))),
         Duration.ofSeconds(80),

@@ -43,11 +43,11 @@ class LineScreenTest {
         .containsExactly(
             "{'type':'epoch','epoch':7,'epochs':15,'mean_perplexity':61.32,'best_perplexity':48.2,"
                 + "'entropy':28.4,'reward':1.304,'baseline':1.281,'reconstruction_loss':1.234,"
-                + "'buffer_size':2000,'buffer_capacity':9999,'workers':3,'workers_busy':2,"
+                + "'buffer_size':2000,'policy_loss':-0.25,'buffer_capacity':9999,'workers':3,'workers_busy':2,"
                 + "'tokens_per_second':41234.0,'elapsed_seconds':80.0,'best_measured_on':'minibatch'}",
             "{'type':'epoch','epoch':1,'epochs':15,'mean_perplexity':null,'best_perplexity':null,"
                 + "'entropy':null,'reward':null,'baseline':null,'reconstruction_loss':null,"
-                + "'buffer_size':0,'buffer_capacity':0,'workers':1,'workers_busy':0,"
+                + "'buffer_size':0,'policy_loss':null,'buffer_capacity':0,'workers':1,'workers_busy':0,"
                 + "'tokens_per_second':null,'elapsed_seconds':0.0,'best_measured_on':'minibatch'}");
   }
 

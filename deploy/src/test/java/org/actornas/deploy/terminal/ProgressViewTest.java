@@ -26,7 +26,7 @@ class ProgressViewTest {
         .containsExactly(
             "epoch 7/15  controller     ##############----------------  48 %  96/200  eta 2m 41s",
             "perplexity  mean 61.32         minibatch best 48.20     reward 1.304       baseline 1.281",
-            "controller  entropy 28.40      recon 1.234        buffer 2,000/9,999",
+            "controller  entropy 28.40      recon 1.234        buffer 2,000/9,999 policy loss -0.250",
             "machine     workers 2/3 busy   tokens/s 41.2k     elapsed 1m 20s");
   }
 
@@ -60,7 +60,7 @@ class ProgressViewTest {
 
     assertThat(block.get(0)).endsWith("0 %  0/300");
     assertThat(block.get(1)).contains("mean - ", "minibatch best - ", "reward - ", "baseline -");
-    assertThat(block.get(2)).isEqualTo("controller  entropy -");
+    assertThat(block.get(2)).isEqualTo("controller  entropy -          policy loss -");
   }
 
   @Test

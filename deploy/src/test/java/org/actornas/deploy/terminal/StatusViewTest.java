@@ -47,7 +47,7 @@ class StatusViewTest {
                 + "#####------------------------- |"
                 + " 16 % | 1/6 | eta 10m 00s",
             "perplexity | mean - | minibatch best 7.50 | reward 1.250 | baseline -",
-            "controller | entropy - | recon - | buffer 1,200/9,000",
+            "controller | entropy - | recon - | buffer 1,200/9,000 policy loss -",
             "machine | workers 1/2 busy | tokens/s 1.6k | elapsed 1m 15s",
             "last failure: a lease ran out",
             "",

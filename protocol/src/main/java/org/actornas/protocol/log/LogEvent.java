@@ -199,6 +199,7 @@ public enum LogEvent implements Labelled {
           "best_perplexity",
           "reward",
           "entropy",
+          "policy_loss",
           "reconstruction_loss",
           "buffer",
           "seconds",
@@ -206,7 +207,7 @@ public enum LogEvent implements Labelled {
           "agreement"),
       "An epoch is over. The values are those of its row in epochs.csv, with four digits."
           + " Empty columns are omitted. `perplexity` is the mean over the architectures evaluated in the"
-          + " controller phase. `reconstruction_loss` is `none` if no update used that loss."
+          + " controller phase. `policy_loss` is the policy-gradient loss. `reconstruction_loss` is `none` if no update used that loss."
           + " `favourite` has the choice of each decision that the controller has sampled most often in this epoch, and `agreement` is the mean share of the samples that have these choices."),
   EPOCH_LIMITED(
       Level.DEBUG,

@@ -54,7 +54,9 @@ public enum Metric {
   /** Mean policy gradient loss L_PG of the updates that were applied. */
   POLICY_LOSS(
       "policy_loss",
-      "epoch/policy_loss",
+      "policy_loss",
+      "policy loss",
+      3,
       epoch -> epoch.statistics().mean(Sum.POLICY_LOSS, Sum.UPDATES)),
   /** Mean reconstruction loss L_Sup, in nats per decision. */
   RECONSTRUCTION_LOSS(
@@ -140,7 +142,10 @@ public enum Metric {
   public static List<Metric> carried(Objectives objectives) {
     Stream<Metric> rewards =
         hasBestReward(objectives) ? Stream.of(MEAN_REWARD, BEST_REWARD) : Stream.of();
-    return Stream.concat(rewards, live(objectives).stream()).distinct().toList();
+    return Stream.of(rewards, live(objectives).stream(), Stream.of(POLICY_LOSS))
+        .flatMap(some -> some)
+        .distinct()
+        .toList();
   }
 
   private static boolean hasBestReward(Objectives objectives) {
