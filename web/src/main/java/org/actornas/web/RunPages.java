@@ -3,6 +3,7 @@ package org.actornas.web;
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.marshalling.sse.EventStreamMarshalling;
 import akka.http.javadsl.model.HttpResponse;
+import akka.http.javadsl.model.headers.RawHeader;
 import akka.http.javadsl.server.AllDirectives;
 import akka.http.javadsl.server.PathMatchers;
 import akka.http.javadsl.server.Route;
@@ -133,10 +134,14 @@ public final class RunPages extends AllDirectives {
         path(
             "changes",
             () ->
-                completeOKWithFuture(
-                    CompletableFuture.supplyAsync(
-                        () -> Changes.of(runs, requests.blocking()), requests.blocking()),
-                    EventStreamMarshalling.toEventStream())));
+                respondWithHeader(
+                    RawHeader.create(
+                        "X-Accel-Buffering", "no"), // or else nginx collects the events
+                    () ->
+                        completeOKWithFuture(
+                            CompletableFuture.supplyAsync(
+                                () -> Changes.of(runs, requests.blocking()), requests.blocking()),
+                            EventStreamMarshalling.toEventStream()))));
   }
 
   private Route ofRun(String path, RunAnswer answer) {

@@ -63,6 +63,9 @@ public final class ClusterClient {
   /** A proxy may take a whole upload first, and answer only when the node has it. */
   private static final Duration UPLOAD_SILENCE = Duration.ofMinutes(15);
 
+  private static final String PROXY_LIMIT =
+      "The upload may be too large for a proxy. For nginx, raise client_max_body_size";
+
   private static final Duration POLL = Duration.ofMillis(250);
   private static final String ZIP = "application/zip";
   private static final int OK = 200;
@@ -101,8 +104,13 @@ public final class ClusterClient {
     }
   }
 
+  /** A proxy may serve the node below a path. */
+  private URI address(String route) {
+    return node.resolve(node.getRawPath().replaceFirst("/+$", "") + route);
+  }
+
   private boolean mayBeStarting() throws InterruptedException {
-    HttpRequest request = HttpRequest.newBuilder(node.resolve("/ready")).timeout(CONNECT).build();
+    HttpRequest request = HttpRequest.newBuilder(address("/ready")).timeout(CONNECT).build();
     try {
       return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == UNAVAILABLE;
     } catch (IOException e) {
@@ -129,7 +137,7 @@ public final class ClusterClient {
   public String statusJson(String run) throws ClusterException, InterruptedException {
     return send(
         HttpRequest.newBuilder(
-            node.resolve("/status?run=" + URLEncoder.encode(run, StandardCharsets.UTF_8))));
+            address("/status?run=" + URLEncoder.encode(run, StandardCharsets.UTF_8))));
   }
 
   /**
@@ -151,7 +159,7 @@ public final class ClusterClient {
   }
 
   private URI api(String path, List<Map.Entry<String, String>> query) {
-    return node.resolve(
+    return address(
         query.stream()
             .map(
                 pair ->
@@ -372,7 +380,8 @@ public final class ClusterClient {
       if (body.hash().isCompletedExceptionally()) {
         throw cause instanceof IOException unreadable ? unreadable : new IOException(cause);
       }
-      throw brokenOff("upload to", reason(cause));
+      // A proxy that rejects a body may close the connection before its answer is read.
+      throw brokenOff("upload to", reason(cause) + ". " + PROXY_LIMIT);
     } finally {
       response.cancel(true);
     }
@@ -405,7 +414,7 @@ public final class ClusterClient {
 
   private HttpRequest.Builder posting(String path, String type, HttpRequest.BodyPublisher body) {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(node.resolve(path))
+        HttpRequest.newBuilder(address(path))
             .header("User-Agent", PROGRAM)
             .header("Content-Type", type)
             .POST(body);
@@ -427,10 +436,8 @@ public final class ClusterClient {
   }
 
   private String accepted(HttpResponse<String> response) throws ClusterException {
-
-    if (response.statusCode() == UNAVAILABLE && !response.body().startsWith("{")) {
-      throw rejection(
-          UNAVAILABLE, "the request has timed out"); // the server's own text, or a proxy's
+    if (response.statusCode() != OK && !response.body().startsWith("{")) {
+      throw foreignError(response.statusCode(), response.body());
     }
     // parse the body even if the status is 200, to detect a server that is not a nas node
     String message = read(response.body(), Answer.class).message();
@@ -438,6 +445,24 @@ public final class ClusterClient {
       throw rejection(response.statusCode(), message);
     }
     return response.body().strip();
+  }
+
+  /** Explains an error that is no answer of a node's routes, such as the page of a proxy. */
+  private ClusterException foreignError(int status, String body) {
+    String meaning =
+        switch (status) {
+          case HttpURLConnection.HTTP_ENTITY_TOO_LARGE -> PROXY_LIMIT;
+          case UNAVAILABLE, HttpURLConnection.HTTP_GATEWAY_TIMEOUT -> "The request has timed out";
+          case HttpURLConnection.HTTP_BAD_GATEWAY -> "If it is a proxy, it cannot reach the node";
+          case UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN ->
+              "If it is a proxy, it denies the request";
+          default -> "It is not a node of a cluster, or the path in --core or NAS_CORE is wrong";
+        };
+    boolean isSentence = status != NOT_FOUND && body.matches("[ -;=?-~]{1,300}"); // and no HTML
+    return new ClusterException(
+        ClusterException.Reason.UNREACHABLE,
+        "the server at %s answers with the status %d. %s"
+            .formatted(node, status, isSentence ? body : meaning));
   }
 
   private ClusterException unreachable(Throwable failure) {

@@ -1,12 +1,14 @@
 package org.actornas.cluster.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(30)
 class ClusterClientTest {
@@ -62,6 +66,44 @@ class ClusterClientTest {
     client.awaitStart(Duration.ofMillis(100));
 
     assertThat(waits).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "413, client_max_body_size",
+    "502, cannot reach the node",
+    "504, timed out",
+    "403, denies",
+    "404, path in --core"
+  })
+  void an_error_of_a_proxy_has_its_status(int status, String hint) {
+    answer("/", status, "<html>no</html>");
+
+    assertThatExceptionOfType(ClusterException.class)
+        .isThrownBy(() -> client.command("pause", "r"))
+        .withMessageContainingAll("status " + status, hint);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/lab/nas", "/lab/nas/"})
+  void the_path_of_the_address_stays_before_each_route(String path) throws Exception {
+    answer("/lab/nas/search/pause", 200, "{\"message\":\"paused\"}");
+    URI address = URI.create("http://127.0.0.1:" + node.getAddress().getPort() + path);
+
+    assertThat(
+            new ClusterClient(address, new Token(Optional.empty(), "none"), waits::add)
+                .command("pause", "r"))
+        .isEqualTo("paused");
+  }
+
+  private void answer(String path, int status, String body) {
+    node.createContext(
+        path,
+        exchange -> {
+          exchange.sendResponseHeaders(status, body.length());
+          exchange.getResponseBody().write(body.getBytes(StandardCharsets.US_ASCII));
+          exchange.close();
+        });
   }
 
   @Test

@@ -181,6 +181,7 @@ final class ModelRoutes extends AllDirectives {
     }
     return HttpResponse.create()
         .addHeader(RawHeader.create("Cache-Control", "no-cache"))
+        .addHeader(RawHeader.create("X-Accel-Buffering", "no")) // or else nginx collects the events
         .withEntity(
             HttpEntities.createChunked(
                 MediaTypes.TEXT_EVENT_STREAM.toContentType(), stream.second()));

@@ -90,7 +90,7 @@ final class ResponseWriter {
             .put("input_tokens", read)
             .put("output_tokens", sample.tokens())
             .put("total_tokens", read + sample.tokens());
-    usage.putObject("input_tokens_details").put("cached_tokens", 0);
+    usage.putObject("input_tokens_details").put("cached_tokens", 0).put("cache_write_tokens", 0);
     usage.putObject("output_tokens_details").put("reasoning_tokens", 0);
   }
 
