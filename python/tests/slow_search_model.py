@@ -1,5 +1,6 @@
 """Searches the choices of a model after an interruption, in a notebook, and on a cluster."""
 
+import os
 import re
 import shutil
 import signal
@@ -7,6 +8,7 @@ import subprocess
 import sys
 import threading
 from pathlib import Path
+from unittest import mock
 
 import actornas
 import choices_case
@@ -119,3 +121,22 @@ class ClusterSearchModelTest(ClusterCase):
 
         self.assertEqual([function_case.size(one.load()) <= one.bound for one in models], [True, True])
         self.assertGreater(models[1].numbers["parameters"], 100)
+
+    def test_a_name_belongs_to_one_job(self):
+        shutil.copy(choices_case.__file__, self.folder)
+        there = {"cluster": self.cluster, "name": "taken", "settings": {"evaluation.command": sys.executable}}
+        search(**there)
+
+        with self.assertWarnsRegex(UserWarning, "stored trials"):
+            search(**there)
+        with self.assertRaisesRegex(actornas.ConfigurationError, "another model, other data"):
+            search(**there, batch_size=7)
+
+    def test_a_node_with_another_loss_fails_the_call(self):
+        shutil.copy(choices_case.__file__, self.folder)
+
+        def loss(model, batch):
+            return choices_case.loss(model, batch) * float(os.getenv("FACTOR", "1"))
+
+        with mock.patch.dict(os.environ, FACTOR="2"), self.assertRaisesRegex(actornas.SearchError, "where the caller has"):
+            search(loss=loss, cluster=self.cluster, settings={"evaluation.command": sys.executable})

@@ -9,7 +9,7 @@ import tracemalloc
 import unittest
 
 import torch
-from actornas._function.pickling import dump_for_cluster
+from actornas._function.pickling import ClusterPickler
 
 
 class JobFileTest(unittest.TestCase):
@@ -17,7 +17,7 @@ class JobFileTest(unittest.TestCase):
         x = torch.randn(1000, 100)
         tensors = [x[64:], x[:64], x.T[::2], torch.nn.Parameter(x), x[0, 0]]
         file = io.BytesIO()
-        dump_for_cluster(tensors, file)
+        ClusterPickler(file).dump(tensors)
 
         loaded = pickle.loads(file.getvalue())
 
@@ -30,7 +30,7 @@ class JobFileTest(unittest.TestCase):
         x = torch.randn(300, 300)
         for given in (x.bfloat16(), x > 0, x.long(), torch.complex(x, x).conj(), x.to_sparse(), x[:0], x.clone().requires_grad_()):
             file = io.BytesIO()
-            dump_for_cluster(given, file)
+            ClusterPickler(file).dump(given)
             torch.testing.assert_close(pickle.loads(file.getvalue()), given, rtol=0, atol=0)
 
     def test_writing_makes_no_copy_and_reading_makes_one(self) -> None:
@@ -39,7 +39,7 @@ class JobFileTest(unittest.TestCase):
         with tempfile.TemporaryFile() as file:
             tracemalloc.start()
             self.addCleanup(tracemalloc.stop)
-            dump_for_cluster(tensors, file)
+            ClusterPickler(file).dump(tensors)
             writing = tracemalloc.get_traced_memory()[1]
             file.seek(0)
             loaded = pickle.load(file)

@@ -7,7 +7,6 @@ import ast
 import graphlib
 import importlib
 import importlib.util
-import io
 import os
 import pickle
 import pkgutil
@@ -17,11 +16,12 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 import actornas
 import torch
 from actornas._aliases import MOVED
-from actornas._function.pickling import dump_for_cluster
+from actornas._function.pickling import dumps_for_cluster
 from actornas._shrink.job import Job
 from shrink_case import X, Y, prepare, trained
 
@@ -44,12 +44,6 @@ def python(*arguments, path=PACKAGE.parent):
     return subprocess.run(
         command, env={**os.environ, "PYTHONPATH": str(path)}, capture_output=True, text=True, check=False
     )
-
-
-def dumps_for_cluster(value):
-    file = io.BytesIO()
-    dump_for_cluster(value, file)
-    return file.getvalue()
 
 
 def imports():
@@ -134,7 +128,8 @@ class AliasTest(unittest.TestCase):
             return torch.nn.functional.cross_entropy(model(batch[0]), batch[1])
 
         job = prepare(trained(), loss, (X, Y)).job
-        pickled = dumps_for_cluster(job)
+        with mock.patch("os.getcwd", return_value="/elsewhere"):  # paths in the current folder would need a node
+            pickled = dumps_for_cluster(job)
 
         self.assertIn(b"actornas.shrink_job:Job", pickled)
         self.assertIs(type(pickle.loads(pickled)), Job)

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import functools
 import math
+from collections.abc import Callable, Mapping
 from typing import Any
 
 from .._runtime.channel import Channel
 from .._supernet.recipe import Choices
 from .._supernet.server import Server
+from .._supernet.split import Split
 from .bounds import LATENCY, MEMORY, Bounds, listed
 from .built import BuiltNet
 from .plan import SLOWEST_TRIAL
@@ -20,6 +22,9 @@ from .setup import Setup
 class BuiltJob(Setup):
     def server(self, channel: Channel) -> Server:
         return BuiltServer(channel, self)
+
+    def probe(self, device: Any, splits: Mapping[str, Split]) -> Callable[[Any], Any]:
+        return functools.partial(self.task.loss, BuiltNet(self, device, splits).build().model.eval())
 
 
 class BuiltServer(ChoiceServer):

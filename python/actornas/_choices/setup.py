@@ -11,6 +11,7 @@ from .._job.task import Data, Task
 from .._runtime.channel import Channel
 from .._supernet.recipe import Choices
 from .._supernet.server import Server
+from .._supernet.split import Split
 from .._supernet.torch_tensors import bytes_of
 from . import files
 from .bounds import Bounds
@@ -53,6 +54,9 @@ class Setup:
     screened: dict[str, dict[str, float]] | None = None
 
     def server(self, channel: Channel) -> Server:
+        raise NotImplementedError
+
+    def probe(self, device: Any, splits: Mapping[str, Split]) -> Callable[[Any], Any]:
         raise NotImplementedError
 
     def fixed_tensors(self) -> str:

@@ -10,8 +10,10 @@ import sys
 import tempfile
 from collections.abc import Mapping
 from pathlib import Path
+from typing import Any
 
 from . import configuration
+from .diagnostics import warn
 from .launcher import (
     ConfigurationError,
     NasProcess,
@@ -26,6 +28,7 @@ from .results import Trials, load, warn_of_old_trials, warn_of_stored, with_last
 # Exit codes of nas.
 _FAILED, _MISSING, _REJECTED, _STOPPED = 5, 7, 11, 12
 _OPEN = ("queued", "running", "paused")
+_JOB = "run.job"
 
 
 class StoppedError(SearchError):
@@ -51,7 +54,11 @@ def search(
     # The cluster cannot tell which search a call means: it may have ended meanwhile, or be a colleague's.
     awaited = Path(f".actornas-{stem}name").absolute()
     name = given or (awaited.read_text(encoding="utf-8") if awaited.exists() else "")
-    state = _state(cluster, name) if name else None
+    shown = _shown(cluster, name) if name else {}
+    state = shown.get("state")
+    if state and state != "failed" and _JOB in keys:  # only a failed search gets the code of this call
+        keys = dict(keys)
+        _compare(str(keys.pop(_JOB)), shown.get("job", ""), stem, state, f"{name} at {cluster}", bool(given))
     if not given and state in (None, "failed"):
         name, state = stem + secrets.token_hex(3), None
         awaited.write_text(name, encoding="utf-8")
@@ -79,13 +86,31 @@ def search(
     return trials
 
 
+def _compare(job: str, stored: str, stem: str, state: str, search: str, is_named: bool) -> None:
+    """Rejects a call that is not the search's own, before it can end a pause. A job is a stem and a digest of code."""
+    if stored and not stored.startswith(stem):
+        raise ConfigurationError(
+            f"The search {search} has another model, other data or other arguments. Give this call another name."
+        )
+    if stored and stored != job and state == "paused":
+        raise ConfigurationError(
+            f"The search {search} is paused, and has other code or variables than this call. "
+            "Give this call another name, or continue that search with nas resume."
+        )
+    if stored and stored != job:
+        warn(f"The search {search} keeps its own code and variables, which differ from this call's. For yours, give the call a new name.")
+    elif not stored and is_named and state != "finished":
+        warn(f"This call continues the search {search}. If your code or data have changed, use another name.")
+
+
 def require_reachable(cluster: str) -> None:
-    _state(cluster, secrets.token_hex(8))
+    _shown(cluster, secrets.token_hex(8))
 
 
-def _state(cluster: str, name: str) -> str | None:
+def _shown(cluster: str, name: str) -> dict[str, Any]:
+    """Returns nothing if the cluster has no such search."""
     shown = call("show", "--json", f"--core={cluster}", "--", name)
-    return None if shown.returncode == _MISSING else str(json.loads(checked(shown).stdout)["state"])
+    return {} if shown.returncode == _MISSING else dict(json.loads(checked(shown).stdout))
 
 
 def _wait(

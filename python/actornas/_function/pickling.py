@@ -14,8 +14,9 @@ import pickle
 import pkgutil
 import sys
 from collections.abc import Mapping
+from pathlib import PosixPath
 from types import CodeType, FunctionType, ModuleType
-from typing import IO, Any
+from typing import Any
 
 from .._aliases import ALIASES, MOVED
 
@@ -161,14 +162,34 @@ def _is_large_tensor(value: Any) -> bool:
     return not any(extras) and bool(value.untyped_storage().nbytes() >= _LARGE_STORAGE)
 
 
-class _ClusterPickler(_ModulePickler):
-    """Names this package's definitions by the aliases of their modules, and writes a storage once for all its slices."""
+class ClusterPickler(_ModulePickler):
+    """Writes a storage once for all its slices, and paths in the current folder relative to it.
 
-    def __init__(self, file: IO[bytes]) -> None:
+    It names this package's definitions by the aliases of their modules.
+
+    Attributes:
+        modules: those that the pickle names, or that its functions import.
+        codes: the functions that it has as bytecode.
+    """
+
+    def __init__(self, file: Any, places: Mapping[int, str] | None = None) -> None:
         super().__init__(file, pickle.HIGHEST_PROTOCOL)
+        self.modules: set[str] = set()
+        self.codes: list[CodeType] = []
+        self._places, self._folder = places or {}, os.getcwd()
         self._storages: dict[object, _Storage] = {}
 
+    def persistent_id(self, value: object) -> object:
+        if type(value) in (str, PosixPath) and f"{value}/".startswith(f"{self._folder}/"):
+            return type(value), os.fsencode(str(value).removeprefix(self._folder))
+        return self._places.get(id(value))
+
     def reducer_override(self, value: Any) -> Any:
+        if isinstance(value, CodeType):
+            self.codes.append(value)
+            self.modules |= {one.argval for one in dis.get_instructions(value) if one.opname == "IMPORT_NAME"}
+        elif isinstance(value, (ModuleType, type, FunctionType)):
+            self.modules.add(str(value.__name__ if isinstance(value, ModuleType) else value.__module__))
         if _is_large_tensor(value):
             own = value.untyped_storage()
             storage = self._storages.setdefault((own.data_ptr(), own.nbytes(), value.dtype), _Storage(value))
@@ -183,6 +204,12 @@ class _ClusterPickler(_ModulePickler):
         return super().reducer_override(value)
 
 
-def dump_for_cluster(value: object, file: IO[bytes]) -> None:
-    """Writes a pickle that names the released definitions of this package as an older node knows them."""
-    _ClusterPickler(file).dump(value)
+def is_pickled_by_value(module: str) -> bool:
+    """Whether the user has told cloudpickle to copy a module, so that nobody needs to import it."""
+    registered: set[str] = getattr(_library(), "list_registry_pickle_by_value", set)()
+    return any(f"{module}.".startswith(f"{one}.") for one in registered)
+
+
+def dumps_for_cluster(value: object) -> bytes:
+    ClusterPickler(file := io.BytesIO()).dump(value)
+    return file.getvalue()

@@ -16,9 +16,10 @@ from typing import NoReturn, TextIO
 
 from .._runtime.trial import mark, text_stream
 from .calls import Calls
-from .module_state import LateImports, ModuleState, edited_files
+from .module_state import ModuleState, edited_files, own_modules
 from .pickling import HAS_CLOUDPICKLE, Pickler
 from .process_reset import reseed
+from .surroundings import Surroundings
 
 # The caller's script never runs again, so it needs no main guard.
 _START = (
@@ -39,15 +40,14 @@ class FreshProcesses:
             _record_obstacle(folder, error)
 
     def _save(self, calls: Calls) -> None:
-        script = vars(sys.modules["__main__"])
         state = ModuleState(self.may_fork)
         pickler = Pickler(state.places, self.may_fork)
         # The pickler fills its collections while it writes the calls.
         pickler.dump((calls, pickler.definitions, pickler.imports, pickler.sources))
         with (self._folder / "function").open("wb") as file:
-            pickle.dump((sys.argv, script.get("__file__"), set(script), state), file)
+            pickle.dump(Surroundings(state), file)
             file.write(pickler.buffer.getbuffer())
-        for path in edited_files():
+        for path in edited_files(own_modules().values()):
             calls.notes.add_warning(
                 f"{path} has changed since its import. Fresh processes run its new code with its old variables. "
                 "Reload the module, or restart Python."
@@ -97,20 +97,19 @@ def main(scratch: str) -> NoReturn:
 def _load(folder: Path) -> Calls:
     script = vars(sys.modules["__main__"])
     with (folder / "function").open("rb") as file:
-        sys.argv, path, names, state = pickle.load(file)
+        surroundings: Surroundings = pickle.load(file)
         calls: Calls
-        calls, definitions, imports, sources = state.unpickler(file).load()
+        calls, definitions, imports, sources = surroundings.read(file)
     # pickle, torch.save and multiprocessing look for the script's classes and functions here.
-    script.update(definitions, **({"__file__": path} if path else {}))
+    script.update(definitions, **({"__file__": surroundings.script} if surroundings.script else {}))
     linecache.cache.update(sources)
-    for name in imports & state.variables.keys():
+    for name in imports & surroundings.state.variables.keys():
         importlib.import_module(name)
-    state.apply()
-    sys.meta_path.insert(0, LateImports(state, lambda error: _record_obstacle(folder, error)))
+    surroundings.apply(lambda error: _record_obstacle(folder, error))
 
     def missing(name: str) -> NoReturn:
         error = AttributeError(f"module '__main__' has no attribute {name!r}")
-        if name in names and not name.startswith("__"):
+        if name in surroundings.names and not name.startswith("__"):
             _record_obstacle(folder, error)  # the next attempt runs in a fork
         raise error
 

@@ -23,7 +23,7 @@ from .._client.results import Trials, load
 from .._client.wording import relative
 from .._function import pickling
 from .._function.server import COMMAND
-from .._runtime import torch_settings
+from . import job_file
 from .folder import DATA, FETCHED
 from .worker import Job, JobCalls
 
@@ -104,11 +104,10 @@ class Launch:
     def _search_on(self, cluster: str, keys: dict[str, Any], stem: str, recipe: str) -> Trials:
         if not pickling.HAS_CLOUDPICKLE:
             raise ConfigurationError("A cluster needs a copy of loss. Install cloudpickle here and on the nodes.")
-        self._job.task.torch_settings = torch_settings.current()
         file = Path(f"{stem}job.pickle")
         was_left = file.exists()
         try:
-            self._write(file)
+            keys["run.job"] = stem + self._write(file)
             trials = self._submit(cluster, keys, file, stem, recipe)
         except BaseException:
             if not (was_left or self._raised.is_data_left):  # else the search goes on with this very file
@@ -117,10 +116,9 @@ class Launch:
         file.unlink(missing_ok=True)
         return trials
 
-    def _write(self, file: Path) -> None:
+    def _write(self, file: Path) -> str:
         try:
-            with file.open("wb") as content:
-                pickling.dump_for_cluster(self._job, content)
+            return job_file.write(self._job, self._device, file)
         except Exception as error:
             raise ConfigurationError(f"The model, data or loss cannot go to a cluster: {error!r:.300}") from error
 

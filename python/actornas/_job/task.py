@@ -23,7 +23,7 @@ class Task:
     evaluate: Callable[[Any, Any], Mapping[str, Any]] | None
     distill: str | None
     torch_settings: Mapping[str, Any] | None = None
-    """Those of the caller's process, for the nodes of a cluster."""
+    """Those of the caller's process, in a job of an earlier release."""
 
     def numbers(self, model: Any, batch: Any) -> Numbers:
         numbers = {"loss": as_number(self.loss(model, batch), "The result of loss")}

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import pickle
 import signal
 import sys
 import warnings
@@ -16,9 +15,10 @@ import torch
 from .._client.choice_encoding import DeclaredChoices
 from .._client.diagnostics import Notes
 from .._function.calls import Calls
-from .._runtime import torch_settings
 from .._runtime.channel import Channel
 from .._supernet.server import Server
+from .._supernet.split import Split
+from . import job_file
 
 _VISIBLE = "CUDA_VISIBLE_DEVICES"
 _FORK_SECONDS = 10
@@ -33,6 +33,9 @@ class Job(Protocol):
     """Replaces the worker's device, unless it is None."""
 
     def server(self, channel: Channel) -> Server: ...
+
+    def probe(self, device: Any, splits: Mapping[str, Split]) -> Callable[[Any], Any]:
+        """Returns the loss of a fixed model, as a function of a batch."""
 
 
 class JobCalls(Calls):
@@ -69,8 +72,8 @@ class JobCalls(Calls):
     def run(self, out: TextIO, err: TextIO, before_work: Callable[[], None] = lambda: None) -> int:
         before_work()
         try:
-            with torch.enable_grad():
-                _serve(self._job)
+            with torch.enable_grad(), Channel("supernet") as channel:
+                _serve(self._job.server(channel), channel)
         except Exception as error:  # noqa: BLE001 - nas repeats the task, and at last ends the search
             return self.failed(error, err)
         return 0
@@ -83,14 +86,14 @@ def serve_file(file: str, function: str) -> None:
             f"Upgrade actornas, or call {function}() in a folder that the nodes share. "
             f"A downloaded run cannot train: only the call of {function}() continues it, on its cluster."
         )
-    with open(file, "rb") as content:
-        job = pickle.load(content)
-    torch_settings.apply(job.task.torch_settings or {})
-    _serve(job)
-
-
-def _serve(job: Job) -> None:
     with Channel("supernet") as channel:
+        job, differences = job_file.read(Path(file))
         server = job.server(channel)
-        for message in channel:
-            server.handle(message)
+        for one in differences:
+            server.doubt(f"A node has {one}")
+        _serve(server, channel)
+
+
+def _serve(server: Server, channel: Channel) -> None:
+    for message in channel:
+        server.handle(message)

@@ -3,11 +3,18 @@
 from __future__ import annotations
 
 import sys
+from collections.abc import Callable, Mapping
+from typing import Any
+
+import torch
 
 from .._job.task import Data as Data  # noqa: PLC0414 - stored pickles look for it here
 from .._job.worker import serve_file
 from .._runtime.channel import Channel
 from .._supernet.server import Server
+from .._supernet.split import Split
+from .distillation import Part
+from .network import Network
 from .server import ShrinkServer
 from .setup import Setup
 
@@ -15,6 +22,17 @@ from .setup import Setup
 class Job(Setup):
     def server(self, channel: Channel) -> Server:
         return ShrinkServer(channel, self)
+
+    def probe(self, device: Any, splits: Mapping[str, Split]) -> Callable[[Any], Any]:
+        """Without a loss of the user's, the size of the original's outputs stands in."""
+
+        def loss_of(batch: Any) -> Any:
+            original = Part(Network.sharing(self.space.elastic.program, device), self.padding, batch)
+            loss = self.task.loss(original, batch)
+            outputs = (one for one in original.passes[0].leaves if torch.is_tensor(one))
+            return loss if self.has_loss else sum(one.float().nan_to_num(0, 0, 0).abs().mean() for one in outputs)
+
+        return loss_of
 
 
 def main(file: str) -> None:

@@ -169,6 +169,10 @@ class Server:
             answer["doubts"] = list(self._doubts)
         self._channel.send("done", **answer)
 
+    def doubt(self, text: str) -> None:
+        """Adds a warning to the result of the search."""
+        self._doubts[text] = None
+
     def _build(self) -> Learner:
         seed_all(self._seed)
         model = self._recipe.model()

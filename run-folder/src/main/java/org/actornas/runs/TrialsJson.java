@@ -29,14 +29,19 @@ public final class TrialsJson {
 
   private TrialsJson() {}
 
-  /** Returns one object on one line. */
-  public static String of(RunSnapshot run, Path folder) {
+  /**
+   * Returns one object on one line.
+   *
+   * @param job the value of {@code run.job}
+   */
+  public static String of(RunSnapshot run, Path folder, String job) {
     Objectives shown = run.shown();
     List<Objective> objectives = shown.all();
     ObjectNode all =
         JSON.createObjectNode()
             .put("folder", folder.toAbsolutePath().normalize().toString())
             .put("state", run.state().label())
+            .put("job", job)
             .putNull("best");
     run.best().ifPresent(best -> describe(all.putObject("best"), best, run, objectives));
     ArrayNode front = all.putArray("front");

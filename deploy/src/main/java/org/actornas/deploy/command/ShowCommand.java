@@ -1,5 +1,7 @@
 package org.actornas.deploy.command;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
 import org.actornas.analysis.evidence.FinalsTable;
 import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.analysis.evidence.TradeOffs;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.deploy.terminal.BoundHint;
 import org.actornas.deploy.terminal.Numbers;
 import org.actornas.deploy.terminal.RemarkLines;
@@ -102,6 +105,11 @@ final class ShowCommand implements Callable<Integer> {
     }
   }
 
+  private static String job(Path run) {
+    Config stored = ConfigFactory.parseFile(RunFile.CONFIG.in(run).toFile());
+    return stored.hasPath("nas.run.job") ? stored.getString("nas.run.job") : "";
+  }
+
   private int showModel() throws Exception {
     if (csv || json) {
       throw new CommandException(ExitCode.USAGE, "--model excludes --csv and --json");
@@ -136,7 +144,7 @@ final class ShowCommand implements Callable<Integer> {
                 .formatted(run, csv ? "--csv" : "--json"));
       }
       RunSnapshot search = Runs.at(run).read();
-      console.print(csv ? TrialsCsv.of(search) : TrialsJson.of(search, original) + "\n");
+      console.print(csv ? TrialsCsv.of(search) : TrialsJson.of(search, original, job(run)) + "\n");
     } else if (Run.isTraining(run)) {
       TrainingRun.lines(run, probe).forEach(console::println);
     } else {

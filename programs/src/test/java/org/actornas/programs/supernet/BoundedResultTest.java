@@ -92,7 +92,7 @@ class BoundedResultTest {
 
   @Test
   void the_best_names_its_row_among_trials_with_the_same_number() {
-    assertThat(TrialsJson.of(run(4), Path.of("run")))
+    assertThat(TrialsJson.of(run(4), Path.of("run"), ""))
         .contains("\"best\":{\"trial\":0,\"feasible\":true,\"row\":2,");
   }
 }

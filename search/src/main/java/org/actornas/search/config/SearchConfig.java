@@ -75,6 +75,7 @@ public record SearchConfig(
     String supernetSettings,
     String boundDecision,
     Caller caller,
+    String job,
     ClusterConfig cluster,
     Map<String, String> values) {
   /** The keys that affect a search's results. */

@@ -430,6 +430,7 @@ final class SearchKeys {
           Key.text("supernet.settings", "a text", any -> true),
           Key.text("supernet.bound-decision", "the name of a decision", any -> true),
           choice("run.caller", List.of(Caller.values()), Caller::function),
+          Key.text("run.job", "a text", any -> true),
           ClusterKeys.ALL,
           reader -> Optional.of(reader.texts())); // must be last: it collects the keys read above
 

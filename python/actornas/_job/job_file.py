@@ -1,0 +1,146 @@
+"""Writes the file in which a job travels to a cluster, and sets up a node from it.
+
+The file has two pickles: a Header, which any Python reads, and the job. That of an earlier release has only the job.
+"""
+
+from __future__ import annotations
+
+import ast
+import dataclasses
+import hashlib
+import os
+import pickle
+import sys
+from collections.abc import Iterable, Iterator
+from pathlib import Path
+from types import CodeType
+from typing import Any
+
+from .._client.diagnostics import warn
+from .._function import module_state
+from .._function.changed_variables import changed_variables, value_of
+from .._function.pickling import ClusterPickler
+from .._function.surroundings import Surroundings
+from .._runtime import torch_settings
+from .._supernet.torch_tensors import worker_device
+from .proof import Proof
+
+
+class OtherResultError(Exception):
+    """A node would not compute what the caller computes."""
+
+
+@dataclasses.dataclass
+class Header:
+    """What a node must have in common with the caller.
+
+    Attributes:
+        python: the minor version whose bytecode the job has; empty if it has none.
+        packages: the version of each package that the job imports.
+        sources: the digest of the file of each module of the user's.
+        proof: None if the caller's own loss does not repeat.
+    """
+
+    surroundings: Surroundings
+    python: str
+    packages: dict[str, str]
+    sources: dict[str, str]
+    proof: Proof | None
+
+    def differences(self) -> list[str]:
+        """Compares the modules that this process has imported."""
+        versions = _versions(name for name in self.packages if name in sys.modules)
+        sources = _sources(name for name in self.sources if sys.modules.get(name))
+        return [
+            *(f"{name} {own} where the caller has {self.packages[name]}" for name, own in versions.items() if own != self.packages[name]),
+            *(f"another module {name}" for name, own in sources.items() if own != self.sources[name]),
+        ]
+
+
+def write(job: Any, device: Any, file: Path) -> str:
+    """Returns a digest of the user's code in the job and in its modules, with the settings changed there."""
+    with open(os.devnull, "wb") as nowhere:
+        (seen := ClusterPickler(nowhere)).dump(job)
+    modules, packages = module_state.reached_from(seen.modules)
+    for path in module_state.edited_files(modules.values()):
+        warn(f"{path} has changed since its import, and the nodes run its new code. Reload the module, or restart Python.")
+    state = module_state.ModuleState(is_limited=False, only=(changed := changed_variables(modules)))
+    settings = [(one, str(value).removeprefix(os.getcwd())) for one in sorted(changed) if isinstance(value := value_of(one), (int, float, str))]
+    proof = Proof.of(job, device)
+    header = Header(Surroundings(state), _python() * bool(seen.codes), _versions({"torch", *packages}), _sources(modules), proof)
+    with file.open("wb") as content:
+        pickle.dump(header, content)
+        ClusterPickler(content, state.places).dump(job)
+    code = sorted({repr([*_parts(one)]) for one in seen.codes}), _sources(modules), settings
+    return hashlib.sha256(repr(code).encode()).hexdigest()[:8]
+
+
+def read(file: Path) -> tuple[Any, list[str]]:
+    """Returns the job, and the differences from the caller that have not changed its loss.
+
+    Raises:
+        OtherResultError: This node cannot load the job, or has another loss than the caller.
+    """
+    with file.open("rb") as content:
+        header = pickle.load(content)
+        if not isinstance(header, Header):
+            torch_settings.apply(header.task.torch_settings or {})
+            return header, []
+        if header.python not in ("", _python()):
+            raise OtherResultError(
+                f"This node has Python {_python()}, but the caller has {header.python}. "
+                f"Install that version there, and name it in evaluation.command"
+            )
+        header.surroundings.move_to(file.absolute().parent)
+        try:
+            job = header.surroundings.read(content)
+            header.surroundings.apply(lambda error: None)
+            loss = header.proof and header.proof.other_loss(job, worker_device())
+        except ImportError as error:
+            name = (error.name or "").partition(".")[0]
+            lacked = f"{name} {header.packages[name]}".strip() if name in header.packages else name or "a module"
+            advice = "Install it there, or call from a folder that contains it"
+            raise OtherResultError(f"This node cannot import {lacked}: {error!s:.200}.{_having(header)} {advice}") from error
+        except Exception as error:
+            advice = "Name the files that the job reads in evaluation.data" if isinstance(error, OSError) else ""
+            raise OtherResultError(f"This node fails where the caller does not: {error!r:.300}.{_having(header)} {advice}") from error
+    if header.proof and loss is not None:
+        raise OtherResultError(
+            f"This node has the loss {loss:.6g} on a batch where the caller has {header.proof.loss:.6g}."
+            + (_having(header) or " Check the files and the environment variables that your code reads")
+        )
+    return job, header.differences()
+
+
+def _having(header: Header) -> str:
+    return f" It has {', and '.join(found)}." if (found := header.differences()) else ""
+
+
+def _python() -> str:
+    return f"{sys.version_info.major}.{sys.version_info.minor}"
+
+
+def _versions(packages: Iterable[str]) -> dict[str, str]:
+    """A local part, as in 2.10.0+cpu, only names the build."""
+    return {name: str(vars(sys.modules[name]).get("__version__", "")).partition("+")[0] for name in sorted(packages)}
+
+
+def _sources(modules: Iterable[str]) -> dict[str, str]:
+    """Leaves out comments and layout."""
+    files = {name: Path(getattr(sys.modules[name], "__file__", None) or "") for name in modules}
+    return {name: hashlib.sha256(_code_in(file).encode()).hexdigest() for name, file in files.items() if file.is_file()}
+
+
+def _code_in(file: Path) -> str:
+    try:
+        return ast.unparse(ast.parse(file.read_bytes()))
+    except (SyntaxError, ValueError):
+        return ""
+
+
+def _parts(code: CodeType) -> Iterator[object]:
+    """Leaves out the file, the lines and the nested functions."""
+    yield from (code.co_code, code.co_names)
+    for constant in code.co_consts:
+        if not isinstance(constant, CodeType):
+            yield sorted(map(repr, constant)) if isinstance(constant, frozenset) else constant
