@@ -389,6 +389,7 @@ class ArchitectureRulesTest {
           "HostedSearch",
           "CellResult",
           "NodeStatus",
+          "Report",
           "RunDetails",
           "RunFacts",
           "RunSummary",
