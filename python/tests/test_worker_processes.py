@@ -15,7 +15,7 @@ import torch
 from actornas._client.diagnostics import Notes
 from actornas._function import module_state, pickling
 from actornas._function.spawn import FreshProcesses
-from actornas._job import launch, worker
+from actornas._job import job_file, launch, worker
 from actornas._runtime import torch_settings
 from search_case import SearchCase
 from test_choices import Nested, job_of
@@ -110,8 +110,8 @@ class WorkerProcessesTest(SearchCase):
         def submit(*_, **__):
             [file] = self.folder.glob("*.pickle")
             torch.backends.cudnn.benchmark = False
-            with mock.patch.object(worker, "_serve"):
-                worker.serve_file(str(file), "search_model")
+            with mock.patch.multiple(sys, path=[*sys.path], meta_path=[*sys.meta_path]):
+                job_file.read(file)
             raise InterruptedError(torch.backends.cudnn.benchmark)
 
         self.addCleanup(torch_settings.apply, torch_settings.current())
