@@ -24,14 +24,14 @@ def counts(model, rows):
 
 class CountsTest(unittest.TestCase):
     def test_a_step_waits_once_and_a_trial_adds_few_operations(self):
-        # A trial reads two batches. The CNN has a third forward pass, and eight operations for each batch normalization.
-        for name, in_step, in_trial, waits in ("cnn", 7, 58, 5), ("transformer", 5, 7, 3), ("mlp", 5, 7, 3):
+        # A trial reads four batches. The CNN has a fifth forward pass, and eight operations for each batch normalization.
+        for name, in_step, in_trial, waits in ("cnn", 7, 62, 7), ("transformer", 5, 11, 5), ("mlp", 5, 11, 5):
             with self.subTest(name):
                 found = counts(*getattr(benchmark, name)()[:2])
 
                 self.assertEqual((found["step"]["waits"], found["plain_step"]["waits"]), (1, 0))
                 self.assertLessEqual(found["step"]["operations"], found["plain_step"]["operations"] + in_step)
-                self.assertLessEqual(found["trial"]["operations"], 2 * found["forward"]["operations"] + in_trial)
+                self.assertLessEqual(found["trial"]["operations"], 4 * found["forward"]["operations"] + in_trial)
                 self.assertEqual(found["trial"]["waits"], waits)
 
     def test_unused_options_cost_no_operation(self):
