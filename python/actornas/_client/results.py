@@ -142,6 +142,10 @@ def warn_of_old_trials(place: str, count: int) -> None:
     )
 
 
+def warn_of_continued(place: str) -> None:
+    warn(f"This call continues the search {place}. If your code or data have changed, use another name.")
+
+
 def with_last_failure(message: str, run: str | os.PathLike[str], cluster: str | None = None) -> str:
     """Returns the message of a failed search, with the reason why its last trial has failed."""
     with contextlib.suppress(SearchError):

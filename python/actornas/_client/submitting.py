@@ -23,7 +23,14 @@ from .launcher import (
     wrong_argument,
 )
 from .nas_warnings import NasWarnings
-from .results import Trials, load, warn_of_old_trials, warn_of_stored, with_last_failure
+from .results import (
+    Trials,
+    load,
+    warn_of_continued,
+    warn_of_old_trials,
+    warn_of_stored,
+    with_last_failure,
+)
 
 # Exit codes of nas.
 _FAILED, _MISSING, _REJECTED, _STOPPED = 5, 7, 11, 12
@@ -100,7 +107,7 @@ def _compare(job: str, stored: str, stem: str, state: str, search: str, is_named
     if stored and stored != job:
         warn(f"The search {search} keeps its own code and variables, which differ from this call's. For yours, give the call a new name.")
     elif not stored and is_named and state != "finished":
-        warn(f"This call continues the search {search}. If your code or data have changed, use another name.")
+        warn_of_continued(search)
 
 
 def require_reachable(cluster: str) -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import dis
 import enum
 import importlib
 import inspect
@@ -17,7 +16,7 @@ from types import CodeType, FunctionType, ModuleType
 from typing import BinaryIO
 
 from .._runtime import torch_settings
-from .pickling import dumps, dumps_for_cluster, is_pickled_by_value
+from .pickling import dumps, dumps_for_cluster, imported_by, is_pickled_by_value
 
 _CONSTANTS = (type(None), int, float, str, bytes, tuple, frozenset, type)
 Variable = tuple[str, str, str]
@@ -50,8 +49,7 @@ def reached_from(names: Iterable[str]) -> tuple[dict[str, ModuleType], set[str]]
             for value in vars(module).copy().values():
                 owner = value if issubclass(type(value), (type, FunctionType)) else type(value)
                 waiting.add(str(value.__name__ if issubclass(type(value), ModuleType) else owner.__module__))
-            codes = functions_of(module)
-            waiting |= {one.argval for code in codes for one in dis.get_instructions(code) if one.opname == "IMPORT_NAME"}
+            waiting.update(*map(imported_by, functions_of(module)))
         waiting -= seen
     others = {name.partition(".")[0] for name in seen} - {*own, *getattr(sys, "stdlib_module_names", ()), "actornas", "__main__"}
     return {name: own[name] for name in sorted(seen & own.keys())}, {name for name in others if sys.modules.get(name)}

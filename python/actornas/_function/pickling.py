@@ -41,6 +41,10 @@ _Base: Any = _library().Pickler
 HAS_CLOUDPICKLE = _Base is not pickle.Pickler
 
 
+def imported_by(code: CodeType) -> set[str]:
+    return {one.argval for one in dis.get_instructions(code) if one.opname == "IMPORT_NAME"}
+
+
 class _ModulePickler(_Base):  # type: ignore[misc]
     """Also names the modules that have a class of their own, such as torch.backends.cudnn."""
 
@@ -187,7 +191,7 @@ class ClusterPickler(_ModulePickler):
     def reducer_override(self, value: Any) -> Any:
         if isinstance(value, CodeType):
             self.codes.append(value)
-            self.modules |= {one.argval for one in dis.get_instructions(value) if one.opname == "IMPORT_NAME"}
+            self.modules |= imported_by(value)
         elif isinstance(value, (ModuleType, type, FunctionType)):
             self.modules.add(str(value.__name__ if isinstance(value, ModuleType) else value.__module__))
         if _is_large_tensor(value):

@@ -71,7 +71,7 @@ def write(job: Any, device: Any, file: Path) -> str:
     with file.open("wb") as content:
         pickle.dump(header, content)
         ClusterPickler(content, state.places).dump(job)
-    code = sorted({repr([*_parts(one)]) for one in seen.codes}), _sources(modules), settings
+    code = sorted({repr([*_parts(one)]) for one in seen.codes}), header.sources, settings
     return hashlib.sha256(repr(code).encode()).hexdigest()[:8]
 
 

@@ -16,10 +16,9 @@ from typing import Any, NamedTuple
 
 from .. import _search
 from .._client import submitting
-from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError, SearchError
 from .._client.nas_warnings import NasWarnings
-from .._client.results import Trials, load
+from .._client.results import Trials, load, warn_of_continued
 from .._client.wording import relative
 from .._function import pickling
 from .._function.server import COMMAND
@@ -90,7 +89,7 @@ class Launch:
         if self.is_new:
             keys = {"run.caller": f"actornas.{self._kind.function}"} | self.fitted | keys
         elif is_named and not (folder / "best/finals.json").exists():
-            warn(f"This call continues the search in {folder}. If your code or data have changed, use another name.")
+            warn_of_continued(f"in {folder}")
         self._require_same_data(folder / "best", folder.name)
         try:
             # This process sees all GPUs, and the user's own .cuda() would take the first.
