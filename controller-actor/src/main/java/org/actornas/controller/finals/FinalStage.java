@@ -119,17 +119,6 @@ public final class FinalStage {
           .sorted(bestFirst)
           .toList();
     }
-
-    /** Whether a saved state is older than the latest one of its finalist. */
-    public boolean outdates(String state) {
-      return all.stream()
-          .anyMatch(
-              one -> {
-                String training = one.prefix() + one.restarts() + "-";
-                String rest = state.startsWith(training) ? state.substring(training.length()) : "";
-                return rest.matches("\\d{1,18}") && Long.parseLong(rest) < one.done();
-              });
-    }
   }
 
   public FinalStage(Subject subject, StageBudget budget) {

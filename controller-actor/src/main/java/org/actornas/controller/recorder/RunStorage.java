@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,9 +24,11 @@ import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.schedule.SearchSnapshot;
+import org.actornas.controller.task.Finalist;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.buffer.BufferSnapshot;
+import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.weights.WeightsSnapshot;
@@ -37,6 +40,7 @@ import org.actornas.runs.KeptFiles;
 public final class RunStorage implements AutoCloseable {
 
   private static final Pattern COPY = Pattern.compile("(\\d{1,18})\\D.*");
+  private static final Pattern STATE = Pattern.compile("(.+)-(\\d{1,18})\\.zip");
 
   private final Identity identity;
   private final Fence fence;
@@ -213,6 +217,7 @@ public final class RunStorage implements AutoCloseable {
       WeightsSnapshot weights,
       boolean isLast)
       throws IOException {
+    Map<String, Long> states = awaitStates(search);
     fence.require();
     SavedSearch all = new SavedSearch(search, policy, buffer, weights, files.force());
     SavedParts parts = checkpoints.save(SavedSearchFormat.parts(identity, all), fence);
@@ -221,20 +226,35 @@ public final class RunStorage implements AutoCloseable {
       new PolicyFile(fence.run())
           .write(policy.version(), parts.hash(SavedSearchFormat.POLICY), fence);
     }
-    deleteCopies(search);
+    deleteCopies(search, states);
     kept.ifPresent(best -> best.deleteOthers(isLast));
     return parts.manifest();
   }
 
-  /** Deletes the copies of evaluation folders that are no longer needed. */
-  private void deleteCopies(SearchSnapshot search) {
+  /**
+   * Waits for the states that workers are still saving, because a checkpoint needs them. Returns
+   * the minibatches of each training's newest state.
+   */
+  private Map<String, Long> awaitStates(SearchSnapshot search) throws IOException {
+    FolderShelf shelf = FolderShelf.in(RunFile.copies(fence.run()));
+    Map<String, Long> states = new HashMap<>();
+    for (Finalist model : search.trainedModels()) {
+      states.put(model.training(), shelf.await(model.training(), model.done(), () -> {}));
+    }
+    return states;
+  }
+
+  /** Deletes the copies of evaluation folders and the states that are no longer needed. */
+  private void deleteCopies(SearchSnapshot search, Map<String, Long> states) {
     try {
       for (Path copy : Disk.list(RunFile.copies(fence.run()))) {
         String file = copy.getFileName().toString();
         Matcher name = COPY.matcher(file);
+        Matcher state = STATE.matcher(file);
         if (name.matches()
             ? search.isEvaluated(Long.parseLong(name.group(1)))
-            : search.outdates(file.replace(".zip", ""))) {
+            : state.matches()
+                && Long.parseLong(state.group(2)) < states.getOrDefault(state.group(1), 0L)) {
           Files.deleteIfExists(copy);
         }
       }

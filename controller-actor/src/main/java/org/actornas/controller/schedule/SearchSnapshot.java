@@ -8,6 +8,7 @@ import org.actornas.controller.finals.ClosingPhases;
 import org.actornas.controller.finals.Derivation;
 import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.finals.Retraining;
+import org.actornas.controller.task.Finalist;
 import org.actornas.controller.task.Subject;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Objectives;
@@ -152,9 +153,12 @@ public record SearchSnapshot(
     return phases.finals().filter(finals -> !finals.open().isEmpty()).isPresent();
   }
 
-  /** Whether the finals no longer need the saved state with this name. */
-  public boolean outdates(String state) {
-    return phases.finals().filter(finals -> finals.outdates(state)).isPresent();
+  /** The models of the finals that have a state. */
+  public List<Finalist> trainedModels() {
+    return phases.finals().stream()
+        .flatMap(finals -> finals.all().stream())
+        .filter(model -> model.done() > 0)
+        .toList();
   }
 
   /** Whether a controller step has been evaluated. Steps are numbered from 0. */

@@ -116,9 +116,14 @@ public record Finalist(
         + variant.map(one -> one.number() + "-").orElse("");
   }
 
+  /** The name of its training since the last restart. */
+  public String training() {
+    return prefix() + restarts;
+  }
+
   /** The name of its latest saved state. */
   public String state() {
-    return Work.TrainModel.state(prefix() + restarts, done);
+    return Work.TrainModel.state(training(), done);
   }
 
   /**
@@ -136,7 +141,7 @@ public record Finalist(
   public Work.TrainModel work(long until, long total) {
     return new Work.TrainModel(
         List.of(trial.architecture()),
-        prefix() + restarts,
+        training(),
         yardstick,
         restarts,
         done,

@@ -12,7 +12,6 @@ import java.util.Random;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.actornas.controller.task.Effects;
 import org.actornas.controller.task.SearchEvent;
 import org.actornas.controller.task.Task;
@@ -153,22 +152,6 @@ class FinalsTest {
   void finals_end_without_a_winner_if_all_diverge_four_times() {
     assertThat(play(1, task -> Double.POSITIVE_INFINITY).result()).isEmpty();
     assertThat(done).hasSize(20);
-  }
-
-  @Test
-  void only_the_earlier_states_of_a_finalist_are_outdated() {
-    FinalStage.Snapshot end = play(1, FinalsTest::reversed).snapshot();
-
-    assertThat(
-            Stream.of(
-                    "finals-2-4-0-100",
-                    "finals-2-4-0-200",
-                    "finals-2-4-0-400",
-                    "finals-2-4-1-50",
-                    "finals-2-4-0.17",
-                    "17")
-                .filter(end::outdates))
-        .containsExactly("finals-2-4-0-100");
   }
 
   @Test

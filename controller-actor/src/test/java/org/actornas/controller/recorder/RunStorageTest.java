@@ -13,6 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.Disk;
@@ -22,9 +25,11 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.CellSpace;
 import org.actornas.controller.Cells;
+import org.actornas.controller.finals.FinalStage;
 import org.actornas.controller.policy.PolicySnapshot;
 import org.actornas.controller.schedule.ScriptedSearch;
 import org.actornas.controller.schedule.SearchSnapshot;
+import org.actornas.controller.task.Finalist;
 import org.actornas.protocol.buffer.BufferSnapshot;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Phase;
@@ -35,6 +40,7 @@ import org.actornas.protocol.weights.WeightsSnapshot;
 import org.actornas.protocol.work.Outcome;
 import org.actornas.protocol.work.StreamCursor;
 import org.actornas.runs.KeptFiles;
+import org.actornas.runs.plan.FinalsPlan;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -109,6 +115,53 @@ class RunStorageTest {
       }
     }
     assertThat(Files.readAllLines(run.resolve("history.jsonl"))).hasSize(4);
+  }
+
+  private static SearchSnapshot withModelAfter(long minibatches) {
+    SearchSnapshot search = snapshot(Phase.DONE);
+    Finalist model = model().trained(model().trial(), minibatches);
+    var finals =
+        new FinalStage.Snapshot(
+            new FinalsPlan(1, List.of(), 1, 0, 0), List.of(model), List.of(), 0);
+    SearchSnapshot.Phases all = search.phases();
+    return new SearchSnapshot(
+        search.point(),
+        search.bufferSize(),
+        search.statistics(),
+        new SearchSnapshot.Phases(
+            all.training(), all.policy(), all.derivation(), all.retraining(), Optional.of(finals)),
+        search.best(),
+        search.rungs(),
+        search.effort());
+  }
+
+  private static Finalist model() {
+    return Finalist.entering(
+        RecorderLines.evaluated(Phase.CONTROLLER, 0, 50), false, Optional.empty());
+  }
+
+  @Test
+  void a_checkpoint_waits_for_a_state_and_keeps_the_one_before_a_lost_state() throws Exception {
+    Path copies = Files.createDirectories(RunFile.copies(run));
+    Path first = Files.createFile(copies.resolve(model().training() + "-1.zip"));
+    Path second = Files.createFile(copies.resolve(model().training() + "-2.zip"));
+    Path other = Files.createFile(copies.resolve(model().prefix() + "1-1.zip"));
+    try (RunStorage storage = open()) {
+      save(storage, withModelAfter(3));
+      assertThat(second).exists();
+      assertThat(first).doesNotExist();
+
+      Path incomplete = Files.createFile(copies.resolve(model().training() + "-4.zip.1"));
+      SearchSnapshot later = withModelAfter(4);
+      FutureTask<Path> checkpoint = new FutureTask<>(() -> save(storage, later));
+      new Thread(checkpoint).start();
+      assertThatThrownBy(() -> checkpoint.get(300, TimeUnit.MILLISECONDS))
+          .isInstanceOf(TimeoutException.class);
+      Path fourth = Files.move(incomplete, copies.resolve(model().training() + "-4.zip"));
+
+      assertThat(checkpoint.get()).exists();
+      assertThat(copies.toFile().listFiles()).containsOnly(fourth.toFile(), other.toFile());
+    }
   }
 
   @Test

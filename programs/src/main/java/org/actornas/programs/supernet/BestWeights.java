@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.work.Report;
@@ -101,11 +102,13 @@ final class BestWeights {
     return best.report.with(best.report.training().keeping(best.minibatches, overfits));
   }
 
-  void save(Path state, Map<BlockName, float[]> current) throws IOException {
+  /**
+   * Writes the validation, and returns the file of the weights unless they are the current ones.
+   */
+  Map<String, FolderShelf.Content> save(Path state, Map<BlockName, float[]> current)
+      throws IOException {
     JSON.writeValue(state.resolve(VALIDATION).toFile(), best);
-    if (!areAmong(current)) {
-      BlockFile.write(state.resolve(BLOCKS), blocks, progress);
-    }
+    return areAmong(current) ? Map.of() : Map.of(BLOCKS, BlockFile.of(blocks));
   }
 
   /** Reads a state whose latest weights are known. It may be of a training that kept none. */

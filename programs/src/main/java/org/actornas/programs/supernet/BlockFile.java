@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.weights.BlockName;
 
 /** The file with a finalist's trained blocks. Each has its name, its length and its values. */
@@ -16,21 +17,25 @@ final class BlockFile {
 
   private BlockFile() {}
 
-  static void write(Path file, Map<BlockName, float[]> blocks, Runnable progress)
-      throws IOException {
-    try (DataOutputStream out =
-        new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
-      out.writeInt(blocks.size());
-      for (Map.Entry<BlockName, float[]> block : blocks.entrySet()) {
+  /**
+   * Returns the file of these blocks, which can be written once. It lets go of each block that it
+   * has written. The map may change in the meantime, but its arrays must not.
+   */
+  static FolderShelf.Content of(Map<BlockName, float[]> blocks) {
+    TreeMap<BlockName, float[]> left = new TreeMap<>(blocks);
+    return file -> {
+      DataOutputStream out = new DataOutputStream(new BufferedOutputStream(file));
+      out.writeInt(left.size());
+      for (var block = left.pollFirstEntry(); block != null; block = left.pollFirstEntry()) {
         out.writeUTF(block.getKey().text());
         out.writeLong(BlockBytes.size(block.getValue(), false));
         BlockBytes.write(
             block.getValue(),
             false,
             piece -> out.write(piece.array(), piece.arrayOffset(), piece.limit()));
-        progress.run();
       }
-    }
+      out.flush();
+    };
   }
 
   static Map<BlockName, float[]> read(Path file, Runnable progress) throws IOException {

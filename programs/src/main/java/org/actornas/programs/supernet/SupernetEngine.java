@@ -66,6 +66,7 @@ public final class SupernetEngine implements Engine {
   private final Settings settings;
   private final OwnOptimizer optimizer;
   private final ValidatedModel validated;
+  private final ResumableTraining training;
 
   /** The model of the latest lease, whose next one need not load it. */
   private Optional<TrainableSubnet.Kept> kept = Optional.empty();
@@ -86,6 +87,7 @@ public final class SupernetEngine implements Engine {
                 .toAbsolutePath()
                 .resolve(Work.TrainModel.PREFIX + program.folder().getFileName()));
     this.optimizer = new OwnOptimizer(settings.training().ownOptimizers());
+    this.training = new ResumableTraining(settings.shelf(), program.folder(), settings.progress());
   }
 
   @Override
@@ -223,7 +225,9 @@ public final class SupernetEngine implements Engine {
     if (hasSeparateModels()) {
       model.choose(settings.json().apply(work.architectures().get(0)));
     }
-    Optional<TrainableSubnet.Kept> own = kept.filter(one -> one.suits(work));
+    // The others of a team load the state, so its holder needs the same one.
+    Optional<TrainableSubnet.Kept> own =
+        kept.filter(last -> last.suits(work) && (work.team().isEmpty() || training.awaitSave()));
     kept = Optional.empty();
     if (own.isEmpty()) {
       validated.clear();
@@ -236,8 +240,6 @@ public final class SupernetEngine implements Engine {
             settings,
             work.withRetrainingLength(settings.training().retrainMinibatches()),
             listener);
-    ResumableTraining training =
-        new ResumableTraining(settings.shelf(), program.folder(), settings.progress());
     Report report = training.run(work, subnet);
     kept = subnet.kept();
     return Outcome.Evaluated.of(List.of(model.signed(report))).leaving(subnet.untrained());
@@ -245,6 +247,7 @@ public final class SupernetEngine implements Engine {
 
   @Override
   public void close() {
+    training.awaitSave();
     program.close();
     validated.clear();
   }

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.programs.supernet.ProgramModel.Changes;
+import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.weights.BlockName;
 import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.Report;
@@ -27,6 +28,9 @@ final class TrainableSubnet implements Trainable {
 
   private static final String BLOCKS = "blocks.bin";
   private static final int STEPS_PER_REQUEST = 1000;
+
+  /** A heap with room for this many states can keep one while it is saved. */
+  private static final int STATES_IN_HEAP = 6;
 
   private final ProgramModel model;
   private final ValidatedModel validated;
@@ -103,7 +107,7 @@ final class TrainableSubnet implements Trainable {
   }
 
   @Override
-  public void load(Path state) throws IOException {
+  public void load(Path state, long minibatches) throws IOException {
     Map<BlockName, float[]> saved = BlockFile.read(state.resolve(BLOCKS), settings.progress());
     if (best.isPresent()) {
       best.get().load(state, saved);
@@ -111,7 +115,7 @@ final class TrainableSubnet implements Trainable {
     teamMemorizes = work.assists() && BestWeights.memorizesIn(state);
     validated.load(state);
     blocks.putAll(saved);
-    from = work.from();
+    from = minibatches;
   }
 
   @Override
@@ -287,13 +291,20 @@ final class TrainableSubnet implements Trainable {
   }
 
   @Override
-  public void save(Path state) throws IOException {
-    BlockFile.write(state.resolve(BLOCKS), blocks, settings.progress());
+  public Map<String, FolderShelf.Content> save(Path state) throws IOException {
+    Map<String, FolderShelf.Content> files = new TreeMap<>(Map.of(BLOCKS, BlockFile.of(blocks)));
     if (best.isPresent()) {
-      best.get().save(state, blocks);
+      files.putAll(best.get().save(state, blocks));
     }
     validated.save(state);
     isSaved = true;
+    return files;
+  }
+
+  @Override
+  public boolean savesInBackground() {
+    long bytes = blocks.values().stream().mapToLong(block -> BlockBytes.size(block, false)).sum();
+    return STATES_IN_HEAP * bytes <= Runtime.getRuntime().maxMemory();
   }
 
   @Override

@@ -367,6 +367,7 @@ class SupernetEngineTest {
         int until = from == 0 ? 15 : from + 45;
         engine.trainModel(
             new Work.TrainModel(List.of(A), "finals-0", false, 0, from, until, 400), () -> {});
+        assertThat(FolderShelf.in(folder).await("finals-0", until, () -> {})).isEqualTo(until);
         FolderShelf.in(folder).load("finals-0-" + until, folder.resolve("at-" + until), () -> {});
       }
     }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -25,11 +26,6 @@ public final class FolderArchive {
 
   private FolderArchive() {}
 
-  /** Writes the regular files. Closes the stream only on success, which marks it as complete. */
-  static void write(Path folder, OutputStream out, Runnable sent) throws IOException {
-    write(folder, files(folder), out, sent);
-  }
-
   /** The regular files in a folder and below it. */
   public static List<Path> files(Path folder) throws IOException {
     try (Stream<Path> all = Files.walk(folder)) {
@@ -39,12 +35,27 @@ public final class FolderArchive {
     }
   }
 
-  static void write(Path folder, List<Path> files, OutputStream out, Runnable sent)
+  /**
+   * Writes some files of a folder, and more that are not on disk. Closes the stream only on
+   * success, which marks it as complete.
+   */
+  static void write(
+      Path folder,
+      List<Path> files,
+      Map<String, FolderShelf.Content> more,
+      OutputStream out,
+      Runnable sent)
       throws IOException {
     ZipOutputStream zip =
         new ZipOutputStream(out) {
           {
             buf = new byte[PIECE];
+          }
+
+          @Override
+          public synchronized void write(byte[] bytes, int from, int count) throws IOException {
+            super.write(bytes, from, count);
+            sent.run();
           }
         };
     zip.setLevel(Deflater.NO_COMPRESSION); // weights cannot be compressed much
@@ -54,9 +65,12 @@ public final class FolderArchive {
         byte[] piece = new byte[PIECE];
         for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
           zip.write(piece, 0, count);
-          sent.run();
         }
       }
+    }
+    for (Map.Entry<String, FolderShelf.Content> file : more.entrySet()) {
+      zip.putNextEntry(new ZipEntry(file.getKey()));
+      file.getValue().writeTo(zip);
     }
     zip.close();
   }

@@ -6,9 +6,11 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.actornas.protocol.weights.WeightsAddress;
 
@@ -68,9 +70,11 @@ public final class FolderCopier implements FolderShelf {
   }
 
   @Override
-  public void save(String name, Path folder, Runnable sent) throws IOException {
+  public void save(String name, Path folder, Map<String, Content> more, Runnable sent)
+      throws IOException {
     try (FrameChannel frames = request(FolderCopies.SAVE, name)) {
-      FolderArchive.write(folder, PieceStream.to(frames), sent);
+      requireEnd(PieceStream.from(frames, () -> {}));
+      FolderArchive.write(folder, FolderArchive.files(folder), more, PieceStream.to(frames), sent);
       requireEnd(PieceStream.from(frames, () -> {}));
     }
   }
@@ -86,6 +90,16 @@ public final class FolderCopier implements FolderShelf {
   public void load(String name, Path folder, Runnable received) throws IOException {
     try (FrameChannel frames = request(FolderCopies.LOAD, name)) {
       FolderArchive.read(PieceStream.from(frames, received), folder);
+    }
+  }
+
+  @Override
+  public long find(String training, long minibatches) throws IOException {
+    ByteArrayOutputStream fields = new ByteArrayOutputStream();
+    new DataOutputStream(fields).writeUTF(training);
+    new DataOutputStream(fields).writeLong(minibatches);
+    try (FrameChannel frames = request(FolderCopies.FIND, fields.toByteArray())) {
+      return ByteBuffer.wrap(PieceStream.from(frames, () -> {}).readAllBytes()).getLong();
     }
   }
 
@@ -117,7 +131,7 @@ public final class FolderCopier implements FolderShelf {
     try (FrameChannel frames = request(LeaderRequests.DELIVER, LeaderRequests.fields(delivery))) {
       byte[] receipt = PieceStream.from(frames, sent).readAllBytes();
       if (receipt.length == 0) {
-        FolderArchive.write(folder, files, PieceStream.to(frames), sent);
+        FolderArchive.write(folder, files, Map.of(), PieceStream.to(frames), sent);
         receipt = PieceStream.from(frames, sent).readAllBytes();
       }
       return LeaderFolder.Receipt.valueOf(new String(receipt, StandardCharsets.UTF_8));

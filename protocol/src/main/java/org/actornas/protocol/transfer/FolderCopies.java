@@ -4,6 +4,8 @@ import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,6 +18,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.actornas.protocol.work.Work;
 
@@ -27,14 +31,17 @@ import org.actornas.protocol.work.Work;
  * <p>Each copy is a ZIP file. It is transferred in {@linkplain PieceStream pieces}:
  *
  * <pre>
- * kind      fields       followed by               answer
- * 6 Save    name:UTF     the pieces of the copy    why it failed; nothing if it is saved
- * 7 Load    name:UTF                               the pieces of the copy; none if there is no copy
+ * kind      fields                      followed by              answer
+ * 6 Save    name:UTF                    the pieces of the copy   an empty stream when it may begin; then
+ *                                                                why it failed, or nothing if it is saved
+ * 7 Load    name:UTF                                             the pieces of the copy; none if there is no copy
+ * 16 Find   training:UTF, steps:long                             the result of {@link #find}, as a long
  * </pre>
  */
 final class FolderCopies implements FolderShelf {
   static final byte SAVE = 6;
   static final byte LOAD = 7;
+  static final byte FIND = 16;
   static final String EVALUATION = "(\\d{1,18})(/\\d{1,9})?";
 
   /**
@@ -52,6 +59,12 @@ final class FolderCopies implements FolderShelf {
   /** A finalist's state may take half. The rest is for checkpoints. */
   private static final int STATE_SHARE = 2;
 
+  /** An incomplete copy that stays unchanged for this long has lost its writer. */
+  private static final long SILENCE_MILLIS = 30_000;
+
+  /** The writer also gets the time to force its copy to a disk of this speed. */
+  private static final long BYTES_PER_MILLI = 20_000;
+
   private final Path folder;
 
   /**
@@ -61,16 +74,21 @@ final class FolderCopies implements FolderShelf {
     this.folder = folder;
   }
 
-  /** Whether a message is a Save or Load request. */
+  /** Whether a message is a Save, Load or Find request. */
   static boolean isRequest(Frame.Head message) {
-    return message.kind() == SAVE || message.kind() == LOAD;
+    return message.kind() == SAVE || message.kind() == LOAD || message.kind() == FIND;
   }
 
   void answer(Frame.Head request, FrameChannel frames) throws IOException {
-    String name = new DataInputStream(new ByteArrayInputStream(request.fields())).readUTF();
+    DataInputStream fields = new DataInputStream(new ByteArrayInputStream(request.fields()));
+    String name = fields.readUTF();
     Path copy = file(name);
     if (request.kind() == SAVE) {
       save(copy, name.startsWith(Work.TrainModel.PREFIX) ? STATE_SHARE : PROGRAM_SHARE, frames);
+    } else if (request.kind() == FIND) {
+      DataOutputStream answer = new DataOutputStream(PieceStream.to(frames));
+      answer.writeLong(find(name, fields.readLong()));
+      answer.close();
     } else {
       OutputStream pieces = PieceStream.to(frames);
       if (Files.exists(copy)) {
@@ -86,7 +104,12 @@ final class FolderCopies implements FolderShelf {
     InputStream pieces = PieceStream.from(frames, () -> {});
     String failure = "";
     try {
-      replace(copy, file -> write(pieces, file, FreeSpace.orUnlimited(folder), share));
+      replace(
+          copy,
+          file -> {
+            PieceStream.end(frames);
+            write(pieces, file, FreeSpace.orUnlimited(folder), share);
+          });
     } catch (NoRoomException e) {
       pieces.transferTo(OutputStream.nullOutputStream());
       failure = String.valueOf(e.getMessage());
@@ -104,12 +127,13 @@ final class FolderCopies implements FolderShelf {
   }
 
   @Override
-  public void save(String name, Path source, Runnable sent) throws IOException {
+  public void save(String name, Path source, Map<String, Content> more, Runnable sent)
+      throws IOException {
     replace(
         file(name),
         file -> {
           try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
-            FolderArchive.write(source, out, sent);
+            FolderArchive.write(source, FolderArchive.files(source), more, out, sent);
           }
         });
   }
@@ -119,6 +143,29 @@ final class FolderCopies implements FolderShelf {
     if (Files.exists(file(name))) {
       FolderArchive.read(new BufferedInputStream(Files.newInputStream(file(name))), target);
     }
+  }
+
+  @Override
+  public long find(String training, long minibatches) throws IOException {
+    Path wanted = file(Work.TrainModel.state(training, minibatches));
+    Pattern state = Pattern.compile(Pattern.quote(training) + "-(\\d{1,18})\\.zip");
+    long newest = 0;
+    boolean isOnItsWay = false;
+    File[] files = folder.toFile().listFiles();
+    for (File file : files == null ? new File[0] : files) {
+      Matcher name = state.matcher(file.getName());
+      if (name.matches() && Long.parseLong(name.group(1)) < minibatches) {
+        newest = Math.max(newest, Long.parseLong(name.group(1)));
+      }
+      isOnItsWay |= file.getName().startsWith(wanted.getFileName() + ".") && hasWriter(file);
+    }
+    // This check comes last, because the copy may have become complete in the meantime.
+    return Files.exists(wanted) ? minibatches : isOnItsWay ? ON_ITS_WAY : newest;
+  }
+
+  private static boolean hasWriter(File incomplete) {
+    return System.currentTimeMillis() - incomplete.lastModified()
+        < SILENCE_MILLIS + incomplete.length() / BYTES_PER_MILLI;
   }
 
   private interface Writing {

@@ -68,7 +68,7 @@ final class MessageFormat {
   private static final byte PULLED = 3;
   private static final byte PUSHED = 4;
   private static final byte REJECTED = 5;
-  private static final byte SEED = 9; // 6 to 8, 12 and 13 are for files
+  private static final byte SEED = 9; // 6 to 8, 12, 13 and 16 are for files
   private static final byte SEEDED = 10;
   private static final byte UNSEEDED = 11;
   private static final byte AVERAGE = 14;

@@ -10,9 +10,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -92,6 +96,36 @@ class FolderCopierTest {
     Path arrived = Files.createTempDirectory(dir, "").resolve("arrived");
     copier.load(name, arrived, () -> {});
     return arrived;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_state_is_on_its_way_while_it_is_written(boolean isRemote) throws IOException {
+    FolderShelf shelf = isRemote ? copier : FolderShelf.in(copies());
+    shelf.save("finals-0-5", folder("early"), () -> {});
+    shelf.save("finals-0-1-7", folder("of another training"), () -> {});
+    List<Long> found =
+        new ArrayList<>(List.of(shelf.find("finals-0", 4), shelf.find("finals-0", 9)));
+    FolderShelf.Content blocks =
+        out -> {
+          out.write('b');
+          found.add(shelf.find("finals-0", 9));
+        };
+
+    shelf.save("finals-0-9", folder("late"), Map.of("blocks", blocks), () -> {});
+
+    assertThat(found).containsExactly(0L, 5L, FolderShelf.ON_ITS_WAY);
+    assertThat(shelf.find("finals-0", 9)).isEqualTo(9);
+    assertThat(loaded("finals-0-9").resolve("blocks")).hasContent("b");
+  }
+
+  @Test
+  void the_copy_of_a_killed_writer_is_not_awaited_for_ever() throws IOException {
+    copier.save("finals-0-5", folder("early"), () -> {});
+    Path incomplete = Files.createFile(copies().resolve("finals-0-9.zip.123"));
+    Files.setLastModifiedTime(incomplete, FileTime.from(Instant.now().minusSeconds(31)));
+
+    assertThat(copier.find("finals-0", 9)).isEqualTo(5);
   }
 
   @Test
@@ -215,7 +249,8 @@ class FolderCopierTest {
   @Test
   void an_archive_is_read_to_its_end_so_that_closing_resets_no_connection() throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    FolderArchive.write(folder("text"), bytes, () -> {});
+    FolderArchive.write(
+        folder("text"), List.of(dir.resolve("17/state.txt")), Map.of(), bytes, () -> {});
     bytes.write(new byte[5000]);
     ByteArrayInputStream in = new ByteArrayInputStream(bytes.toByteArray());
     FolderArchive.read(in, dir.resolve("arrived"));

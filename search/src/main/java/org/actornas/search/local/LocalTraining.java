@@ -17,6 +17,7 @@ import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.log.Diagnostic;
+import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work.TrainModel;
 import org.actornas.runs.FinalsResult;
@@ -162,6 +163,8 @@ public record LocalTraining(Path folder, SearchConfig config, Architecture archi
     try (Engine engine = config.problem().load().engine(seat)) {
       while (true) {
         Report report = engine.trainModel(work.continuing(), () -> {}).reports().get(0);
+        long saved =
+            FolderShelf.in(RunFile.copies(folder)).await(work.name(), work.until(), () -> {});
         done.accept(work, report);
         if (!report.hasFailed() && work.until() == work.total()) {
           break;
@@ -171,8 +174,10 @@ public record LocalTraining(Path folder, SearchConfig config, Architecture archi
               Reason.SEARCH,
               "the training has diverged at each learning rate: " + report.failure());
         }
-        Files.deleteIfExists(
-            RunFile.copies(folder).resolve(TrainModel.state(work.name(), work.from()) + ".zip"));
+        if (report.hasFailed() || saved == work.until()) {
+          Files.deleteIfExists(
+              RunFile.copies(folder).resolve(TrainModel.state(work.name(), work.from()) + ".zip"));
+        }
         work =
             report.hasFailed() ? work(work.restarts() + 1, 0) : work(work.restarts(), work.until());
       }

@@ -2,6 +2,8 @@ package org.actornas.worker.engine;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
+import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.work.Report;
 
 /** The model's part of a {@link ResumableTraining}. It begins untrained, and serves one work. */
@@ -18,10 +20,11 @@ public interface Trainable {
    * Continues from a folder that {@link #save} has written. After an exception the model is still
    * untrained.
    *
+   * @param minibatches those of the state. They are fewer than the work's if a later state is lost
    * @throws java.nio.file.NoSuchFileException if the state is missing
    * @throws org.actornas.checkpoint.UnfitFilesException if it is unusable
    */
-  void load(Path state) throws IOException;
+  void load(Path state, long minibatches) throws IOException;
 
   /**
    * Trains up to the last step of the work, and returns the numbers by which models are compared.
@@ -42,8 +45,17 @@ public interface Trainable {
     return trained.hasFailed();
   }
 
-  /** Writes all that the next step depends on, including the state of the optimizer. */
-  void save(Path state) throws IOException;
+  /**
+   * Writes all that the next step depends on, including the state of the optimizer.
+   *
+   * @return further files of the state. Another thread may write them while the model trains on
+   */
+  Map<String, FolderShelf.Content> save(Path state) throws IOException;
+
+  /** Whether the memory suffices to keep the files of {@link #save} during the next lease. */
+  default boolean savesInBackground() {
+    return false;
+  }
 
   /**
    * Tests the finished model, and writes it into a folder with the layout of a run.

@@ -1,6 +1,7 @@
 package org.actornas.worker.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
@@ -17,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ResumableTrainingTest {
   @TempDir private Path folder;
   private Report result = Report.of(1, List.of());
+  private FolderShelf.Content later = out -> {};
 
   @Test
   void a_training_continues_from_its_state_and_exports_only_at_its_end() {
@@ -42,17 +46,71 @@ class ResumableTrainingTest {
     assertThat(folder).isEmptyDirectory();
   }
 
+  @Test
+  void a_lost_state_is_replaced_by_the_one_before() {
+    calls(steps(0, 1));
+
+    assertThat(calls(steps(2, 3))).containsExactly("load 1", "train", "save");
+  }
+
+  @Test
+  void a_lease_ends_before_its_state_is_saved_and_another_worker_waits_for_it() {
+    CompletableFuture<Void> isAwaited = new CompletableFuture<>();
+    later =
+        out -> {
+          out.write(1);
+          isAwaited.join();
+        };
+    ResumableTraining first = training(() -> {});
+    calls(first, steps(0, 2));
+    assertThat(folder.resolve("finals-0-2.zip")).doesNotExist();
+
+    assertThat(calls(training(() -> isAwaited.complete(null)), steps(2, 4)))
+        .containsExactly("load 2", "train", "export");
+    assertThat(first.awaitSave()).isTrue();
+    assertThat(folder.toFile().list()).containsOnly("finals-0-2.zip", "finals-0-4.zip");
+  }
+
+  @Test
+  void after_a_save_has_failed_in_the_background_the_next_failure_ends_its_lease() {
+    later =
+        out -> {
+          throw new IOException("disk full");
+        };
+    ResumableTraining training = training(() -> {});
+    calls(training, steps(0, 1));
+    assertThat(training.awaitSave()).isFalse();
+
+    assertThatThrownBy(() -> calls(training, steps(1, 2)))
+        .isInstanceOf(StorageException.class)
+        .hasMessageContaining("disk full");
+    assertThat(folder).isEmptyDirectory();
+  }
+
+  private ResumableTraining training(Runnable progress) {
+    return new ResumableTraining(FolderShelf.in(folder), folder, progress);
+  }
+
   private static Work.TrainModel steps(long from, long until) {
     return new Work.TrainModel(List.of(), "finals-0", false, 0, from, until, 4);
   }
 
   private List<String> calls(Work.TrainModel work) {
+    ResumableTraining training = training(() -> {});
+    List<String> calls = calls(training, work);
+    training.awaitSave();
+    return calls;
+  }
+
+  private List<String> calls(ResumableTraining training, Work.TrainModel work) {
     List<String> calls = new ArrayList<>();
     Trainable model =
         new Trainable() {
           @Override
-          public void load(Path state) throws IOException {
-            calls.add("load " + Files.readString(state.resolve("step")));
+          public void load(Path state, long minibatches) throws IOException {
+            assertThat(Files.readString(state.resolve("step")))
+                .isEqualTo(Long.toString(minibatches));
+            calls.add("load " + minibatches);
           }
 
           @Override
@@ -62,9 +120,15 @@ class ResumableTrainingTest {
           }
 
           @Override
-          public void save(Path state) throws IOException {
+          public Map<String, FolderShelf.Content> save(Path state) throws IOException {
             calls.add("save");
             Files.writeString(state.resolve("step"), Long.toString(work.until()));
+            return Map.of("weights", later);
+          }
+
+          @Override
+          public boolean savesInBackground() {
+            return true;
           }
 
           @Override
@@ -73,7 +137,7 @@ class ResumableTrainingTest {
             return trained;
           }
         };
-    new ResumableTraining(FolderShelf.in(folder), folder, () -> {}).run(work, model);
+    training.run(work, model);
     return calls;
   }
 }

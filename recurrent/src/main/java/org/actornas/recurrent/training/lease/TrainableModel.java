@@ -2,7 +2,9 @@ package org.actornas.recurrent.training.lease;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import org.actornas.protocol.transfer.FolderShelf;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.work.DataParallel;
 import org.actornas.protocol.work.Report;
@@ -65,14 +67,15 @@ final class TrainableModel implements Trainable, AutoCloseable {
   }
 
   @Override
-  public void load(Path state) throws IOException {
+  public void load(Path state, long minibatches) throws IOException {
     trainer.resume(model.load(state));
     hasWeights = true;
   }
 
   @Override
-  public void save(Path state) throws IOException {
+  public Map<String, FolderShelf.Content> save(Path state) throws IOException {
     model.save(trainer.checkpoint(), state);
+    return Map.of();
   }
 
   @Override
