@@ -50,6 +50,9 @@ final class LedSearch {
 
   private boolean areWorkersSetAside;
 
+  /** Whether the search is paused, and the programs of its workers have finished their leases. */
+  private boolean isAtRest;
+
   /**
    * The progress of the search when it was last paused. Users see it while the search has no
    * controller.
@@ -71,6 +74,7 @@ final class LedSearch {
   /** Stores the new state of the search after it has been saved to disk. */
   void onSaved(HostedSearch next) {
     saved = next;
+    isAtRest &= isPaused();
   }
 
   /** Notes that the search runs a program, so that its status can warn before any node tries. */
@@ -102,6 +106,22 @@ final class LedSearch {
     work().ifPresent(work -> nodes.onStatus(work.session(), status));
     List<WorkerStatus> workers = status.workers();
     areWorkersSetAside = !workers.isEmpty() && workers.stream().allMatch(WorkerStatus::isSetAside);
+    isAtRest |=
+        isPaused()
+            && needsPermission
+            && !workers.isEmpty()
+            && workers.stream().allMatch(worker -> worker.lease().isEmpty());
+  }
+
+  private boolean isPaused() {
+    return saved.stage() == SearchStage.PAUSED && saved.stop().isEmpty();
+  }
+
+  /**
+   * Whether the search should give up its nodes, so that its programs end and free their memory.
+   */
+  boolean isAtRest() {
+    return isAtRest;
   }
 
   void onPaused(Standing standing) {

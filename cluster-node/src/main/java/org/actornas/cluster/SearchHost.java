@@ -301,9 +301,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
         failure -> {
           if (isSaved(failure, submit.replyTo())) {
             core.onAccepted(accepted);
-            if (partners.searches().node().needsPermission(accepted)) {
-              searches.search(begun.run()).ifPresent(LedSearch::onCommandFound);
-            }
+            searches.search(begun.run()).ifPresent(this::noteCommand);
             act();
             submit.replyTo().tell(new Answered(true, begun.run()));
           }
@@ -475,6 +473,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
         .forEach(
             (run, status) ->
                 searches.search(run).ifPresent(search -> search.onStatus(status, nodes)));
+    searches.divide(nodes);
     List<HostProtocol.SearchStatus> statuses =
         searches.status(arrived.running(), nodes, partners.clock().instant()).stream()
             .map(status -> status.orSaying(partners.searches().downloads().describe(status.run())))
@@ -492,6 +491,12 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
         .findAny();
   }
 
+  private void noteCommand(LedSearch search) {
+    if (partners.searches().node().needsPermission(search.saved())) {
+      search.onCommandFound();
+    }
+  }
+
   private Behavior<Command> onNews(SearchLeader.News news) {
     Optional<LedSearch> led = ledBy(news.leader());
     if (led.isEmpty()) {
@@ -500,6 +505,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
     LedSearch search = led.get();
     if (news instanceof SearchLeader.Offered offered) {
       core.onOffered(search, offered.search());
+      noteCommand(search);
       act();
       LogEvent.SEARCH_LED.log(getContext().getLog(), search.run(), nodes.count());
     } else if (news instanceof SearchLeader.Advanced) {

@@ -127,7 +127,7 @@ final class SearchQueue {
 
   /**
    * Divides the nodes among the running searches. If all searches are paused, the first one keeps
-   * the nodes.
+   * the nodes until it is {@linkplain LedSearch#isAtRest at rest}.
    */
   void divide(WorkerNodes nodes) {
     List<LedSearch> led = inTurn().stream().filter(search -> search.work().isPresent()).toList();
@@ -140,7 +140,7 @@ final class SearchQueue {
                 Collectors.toMap(
                     search -> search.work().orElseThrow().session(),
                     search -> search.saved().weight())),
-        (int) Math.max(1, running));
+        (int) Math.max(led.stream().limit(1).filter(first -> !first.isAtRest()).count(), running));
   }
 
   /**

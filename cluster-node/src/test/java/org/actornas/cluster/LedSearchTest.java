@@ -6,10 +6,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.HostProtocol.SearchStatus;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.protocol.status.Standing;
+import org.actornas.protocol.status.WorkerStatus;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.work.Lease;
 import org.actornas.runs.HostedSearch;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +61,26 @@ class LedSearchTest {
     search.onReleased();
 
     assertThat(status(search).status().orElseThrow().standing()).isEqualTo(STANDING);
+  }
+
+  private void report(Optional<WorkerStatus.HeldLease> lease) {
+    List<WorkerStatus> workers = List.of(new WorkerStatus("w", "cpu", lease, 0, ""));
+    search.onStatus(
+        new ControllerProtocol.Status(STANDING, workers, "", 0, Double.NaN, false), noNodes);
+  }
+
+  @Test
+  void paused_programs_are_at_rest_from_their_last_lease_until_the_search_goes_on() {
+    search.onCommandFound();
+    search.onSaved(search.saved().at(SearchStage.PAUSED));
+    report(Optional.of(new WorkerStatus.HeldLease(new Lease.LeaseId(1, 1, 1), "evaluate")));
+    assertThat(search.isAtRest()).isFalse();
+    report(Optional.empty());
+    assertThat(search.isAtRest()).isTrue();
+
+    search.onSaved(search.saved().at(SearchStage.RUNNING));
+    report(Optional.empty());
+    assertThat(search.isAtRest()).isFalse();
   }
 
   @Test
