@@ -23,6 +23,14 @@ def free_ports():
             yield port
 
 
+def wait_for(condition):
+    deadline = time.monotonic() + 120
+    while not condition():
+        if time.monotonic() > deadline:
+            raise AssertionError("two minutes have passed")
+        time.sleep(0.1)
+
+
 class ClusterCase(SearchCase):
     """Starts one node in a folder of its own."""
 
@@ -39,18 +47,22 @@ class ClusterCase(SearchCase):
         cls.prepare_home()
         port, http, *_ = free_ports()
         cls.cluster = f"http://127.0.0.1:{http}"
-        keys = [f"port={port}", f"seeds=127.0.0.1:{port}", f"http.port={http}", f"http.token={TOKEN}"]
+        cls.seed = port
+        cls.node = cls.start_node(stack, cls.home, "core,worker", port, http)
+
+    @classmethod
+    def start_node(cls, stack, home, role, port, http, **variables):
+        keys = [f"port={port}", f"seeds=127.0.0.1:{cls.seed}", f"http.port={http}", f"http.token={TOKEN}", f"name={home.name}"]
         options = [f"--set=cluster.{key}" for key in (*keys, "weights-port=0", "allow-programs=true")]
-        log = cls.home / "node.txt"
+        log = home / "node.txt"
         with log.open("w") as file:
-            command = [find(), "node", "--role=core,worker", "--set=workers.count=1", *options]
-            node = stack.enter_context(subprocess.Popen(command, cwd=cls.home, stdout=file, stderr=file))
+            command = [find(), "node", f"--role={role}", "--set=workers.count=1", *options]
+            node = stack.enter_context(subprocess.Popen(command, cwd=home, env=os.environ | variables, stdout=file, stderr=file))
         stack.callback(node.kill)
-        deadline = time.monotonic() + 120
-        while "node-joined" not in log.read_text():
-            if node.poll() is not None or time.monotonic() > deadline:
-                raise AssertionError(log.read_text())
-            time.sleep(0.1)
+        wait_for(lambda: "node-joined" in log.read_text() or node.poll() is not None)
+        if node.poll() is not None:
+            raise AssertionError(log.read_text())
+        return node
 
     def search(self, script="echo {n} >model.txt; echo loss={n}", **arguments):
         usual = {"strategy": "random", "evaluations": 2, "quiet": True, "cluster": self.cluster}

@@ -1,12 +1,15 @@
 """Searches the choices of a model after an interruption, in a notebook, and on a cluster."""
 
+import contextlib
 import os
 import re
 import shutil
 import signal
 import subprocess
 import sys
+import tempfile
 import threading
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from unittest import mock
 
@@ -19,7 +22,7 @@ import torch
 from actornas._client.launcher import call
 from actornas.nn import LayerChoice
 from choices_case import X, search
-from cluster_case import ClusterCase
+from cluster_case import ClusterCase, free_ports, wait_for
 from search_case import SearchCase
 from torch import nn
 
@@ -140,3 +143,44 @@ class ClusterSearchModelTest(ClusterCase):
 
         with mock.patch.dict(os.environ, FACTOR="2"), self.assertRaisesRegex(actornas.SearchError, "where the caller has"):
             search(loss=loss, cluster=self.cluster, settings={"evaluation.command": sys.executable})
+
+    def test_a_node_with_another_loss_is_left_out_and_named(self):
+        shutil.copy(choices_case.__file__, self.folder)
+
+        def loss(model, batch):
+            return choices_case.loss(model, batch) * float(os.getenv("FACTOR", "1"))
+
+        with contextlib.ExitStack() as stack:
+            home = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="other")))
+            port, http, *_ = free_ports()
+            self.start_node(stack, home, "worker", port, http, FACTOR="2")
+            stack.callback(wait_for, lambda: home.name not in call("status", f"--core={self.cluster}").stdout)
+            stack.callback(call, "drain", home.name, f"--core={self.cluster}")
+            with self.assertWarnsRegex(UserWarning, f"{home.name}.*where the caller has"):
+                found = search(loss=loss, minibatches=2000, cluster=self.cluster, settings={"evaluation.command": sys.executable})
+
+        self.assertAlmostEqual(found.numbers["loss"], loss(found.load(), (X[600:800], choices_case.Y[600:800])).item(), 4)
+
+    def test_a_paused_search_ends_its_programs_and_goes_on_with_new_ones(self):
+        shutil.copy(choices_case.__file__, self.folder)
+        core = f"--core={self.cluster}"
+
+        def programs():
+            return subprocess.run(["pgrep", "-f", "job.pickle$"], capture_output=True, check=False).stdout
+
+        def pause():
+            wait_for(lambda: list(self.home.glob("runs/rested/evaluations/*/finals-*.zip")))
+            self.assertTrue(programs())
+            call("pause", "rested", core)
+            try:
+                wait_for(lambda: not programs())
+            finally:
+                call("resume", "rested", core)
+
+        with ThreadPoolExecutor() as pool:
+            paused = pool.submit(pause)
+            found = search(name="rested", minibatches=3000, cluster=self.cluster, settings={"evaluation.command": sys.executable})
+            paused.result()
+
+        self.assertLess(found.numbers["loss"], found.baseline.numbers["loss"] / 3)
+        self.assertNotIn("checkpoint-damaged", (self.home / "node.txt").read_text())

@@ -1,6 +1,7 @@
 """Shrinks models of libraries, with several workers, after an interruption, and on a cluster."""
 
 import json
+import os
 import signal
 import sys
 import threading
@@ -170,6 +171,13 @@ class EncoderDecoderTest(ModuleCase):
 
 
 class ClusterShrinkTest(ClusterCase):
+    def test_a_node_with_another_loss_fails_the_call(self):
+        def scaled(model, batch):
+            return torch.nn.functional.cross_entropy(model(batch[0]), batch[1]) * float(os.getenv("FACTOR", "1"))
+
+        with mock.patch.dict(os.environ, FACTOR="2"), self.assertRaisesRegex(actornas.SearchError, "where the caller has"):
+            shrink(trained(), loss=scaled, flops=0.5, cluster=self.cluster, settings={"evaluation.command": sys.executable})
+
     def test_a_node_without_the_code_of_the_model_shrinks_it(self):
         settings = {"search.epochs": 1, "evaluation.command": sys.executable}
 
@@ -178,6 +186,6 @@ class ClusterShrinkTest(ClusterCase):
         self.assertEqual([one.load()(X).shape for one in models], [(1200, 3)] * 2)
         self.assertLessEqual(models[1].numbers["flops_share"], 0.2)
         self.assertEqual([one.name for one in self.folder.iterdir()], ["actornas-fetched"])
-        self.assertEqual(len(list(self.home.glob("runs/*/data/*.zip"))), 1)
+        self.assertEqual(len(list(self.home.glob(f"runs/{models.folder.name}/data/*.zip"))), 1)
         self.assertTrue(models[0].path.is_relative_to(self.folder))
         self.assertEqual(actornas.restore(models.folder, trained(), bound=0.2)(X).shape, (1200, 3))

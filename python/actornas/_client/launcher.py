@@ -28,6 +28,7 @@ from .status_line import StatusLine, erase
 _GUARD = 'read -r _ || { kill -s TERM -- "-$1"; rm -rf -- "$2"; }'
 _WRONG_SETTINGS = (2, 3)
 _AWAITED = re.compile(r"search \S+: (.+)")
+_LEFT_OUT = re.compile(r"node \S+ cannot work: ")
 # The steps of a build begin alike, but end in dots.
 _LAST_MESSAGE = re.compile(r"nas: (?!.* \.\.\.$)")
 _WARNING_SECONDS = 0.5
@@ -171,6 +172,8 @@ class NasProcess:
                     continue
             elif state := _AWAITED.match(line):
                 self._awaited = state[1]
+            elif not stream and _LEFT_OUT.match(line):
+                self.warnings.takes(f"warning: {line}")
             if stream:
                 self._print(line, stream)
 

@@ -8,7 +8,7 @@ import json
 import secrets
 import sys
 import tempfile
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -53,8 +53,12 @@ def search(
     new: Mapping[str, object] | None = None,
     shows_status: bool = False,
     raised: NasWarnings | None = None,
+    begins: Callable[[], object] = lambda: None,
 ) -> Trials:
-    """Runs the search with the given name, or else one whose name begins with the stem. A new one also gets `new`."""
+    """Runs the search with the given name, or else one whose name begins with the stem.
+
+    A new one also gets `new`. `begins` runs before a search takes the files of this call.
+    """
     for key in ("workers.count", "workers.devices", "run.directory"):
         if key in keys:
             raise ConfigurationError(f"{key} is {keys[key]!r}, but each node of a cluster sets it. Leave it out.")
@@ -66,6 +70,8 @@ def search(
     if state and state != "failed" and _JOB in keys:  # only a failed search gets the code of this call
         keys = dict(keys)
         _compare(str(keys.pop(_JOB)), shown.get("job", ""), stem, state, f"{name} at {cluster}", bool(given))
+    if state in (None, "failed"):
+        begins()
     if not given and state in (None, "failed"):
         name, state = stem + secrets.token_hex(3), None
         awaited.write_text(name, encoding="utf-8")

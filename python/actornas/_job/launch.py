@@ -105,13 +105,16 @@ class Launch:
             raise ConfigurationError("A cluster needs a copy of loss. Install cloudpickle here and on the nodes.")
         file = Path(f"{stem}job.pickle")
         was_left = file.exists()
+        own = file.with_suffix(".new") if was_left else file  # an open search may still read the one that was left
         try:
-            keys["run.job"] = stem + self._write(file)
-            trials = self._submit(cluster, keys, file, stem, recipe)
+            keys["run.job"] = stem + self._write(own)
+            trials = self._submit(cluster, keys, file, own, stem, recipe)
         except BaseException:
             if not (was_left or self._raised.is_data_left):  # else the search goes on with this very file
                 file.unlink(missing_ok=True)
             raise
+        finally:
+            file.with_suffix(".new").unlink(missing_ok=True)
         file.unlink(missing_ok=True)
         return trials
 
@@ -121,7 +124,7 @@ class Launch:
         except Exception as error:
             raise ConfigurationError(f"The model, data or loss cannot go to a cluster: {error!r:.300}") from error
 
-    def _submit(self, cluster: str, keys: dict[str, Any], file: Path, stem: str, recipe: str) -> Trials:
+    def _submit(self, cluster: str, keys: dict[str, Any], file: Path, own: Path, stem: str, recipe: str) -> Trials:
         # The user may name another interpreter. The module tells nas its caller.
         python = keys.get("evaluation.command", ["python3"])
         keys["evaluation.command"] = [
@@ -135,7 +138,15 @@ class Launch:
         self.say(f"Searching at {cluster}, {recipe}.")
         name = str(keys.pop("run.id", ""))
         return submitting.search(
-            cluster, keys, name, stem, quiet=True, new=self.fitted, shows_status=not self._quiet, raised=self._raised
+            cluster,
+            keys,
+            name,
+            stem,
+            quiet=True,
+            new=self.fitted,
+            shows_status=not self._quiet,
+            raised=self._raised,
+            begins=lambda: own.replace(file),
         )
 
     def trained(self, trials: Trials) -> tuple[Path, dict[str, Any]]:
