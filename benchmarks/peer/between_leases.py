@@ -64,7 +64,9 @@ def main(seconds: int, width: int) -> None:
     torch.manual_seed(1)
     x = torch.randn(40_000, 32)
     y = (x @ torch.randn(32, 64) / 3).sin() @ torch.randn(64, 1) / 6
-    blocks = (nn.Sequential(nn.Linear(width, width), LayerChoice([nn.ReLU(), nn.GELU(), nn.Tanh()])) for _ in range(LAYERS))
+    blocks = (
+        nn.Sequential(nn.Linear(width, width), LayerChoice([nn.ReLU(), nn.GELU(), nn.Tanh()])) for _ in range(LAYERS)
+    )
     model = nn.Sequential(nn.Linear(32, width), *blocks, nn.Linear(width, 1))
     clock = Clock()
     with (
@@ -72,11 +74,24 @@ def main(seconds: int, width: int) -> None:
         mock.patch.object(TorchLearner, "save", clock.saving(TorchLearner.save)),
     ):
         train, valid = (x[512:], y[512:]), (x[:512], y[:512])
-        actornas.search_model(model, loss=loss, train=train, valid=valid, batch_size=BATCH, time=seconds, learning_rate=3e-4,
-                              baseline=False, quiet=True)
+        actornas.search_model(
+            model,
+            loss=loss,
+            train=train,
+            valid=valid,
+            batch_size=BATCH,
+            time=seconds,
+            learning_rate=3e-4,
+            baseline=False,
+            quiet=True,
+        )
     for phase, own in SECONDS.items():
         useful = own["train"] + own["evaluate"] + own["export"]
-        print(json.dumps({"phase": phase, "seconds": sum(own.values()), "between": sum(own.values()) - useful, "parts": own}))
+        print(
+            json.dumps(
+                {"phase": phase, "seconds": sum(own.values()), "between": sum(own.values()) - useful, "parts": own}
+            )
+        )
 
 
 if __name__ == "__main__":

@@ -46,7 +46,9 @@ class Contest:
             self._decisions = ModelSpace(self._network).decisions()
         else:  # the rivals get their rate for nothing
             self._network, self._space = self._task.build, self._task.space
-            self._decisions = [{"name": name, "choices": own} for name, own in self._space.items() if name != "learning_rate"]
+            self._decisions = [
+                {"name": name, "choices": own} for name, own in self._space.items() if name != "learning_rate"
+            ]
 
     def _model(self, choices: Choices) -> Any:
         return self._network(choices) if self._space else actornas.freeze(self._network, choices)
@@ -148,7 +150,9 @@ class Contest:
             return value
 
         optuna.logging.set_verbosity(optuna.logging.WARNING)
-        sampler = optuna.samplers.TPESampler(n_startup_trials=5, seed=self._seed, constraints_func=lambda one: [one.user_attrs["excess"]])
+        sampler = optuna.samplers.TPESampler(
+            n_startup_trials=5, seed=self._seed, constraints_func=lambda one: [one.user_attrs["excess"]]
+        )
         study = optuna.create_study(sampler=sampler, pruner=optuna.pruners.MedianPruner(2))
         study.enqueue_trial(self._completed({}))
         study.optimize(objective, timeout=TRIALS * self._seconds)
@@ -161,7 +165,9 @@ def main(method: str, contest: Contest) -> None:
     if method == "front":
         print(json.dumps({"tests": [mean_loss(one, contest.test) for one in contest.front()]}))
         return
-    rate = 0 if method.startswith(("search", "alone", "bound")) else contest.rate(0 if method == "optuna" else int(method))
+    rate = (
+        0 if method.startswith(("search", "alone", "bound")) else contest.rate(0 if method == "optuna" else int(method))
+    )
     start = time.monotonic()
     if method.isdecimal():
         model, origin = contest.design(int(method), rate)

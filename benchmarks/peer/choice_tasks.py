@@ -125,7 +125,9 @@ def letters(folder: Path) -> list[Rows]:
 
 
 def letter_network() -> nn.Module:
-    return nn.Sequential(nn.Embedding(len(ALPHABET) + 1, WIDTH), *sequence_layers(), nn.Linear(WIDTH, len(ALPHABET) + 1))
+    return nn.Sequential(
+        nn.Embedding(len(ALPHABET) + 1, WIDTH), *sequence_layers(), nn.Linear(WIDTH, len(ALPHABET) + 1)
+    )
 
 
 def strips(folder: Path) -> list[Rows]:
@@ -151,7 +153,9 @@ def bounded_network() -> Any:
         return LayerChoice({f"{k}x{k}, {inner}": block(k, inner) for k in (3, 1, 5) for inner in (4, 8, 16, 32)})
 
     stages = [Repeat(choice, (1, 3)), nn.MaxPool2d(2), Repeat(choice, (1, 3)), nn.MaxPool2d(2), Repeat(choice, (1, 3))]
-    model: Any = nn.Sequential(*convolution(1, WIDTH, 3, 2), nn.ReLU(), *stages, nn.ReLU(), nn.Flatten(), nn.Linear(4 * WIDTH, 10))
+    model: Any = nn.Sequential(
+        *convolution(1, WIDTH, 3, 2), nn.ReLU(), *stages, nn.ReLU(), nn.Flatten(), nn.Linear(4 * WIDTH, 10)
+    )
     return model.to(memory_format=torch.channels_last)
 
 
@@ -194,18 +198,42 @@ def table_network() -> nn.Module:
     def layer(inputs: int, width: int) -> nn.Module:
         norms = {"none": nn.Identity(), "batch": nn.BatchNorm1d(width), "layer": nn.LayerNorm(width)}
         activations = {"relu": nn.ReLU(), "gelu": nn.GELU(), "tanh": nn.Tanh()}
-        return nn.Sequential(nn.Linear(inputs, width), LayerChoice(norms, label="norm"), LayerChoice(activations, label="activation"))
+        return nn.Sequential(
+            nn.Linear(inputs, width), LayerChoice(norms, label="norm"), LayerChoice(activations, label="activation")
+        )
 
     def network(width: int) -> nn.Module:
-        return nn.Sequential(layer(16, width), Repeat(lambda _: layer(width, width), (1, 4), label="depth"), nn.Linear(width, 26))
+        return nn.Sequential(
+            layer(16, width), Repeat(lambda _: layer(width, width), (1, 4), label="depth"), nn.Linear(width, 26)
+        )
 
     return LayerChoice({width: network(width) for width in (128, 64, 256)}, label="width")
 
 
-SEQUENCE_DESIGNS = [in_turns("narrow"), in_turns("narrow", "dilated"), in_turns("lstm", "dense"), in_turns("attention", "dense")]
-BOUNDED_DESIGNS = [in_all_stages("3x3, 4", 1), in_all_stages("1x1, 16", 1), in_all_stages("1x1, 8", 2), in_all_stages("1x1, 4", 3)]
-TABLE_DESIGNS: list[Choices] = [{}, {"width": 256}, {"width": 256, "depth": 2, "norm": "batch"}, {"depth": 3, "norm": "layer", "activation": "gelu"}]
-FILLING_DESIGNS = [in_turns("3x3"), in_turns("5x5"), in_turns("3x3", "dilated"), in_turns("3x3", "coarse", "coarse", "3x3")]
+SEQUENCE_DESIGNS = [
+    in_turns("narrow"),
+    in_turns("narrow", "dilated"),
+    in_turns("lstm", "dense"),
+    in_turns("attention", "dense"),
+]
+BOUNDED_DESIGNS = [
+    in_all_stages("3x3, 4", 1),
+    in_all_stages("1x1, 16", 1),
+    in_all_stages("1x1, 8", 2),
+    in_all_stages("1x1, 4", 3),
+]
+TABLE_DESIGNS: list[Choices] = [
+    {},
+    {"width": 256},
+    {"width": 256, "depth": 2, "norm": "batch"},
+    {"depth": 3, "norm": "layer", "activation": "gelu"},
+]
+FILLING_DESIGNS = [
+    in_turns("3x3"),
+    in_turns("5x5"),
+    in_turns("3x3", "dilated"),
+    in_turns("3x3", "coarse", "coarse", "3x3"),
+]
 TASKS = {
     "signals": Task(signals, signal_network, SEQUENCE_DESIGNS, 16),
     "given-rate": Task(signals, signal_network, SEQUENCE_DESIGNS, 16, rate=0.01),

@@ -43,7 +43,9 @@ def cnn() -> tuple[nn.Module, Rows, int]:
 
 def transformer() -> tuple[nn.Module, Rows, int]:
     def layer() -> nn.Module:
-        return LayerChoice([nn.TransformerEncoderLayer(64, 4, units, 0.0, batch_first=True) for units in (256, 128, 512)])
+        return LayerChoice(
+            [nn.TransformerEncoderLayer(64, 4, units, 0.0, batch_first=True) for units in (256, 128, 512)]
+        )
 
     model = nn.Sequential(nn.Embedding(WORDS, 64), layer(), layer(), nn.Flatten(), nn.Linear(32 * 64, 10))
     return model, (torch.randint(WORDS, (ROWS, 32)), torch.randint(10, (ROWS,))), 8
@@ -63,7 +65,9 @@ class Worker:
 
     def __init__(self, model: nn.Module, rows: Rows) -> None:
         data = task.Data({"train": rows, "valid": (rows[0].flip(-1), rows[1])}, BATCH, None)
-        job = Job(model, task.Task(loss, None, None), data, lambda own: task.optimizer(own, RATE), None, None, rate=RATE)
+        job = Job(
+            model, task.Task(loss, None, None), data, lambda own: task.optimizer(own, RATE), None, None, rate=RATE
+        )
         prepared = Preparation(job, torch.device("cpu"), {}, True)
         job.costs, self.choices = prepared.estimates, prepared.space.choices(prepared.space.architecture({}))
         channel: Any = self
@@ -118,7 +122,11 @@ class Counter(TorchDispatchMode):
 
     def __torch_dispatch__(self, function: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
         self.operations += function.namespace == "aten"
-        self.waits += str(function) in ("aten._local_scalar_dense.default", "aten.equal.default", "aten.nonzero.default")
+        self.waits += str(function) in (
+            "aten._local_scalar_dense.default",
+            "aten.equal.default",
+            "aten.nonzero.default",
+        )
         return function(*args, **kwargs or {})
 
     def note(self, frame: Any, event: str, function: Any) -> None:

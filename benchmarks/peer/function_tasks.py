@@ -42,7 +42,9 @@ def cnn(choices: Choices) -> nn.Module:
 
 
 def stages(widths: tuple[int, ...], depths: tuple[int, ...]) -> Choices:
-    return {f"{name} {stage}": one for name, own in (("width", widths), ("depth", depths)) for stage, one in zip("123", own)}
+    return {
+        f"{name} {stage}": one for name, own in (("width", widths), ("depth", depths)) for stage, one in zip("123", own)
+    }
 
 
 class Transformer(nn.Module):
@@ -50,7 +52,8 @@ class Transformer(nn.Module):
         super().__init__()
         self.letters, self.places = nn.Embedding(len(ALPHABET) + 1, width), nn.Parameter(torch.randn(LENGTH, width))
         self.blocks = nn.ModuleList(
-            nn.TransformerEncoderLayer(width, heads, expansion * width, 0, batch_first=True, norm_first=True) for _ in range(depth)
+            nn.TransformerEncoderLayer(width, heads, expansion * width, 0, batch_first=True, norm_first=True)
+            for _ in range(depth)
         )
         self.head = nn.Sequential(nn.LayerNorm(width), nn.Linear(width, len(ALPHABET) + 1))
 
@@ -86,5 +89,7 @@ TRANSFORMER_SPACE = {
 TRANSFORMER_DESIGNS = [sized(64, 2), sized(32, 2), sized(48, 3), sized(96, 3)]
 FUNCTION_TASKS = {
     "widths": FunctionTask(images, cnn, CNN_SPACE, CNN_DESIGNS, 64, 2_000_000),
-    "transformer": FunctionTask(letters, lambda choices: Transformer(**choices), TRANSFORMER_SPACE, TRANSFORMER_DESIGNS, 16),
+    "transformer": FunctionTask(
+        letters, lambda choices: Transformer(**choices), TRANSFORMER_SPACE, TRANSFORMER_DESIGNS, 16
+    ),
 }

@@ -75,7 +75,9 @@ def topics(_: Path) -> list[Rows]:
 
 
 def topic_network() -> nn.Module:
-    return nn.Sequential(nn.Embedding(WORDS, WIDTH), *sequence_layers(), nn.MaxPool2d((LENGTH, 1)), nn.Linear(WIDTH, TOPICS))
+    return nn.Sequential(
+        nn.Embedding(WORDS, WIDTH), *sequence_layers(), nn.MaxPool2d((LENGTH, 1)), nn.Linear(WIDTH, TOPICS)
+    )
 
 
 def heartbeats(_: Path) -> list[Rows]:
@@ -97,9 +99,13 @@ class Forecaster(nn.Module):
         self.first = nn.Linear(4, width)
         self.recurrent = nn.GRU(width, width, depth, batch_first=True) if kind == "gru" else None
         taps = 1 if kind == "dense" else 3
-        blocks = (Added(nn.Conv1d(width, width, taps, padding="same"), nn.GELU()) for _ in range(depth * (kind != "gru")))
+        blocks = (
+            Added(nn.Conv1d(width, width, taps, padding="same"), nn.GELU()) for _ in range(depth * (kind != "gru"))
+        )
         self.blocks = nn.Sequential(*blocks)
-        self.last = nn.Sequential(nn.Flatten(), nn.Linear(PAST // 4 * width, width), nn.GELU(), nn.Linear(width, FUTURE))
+        self.last = nn.Sequential(
+            nn.Flatten(), nn.Linear(PAST // 4 * width, width), nn.GELU(), nn.Linear(width, FUTURE)
+        )
 
     def forward(self, x: Tensor) -> Any:
         x = self.first(x.reshape(len(x), -1, 4))
@@ -110,12 +116,23 @@ def variations(space: dict[str, Any], *changes: Choices) -> list[Choices]:
     return [{name: values[0] for name, values in space.items()} | change for change in ({}, *changes)]
 
 
-PRICE_SPACE = {"width": [128, 32, 64, 256, 512], "depth": [3, 1, 2, 4, 6], "activation": ["relu", "gelu", "tanh"], "dropout": [0, 0.1, 0.3]}
-PRICE_DESIGNS = variations(PRICE_SPACE, {"width": 64, "depth": 2}, {"width": 256, "dropout": 0.1}, {"depth": 4, "activation": "gelu"})
+PRICE_SPACE = {
+    "width": [128, 32, 64, 256, 512],
+    "depth": [3, 1, 2, 4, 6],
+    "activation": ["relu", "gelu", "tanh"],
+    "dropout": [0, 0.1, 0.3],
+}
+PRICE_DESIGNS = variations(
+    PRICE_SPACE, {"width": 64, "depth": 2}, {"width": 256, "dropout": 0.1}, {"depth": 4, "activation": "gelu"}
+)
 HEARTBEAT_SPACE = {"kind": ["convolution", "gru", "dense"], "width": [32, 16, 64, 128], "depth": [2, 1, 3, 4]}
-HEARTBEAT_DESIGNS = variations(HEARTBEAT_SPACE, {"kind": "gru", "depth": 1}, {"kind": "dense", "width": 64}, {"width": 64, "depth": 4})
+HEARTBEAT_DESIGNS = variations(
+    HEARTBEAT_SPACE, {"kind": "gru", "depth": 1}, {"kind": "dense", "width": 64}, {"width": 64, "depth": 4}
+)
 REAL_TASKS: dict[str, Task | FunctionTask] = {
     "prices": FunctionTask(prices, perceptron, PRICE_SPACE, PRICE_DESIGNS, 128),
     "topics": Task(topics, topic_network, SEQUENCE_DESIGNS, 32),
-    "heartbeats": FunctionTask(heartbeats, lambda choices: Forecaster(**choices), HEARTBEAT_SPACE, HEARTBEAT_DESIGNS, 64),
+    "heartbeats": FunctionTask(
+        heartbeats, lambda choices: Forecaster(**choices), HEARTBEAT_SPACE, HEARTBEAT_DESIGNS, 64
+    ),
 }

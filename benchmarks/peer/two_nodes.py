@@ -33,10 +33,22 @@ def node(folder: Path, number: int) -> Iterator[None]:
     """Number 0 is the core node."""
     home, port = folder / f"node-{number}", PORT + 4 * number
     home.mkdir()
-    keys = {"name": home.name, "port": port, "http.port": port + 1, "weights-port": port + 2, "seeds": f"127.0.0.1:{PORT}"}
+    keys = {
+        "name": home.name,
+        "port": port,
+        "http.port": port + 1,
+        "weights-port": port + 2,
+        "seeds": f"127.0.0.1:{PORT}",
+    }
     keys |= {"allow-programs": "true", "http.token": os.environ["NAS_TOKEN"]}
     pinned = ["taskset", "-c", str(sorted(os.sched_getaffinity(0))[number - 1])] if number else []
-    command = [*pinned, find(), "node", f"--role={'worker' if number else 'core'}", *(f"--set=cluster.{k}={v}" for k, v in keys.items())]
+    command = [
+        *pinned,
+        find(),
+        "node",
+        f"--role={'worker' if number else 'core'}",
+        *(f"--set=cluster.{k}={v}" for k, v in keys.items()),
+    ]
     with (home / "out").open("w") as out, subprocess.Popen(command, cwd=home, stdout=out, stderr=out) as process:
         try:
             while "node-joined" not in (home / "out").read_text():
@@ -54,15 +66,35 @@ def train(folder: Path, nodes: int, seed: int, minibatches: int) -> None:
     torch.manual_seed(seed)
     begun = time.monotonic()
     found = actornas.search_model(
-        task.network(), loss=choice_tasks.loss, train=rows, valid=valid, batch_size=64, minibatches=minibatches,
-        baseline=False, seed=seed, name=name, cluster=CORE, quiet=True, settings={**plan.alone(is_function=False), "evaluation.command": sys.executable},
+        task.network(),
+        loss=choice_tasks.loss,
+        train=rows,
+        valid=valid,
+        batch_size=64,
+        minibatches=minibatches,
+        baseline=False,
+        seed=seed,
+        name=name,
+        cluster=CORE,
+        quiet=True,
+        settings={**plan.alone(is_function=False), "evaluation.command": sys.executable},
     )
     whole = time.monotonic() - begun
-    events = [json.loads(line) for file in folder.glob(f"node-0/runs/{name}/logs/*.jsonl") for line in file.read_text().splitlines()]
+    events = [
+        json.loads(line)
+        for file in folder.glob(f"node-0/runs/{name}/logs/*.jsonl")
+        for line in file.read_text().splitlines()
+    ]
     first = min(one["time"] for one in events if one.get("phase") == "finals")
     last = max(one["time"] for one in events if one["event"] == "finalist-trained")
     seconds = (datetime.fromisoformat(last[:23]) - datetime.fromisoformat(first[:23])).total_seconds()
-    result = {"nodes": nodes, "minibatches": minibatches, "loss": found.numbers["loss"], "training": seconds, "call": whole}
+    result = {
+        "nodes": nodes,
+        "minibatches": minibatches,
+        "loss": found.numbers["loss"],
+        "training": seconds,
+        "call": whole,
+    }
     print(json.dumps(result), flush=True)
 
 

@@ -52,12 +52,20 @@ class ClusterCase(SearchCase):
 
     @classmethod
     def start_node(cls, stack, home, role, port, http, **variables):
-        keys = [f"port={port}", f"seeds=127.0.0.1:{cls.seed}", f"http.port={http}", f"http.token={TOKEN}", f"name={home.name}"]
+        keys = [
+            f"port={port}",
+            f"seeds=127.0.0.1:{cls.seed}",
+            f"http.port={http}",
+            f"http.token={TOKEN}",
+            f"name={home.name}",
+        ]
         options = [f"--set=cluster.{key}" for key in (*keys, "weights-port=0", "allow-programs=true")]
         log = home / "node.txt"
         with log.open("w") as file:
             command = [find(), "node", f"--role={role}", "--set=workers.count=1", *options]
-            node = stack.enter_context(subprocess.Popen(command, cwd=home, env=os.environ | variables, stdout=file, stderr=file))
+            node = stack.enter_context(
+                subprocess.Popen(command, cwd=home, env=os.environ | variables, stdout=file, stderr=file)
+            )
         stack.callback(node.kill)
         wait_for(lambda: "node-joined" in log.read_text() or node.poll() is not None)
         if node.poll() is not None:
@@ -66,4 +74,6 @@ class ClusterCase(SearchCase):
 
     def search(self, script="echo {n} >model.txt; echo loss={n}", **arguments):
         usual = {"strategy": "random", "evaluations": 2, "quiet": True, "cluster": self.cluster}
-        return actornas.search(["sh", "-c", script], {"n": range(1, 100)}, objectives={"loss": "min"}, **usual | arguments)
+        return actornas.search(
+            ["sh", "-c", script], {"n": range(1, 100)}, objectives={"loss": "min"}, **usual | arguments
+        )

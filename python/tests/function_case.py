@@ -39,4 +39,6 @@ def search(function=build, **arguments):
     TRAINED.clear()
     ALLOCATED.clear()
     data = {"train": (X[:600], Y[:600]), "valid": (X[600:800], Y[600:800]), "test": (X[800:], Y[800:])}
-    return actornas.search_model(function, **data | {"space": SPACE, "loss": loss, "minibatches": 200, "quiet": True} | arguments)
+    return actornas.search_model(
+        function, **data | {"space": SPACE, "loss": loss, "minibatches": 200, "quiet": True} | arguments
+    )

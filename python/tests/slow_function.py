@@ -88,7 +88,9 @@ class SlowFunctionTest(SearchCase):
 
     def test_a_module_that_is_edited_after_its_import_gets_a_warning_until_it_is_reloaded(self):
         Path("lib.py").write_text("def loss(one): return 1\n")
-        edit = "import actornas, importlib, lib, pathlib\npathlib.Path('lib.py').write_text('def loss(one): return 2')\n"
+        edit = (
+            "import actornas, importlib, lib, pathlib\npathlib.Path('lib.py').write_text('def loss(one): return 2')\n"
+        )
         search = "assert actornas.search(lib.loss, {'n': [1, 2]}, workers=2, quiet=True).best.numbers == {'loss': 2}"
         self.assertIn("lib.py has changed since its import", self.run_script(edit + search))
         Path("lib.py").write_text("def loss(one): return 1\n")
@@ -96,7 +98,9 @@ class SlowFunctionTest(SearchCase):
 
     def test_a_file_that_a_module_has_opened_is_not_emptied(self):
         Path("lib.py").write_text("log = open('log.txt', 'w', buffering=1)\ndef loss(one): return 1\n")
-        self.run_script("import actornas, lib\nprint(7, file=lib.log)\nactornas.search(lib.loss, {'n': [1]}, workers=2)")
+        self.run_script(
+            "import actornas, lib\nprint(7, file=lib.log)\nactornas.search(lib.loss, {'n': [1]}, workers=2)"
+        )
         self.assertEqual(Path("log.txt").read_text(), "7\n")
 
     def test_a_reported_number_beats_a_printed_one_beside_a_pattern(self):

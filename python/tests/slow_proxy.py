@@ -23,7 +23,9 @@ class ProxyTest(ClusterCase):
         block = block.replace("http://127.0.0.1:8558", target).replace("5g", "1m" if is_limited else "5g")
         port, folder = next(free_ports()), self.home / self._testMethodName
         folder.mkdir()
-        temporary = "".join(f"{kind}_temp_path {kind};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
+        temporary = "".join(
+            f"{kind}_temp_path {kind};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
+        )
         server = f"http {{ access_log off; {temporary} server {{ listen 127.0.0.1:{port}; {block} }} }}"
         (folder / "nginx.conf").write_text(f"daemon off; master_process off; pid pid; events {{}} {server}")
         nginx = subprocess.Popen(["nginx", "-p", str(folder), "-c", "nginx.conf", "-e", "errors"], cwd=folder)
@@ -39,8 +41,19 @@ class ProxyTest(ClusterCase):
     def search_with_data(self, cluster):
         Path("rows.bin").write_bytes(os.urandom(3_000_000))
         script = "wc -c <$0 >model.txt; echo loss={n}"
-        arguments = {"strategy": "random", "evaluations": 2, "quiet": True, "settings": {"evaluation.data": ["rows.bin"]}}
-        return actornas.search(["sh", "-c", script, "rows.bin"], {"n": range(1, 100)}, objectives={"loss": "min"}, cluster=cluster, **arguments)
+        arguments = {
+            "strategy": "random",
+            "evaluations": 2,
+            "quiet": True,
+            "settings": {"evaluation.data": ["rows.bin"]},
+        }
+        return actornas.search(
+            ["sh", "-c", script, "rows.bin"],
+            {"n": range(1, 100)},
+            objectives={"loss": "min"},
+            cluster=cluster,
+            **arguments,
+        )
 
     def test_data_and_results_pass_below_a_path(self):
         trials = self.search_with_data(self.proxy(self.cluster))
@@ -66,7 +79,9 @@ class ProxyTest(ClusterCase):
 
     def test_a_completion_arrives_in_pieces(self):
         Path("book.txt").write_text("The king went to the mill.\n" * 2000)
-        trained = call("train", "--architecture=lstm", "--text=book.txt", "--run-id=book", "--parameters=15k", "--epochs=1")
+        trained = call(
+            "train", "--architecture=lstm", "--text=book.txt", "--run-id=book", "--parameters=15k", "--epochs=1"
+        )
         self.assertEqual(trained.returncode, 0, trained.stderr)
         command = [find(), "serve", "book", "--port=0", "--json", "--until-input-ends"]
         with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as server:

@@ -120,7 +120,9 @@ class ClusterSearchModelTest(ClusterCase):
         for module in choices_case, function_case:
             shutil.copy(module.__file__, self.folder)
 
-        models = function_case.search(parameters=[100, 700], cluster=self.cluster, settings={"evaluation.command": sys.executable})
+        models = function_case.search(
+            parameters=[100, 700], cluster=self.cluster, settings={"evaluation.command": sys.executable}
+        )
 
         self.assertEqual([function_case.size(one.load()) <= one.bound for one in models], [True, True])
         self.assertGreater(models[1].numbers["parameters"], 100)
@@ -141,7 +143,10 @@ class ClusterSearchModelTest(ClusterCase):
         def loss(model, batch):
             return choices_case.loss(model, batch) * float(os.getenv("FACTOR", "1"))
 
-        with mock.patch.dict(os.environ, FACTOR="2"), self.assertRaisesRegex(actornas.SearchError, "where the caller has"):
+        with (
+            mock.patch.dict(os.environ, FACTOR="2"),
+            self.assertRaisesRegex(actornas.SearchError, "where the caller has"),
+        ):
             search(loss=loss, cluster=self.cluster, settings={"evaluation.command": sys.executable})
 
     def test_a_node_with_another_loss_is_left_out_and_named(self):
@@ -157,9 +162,13 @@ class ClusterSearchModelTest(ClusterCase):
             stack.callback(wait_for, lambda: home.name not in call("status", f"--core={self.cluster}").stdout)
             stack.callback(call, "drain", home.name, f"--core={self.cluster}")
             with self.assertWarnsRegex(UserWarning, f"{home.name}.*where the caller has"):
-                found = search(loss=loss, minibatches=2000, cluster=self.cluster, settings={"evaluation.command": sys.executable})
+                found = search(
+                    loss=loss, minibatches=2000, cluster=self.cluster, settings={"evaluation.command": sys.executable}
+                )
 
-        self.assertAlmostEqual(found.numbers["loss"], loss(found.load(), (X[600:800], choices_case.Y[600:800])).item(), 4)
+        self.assertAlmostEqual(
+            found.numbers["loss"], loss(found.load(), (X[600:800], choices_case.Y[600:800])).item(), 4
+        )
 
     def test_a_paused_search_ends_its_programs_and_goes_on_with_new_ones(self):
         shutil.copy(choices_case.__file__, self.folder)
@@ -179,7 +188,9 @@ class ClusterSearchModelTest(ClusterCase):
 
         with ThreadPoolExecutor() as pool:
             paused = pool.submit(pause)
-            found = search(name="rested", minibatches=3000, cluster=self.cluster, settings={"evaluation.command": sys.executable})
+            found = search(
+                name="rested", minibatches=3000, cluster=self.cluster, settings={"evaluation.command": sys.executable}
+            )
             paused.result()
 
         self.assertLess(found.numbers["loss"], found.baseline.numbers["loss"] / 3)

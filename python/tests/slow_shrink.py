@@ -140,7 +140,10 @@ class EarlyInterruptionTest(SearchCase):
             self.wait_until(lambda: any(one.stat().st_size for one in self.folder.glob("runs/*/history.jsonl")))
             signal.pthread_kill(threading.main_thread().ident, signal.SIGINT)
 
-        model, arguments = trained().eval(), {"train": X, "agreement": 0.9, "minibatches": 100, "name": "good", "quiet": True}
+        model, arguments = (
+            trained().eval(),
+            {"train": X, "agreement": 0.9, "minibatches": 100, "name": "good", "quiet": True},
+        )
         self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, signal.default_int_handler))
         threading.Thread(target=interrupt, daemon=True).start()
         with mock.patch.object(quality, "bounds", return_value=[0.8, 0.7, 0.6]):
@@ -175,8 +178,13 @@ class ClusterShrinkTest(ClusterCase):
         def scaled(model, batch):
             return torch.nn.functional.cross_entropy(model(batch[0]), batch[1]) * float(os.getenv("FACTOR", "1"))
 
-        with mock.patch.dict(os.environ, FACTOR="2"), self.assertRaisesRegex(actornas.SearchError, "where the caller has"):
-            shrink(trained(), loss=scaled, flops=0.5, cluster=self.cluster, settings={"evaluation.command": sys.executable})
+        with (
+            mock.patch.dict(os.environ, FACTOR="2"),
+            self.assertRaisesRegex(actornas.SearchError, "where the caller has"),
+        ):
+            shrink(
+                trained(), loss=scaled, flops=0.5, cluster=self.cluster, settings={"evaluation.command": sys.executable}
+            )
 
     def test_a_node_without_the_code_of_the_model_shrinks_it(self):
         settings = {"search.epochs": 1, "evaluation.command": sys.executable}

@@ -114,10 +114,14 @@ class SpaceTest(unittest.TestCase):
     def test_an_inner_choice_is_active_only_if_it_runs(self):
         inner = {"body.0.1.1": {"body.0": [1]}, "body.1.1.1": {"body": [2], "body.1": [1]}}
 
-        self.assertEqual(conditions(Nested()), {"body": None, "body.0": None, "body.1": {"body": [2]}, **inner, "join": None})
+        self.assertEqual(
+            conditions(Nested()), {"body": None, "body.0": None, "body.1": {"body": [2]}, **inner, "join": None}
+        )
 
     def test_the_copies_of_a_block_choose_together(self):
-        self.assertEqual(conditions(Repeat(wide(8), (0, 3), label="depth")), {"depth": None, "0.1": {"depth": [1, 2, 3]}})
+        self.assertEqual(
+            conditions(Repeat(wide(8), (0, 3), label="depth")), {"depth": None, "0.1": {"depth": [1, 2, 3]}}
+        )
 
     def test_a_label_is_active_if_any_of_its_places_runs(self):
         def outer(*last):
@@ -153,7 +157,9 @@ class CostsTest(unittest.TestCase):
         def layer():
             return LayerChoice([nn.Conv1d(1, 1, 3, stride, 1) for stride in (1, 2)])
 
-        self.assertFalse(self.require_exact(nn.Sequential(layer(), layer(), nn.Conv1d(1, 3, 1)), X[:, None]).is_additive)
+        self.assertFalse(
+            self.require_exact(nn.Sequential(layer(), layer(), nn.Conv1d(1, 3, 1)), X[:, None]).is_additive
+        )
 
     def test_a_loss_that_uses_other_methods_is_counted_as_a_whole(self):
         ready = prepared(Nested(), loss=lambda model, batch: model.body(batch).mean())
@@ -237,7 +243,9 @@ class ImpossibleTest(unittest.TestCase):
 class MistakesTest(unittest.TestCase):
     def test_each_mistake_is_named_before_a_search(self):
         def search(model=None, **arguments):
-            return lambda: actornas.search_model(model or Nested(), **{"loss": loss, "train": X, "valid": X, **arguments})
+            return lambda: actornas.search_model(
+                model or Nested(), **{"loss": loss, "train": X, "valid": X, **arguments}
+            )
 
         narrow = nn.Sequential(wide(8), LayerChoice({"ok": nn.Identity(), "narrow": nn.Linear(4, 3)}), wide(8))
         hidden = Nested()

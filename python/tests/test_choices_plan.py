@@ -17,7 +17,9 @@ class PlanTest(unittest.TestCase):
             keys = plan.with_shared_weights(steps, True, 10, 30, 1)
 
             epoch = keys["search.shared-minibatches"] + 10 * keys["search.controller-steps"]
-            self.assertTrue(0.03 <= (keys["search.epochs"] * epoch + 30 * keys["search.final-samples"]) / steps <= 0.11, keys)
+            self.assertTrue(
+                0.03 <= (keys["search.epochs"] * epoch + 30 * keys["search.final-samples"]) / steps <= 0.11, keys
+            )
 
     def test_more_time_gives_more_and_longer_short_trainings(self):
         short, long = (plan.with_short_trainings(steps, True, 1, 1) for steps in (20_000, 2_000_000))
@@ -55,7 +57,11 @@ class ChanceTest(unittest.TestCase):
 
     def test_a_loss_that_says_nothing_about_chance_gives_no_gain(self):
         model, x = nn.Identity(), torch.arange(4.0)
-        losses = {"negative": lambda: -model(x).var().item(), "inside": lambda: model(x.sum()).item(), "no call": lambda: 1.0}
+        losses = {
+            "negative": lambda: -model(x).var().item(),
+            "inside": lambda: model(x.sum()).item(),
+            "no call": lambda: 1.0,
+        }
         for name, loss in losses.items():
             self.assertTrue(math.isnan(chance.gain(model, loss)), name)
 
@@ -76,7 +82,9 @@ class SlowStartTest(SearchCase):
         torch.manual_seed(0)
         user, item = torch.randint(300, (2, 22_000))
         rating = 3 + 0.5 * (torch.randn(300, 4)[user] * torch.randn(300, 4)[item]).sum(1)
-        train, valid = (tuple(one[part] for one in (user, item, rating)) for part in (slice(20_000), slice(20_000, None)))
+        train, valid = (
+            tuple(one[part] for one in (user, item, rating)) for part in (slice(20_000), slice(20_000, None))
+        )
         return actornas.search_model(
             lambda choices: Factors(**choices),
             space={"size": [8, 16]},

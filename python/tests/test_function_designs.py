@@ -26,7 +26,9 @@ def prepared(function, space, rows=(X, Y), loss=loss, own=None, **bounds):
     factory = Factory(function)
     decisions = Decisions(factory.declare(space))
     data = Data({"train": rows, "valid": rows}, 8, None)
-    job = BuiltJob(factory, Task(loss, None, None), data, torch.optim.Adam, None, None, bounds=Bounds.of(bounds), screened={})
+    job = BuiltJob(
+        factory, Task(loss, None, None), data, torch.optim.Adam, None, None, bounds=Bounds.of(bounds), screened={}
+    )
     job.cost = own and OwnCost(own)
     return BuiltPreparation(job, decisions, None, job.bounds.each(), math.inf)
 
@@ -43,23 +45,39 @@ class DecisionsTest(unittest.TestCase):
         }
         decisions = Decisions(Factory(build).declare(space))
 
-        self.assertEqual(decisions.design({}), {"depth": 2, "kind": "plain", "width": 64, "rate": 0.001, "dropout": 0.3})
+        self.assertEqual(
+            decisions.design({}), {"depth": 2, "kind": "plain", "width": 64, "rate": 0.001, "dropout": 0.3}
+        )
         self.assertEqual(decisions.design({"depth": 3})["inner"], 8)
         for drawn in (decisions.draw(random.Random(seed)) for seed in range(30)):
             self.assertEqual("inner" in drawn, drawn["depth"] == 3 or drawn["kind"] == "wide")
             self.assertEqual(decisions.design(drawn), drawn)
-        for given, message in ({"inner": 8}, "off"), ({"width": 300}, "lacks.*256"), ({"heads": 1}, "no decision 'heads'"):
+        for given, message in (
+            ({"inner": 8}, "off"),
+            ({"width": 300}, "lacks.*256"),
+            ({"heads": 1}, "no decision 'heads'"),
+        ):
             self.assertRaisesRegex(actornas.ConfigurationError, message, decisions.design, given)
 
 
 class ScalingTest(unittest.TestCase):
     def test_the_widths_fill_each_bound_and_a_kernel_stays(self):
         def cnn(own):
-            first, second = nn.Conv1d(1, own["first"], own["kernel"], padding="same"), nn.Conv1d(own["first"], own["second"], 1)
+            first, second = (
+                nn.Conv1d(1, own["first"], own["kernel"], padding="same"),
+                nn.Conv1d(own["first"], own["second"], 1),
+            )
             others = (nn.Conv1d(own["second"], own["second"], 1) for _ in range(own["depth"] - 1))
-            return nn.Sequential(nn.Unflatten(1, (1, 4)), first, second, *others, nn.Flatten(), nn.Linear(4 * own["second"], 2))
+            return nn.Sequential(
+                nn.Unflatten(1, (1, 4)), first, second, *others, nn.Flatten(), nn.Linear(4 * own["second"], 2)
+            )
 
-        space = {"first": [8, 2, 4, 16, 32, 64], "second": [16, 4, 8, 32, 64, 128], "kernel": [3, 1, 5], "depth": [1, 2]}
+        space = {
+            "first": [8, 2, 4, 16, 32, 64],
+            "second": [16, 4, 8, 32, 64, 128],
+            "kernel": [3, 1, 5],
+            "depth": [1, 2],
+        }
         ready = prepared(cnn, space, parameters=[1000, 140])
 
         self.assertEqual([[*one.values()] for one in ready.scaled], [[16, 32, 3, 1], [4, 8, 3, 1]])
@@ -78,7 +96,9 @@ class ScalingTest(unittest.TestCase):
         largest = []
 
         def bert(own):
-            config = transformers.BertConfig(vocab_size=9, num_hidden_layers=1, num_attention_heads=2, intermediate_size=8, **own)
+            config = transformers.BertConfig(
+                vocab_size=9, num_hidden_layers=1, num_attention_heads=2, intermediate_size=8, **own
+            )
             model = transformers.BertForSequenceClassification(config)
             largest.append(size(model) * (model.device.type == "cpu"))
             return model
@@ -129,7 +149,9 @@ class ScalingTest(unittest.TestCase):
 
     def test_a_cost_does_not_see_a_model_far_larger_than_one_that_was_too_expensive(self):
         seen = []
-        ready = prepared(build, {"width": [8, 16, 32, 2048]}, own=lambda model: seen.append(model.width) or model.width, cost=9)
+        ready = prepared(
+            build, {"width": [8, 16, 32, 2048]}, own=lambda model: seen.append(model.width) or model.width, cost=9
+        )
 
         self.assertRegex(ready.fault_of({"width": 2048}), "beyond the bounds")
         self.assertNotIn(2048, seen)
@@ -149,7 +171,11 @@ class MistakesTest(SearchCase):
             "cost fails .*ZeroDivisionError": {"cost": lambda model: 1 / 0, "max_cost": 1},
             "cost fails .* must be a number": {"cost": lambda model: None, "max_cost": 1},
             "cost fails .* finite": {"cost": lambda model: math.nan, "max_cost": 1},
-            "loss fails with .*indices": {"space": {"width": [32, 8]}, "parameters": 700, "loss": lambda model, batch: batch["x"]},
+            "loss fails with .*indices": {
+                "space": {"width": [32, 8]},
+                "parameters": 700,
+                "loss": lambda model, batch: batch["x"],
+            },
             "needs its bound": {"cost": size},
             "smallest one has 30 parameters": {"parameters": 20},
             "batch_size is None. It must be an integer": {"batch_size": None},

@@ -42,19 +42,27 @@ class FunctionSearchTest(SearchCase):
         self.assertIs(type(plain), Mlp)
         self.assertIs(found.choices["activation"], nn.ReLU)
         self.assertEqual(found.origin, "strategy's proposal")
-        self.assertEqual(found.baseline.choices, {"width": 8, "depth": 2, "activation": nn.Identity, "learning_rate": 0.01})
+        self.assertEqual(
+            found.baseline.choices, {"width": 8, "depth": 2, "activation": nn.Identity, "learning_rate": 0.01}
+        )
         self.assertLess(found.numbers["loss"], found.baseline.numbers["loss"] / 2)
         self.assertAlmostEqual(found.learning_rate, found.choices["learning_rate"], delta=found.learning_rate / 100)
         for one in found, found.baseline:
-            self.assertAlmostEqual(one.numbers["test_loss"], loss(one.load().requires_grad_(False), (X[800:], Y[800:])).item(), places=5)
-            self.assertEqual((one.numbers["parameters"], one.numbers["flops"]), (size(one.load()), actornas.flops(one.load(), X[:1])))
+            self.assertAlmostEqual(
+                one.numbers["test_loss"], loss(one.load().requires_grad_(False), (X[800:], Y[800:])).item(), places=5
+            )
+            self.assertEqual(
+                (one.numbers["parameters"], one.numbers["flops"]), (size(one.load()), actornas.flops(one.load(), X[:1]))
+            )
         self.assertLessEqual(max(TRAINED), 700)
         self.assertIn(size(Mlp(16)), TRAINED, "the design, scaled to the bound")
         self.assertLess(max(ALLOCATED), 8_000_000)
         self.assertGreater(len(trials), 15)
         self.assertTrue(torch.equal(actornas.restore(found.folder.name, build, space=space)(X), plain(X)))
         self.assertTrue(torch.allclose(torch.export.load(found.path).module()(X), plain(X)))
-        self.assertRaisesRegex(actornas.ConfigurationError, "activation.*pass the space", actornas.restore, found.path, build)
+        self.assertRaisesRegex(
+            actornas.ConfigurationError, "activation.*pass the space", actornas.restore, found.path, build
+        )
         self.assertRaisesRegex(actornas.ConfigurationError, "Pass that function", actornas.restore, found.path, plain)
         self.assertRegex(repr(pickle.loads(pickle.dumps(found))), r"decision +chosen\n(?s:.*)activation +ReLU\n")
         shown = call("show", str(found.folder)).stdout
@@ -121,7 +129,9 @@ class FunctionSearchTest(SearchCase):
         self.assertRegex(call("show", str(models.folder)).stdout, r"within 0.8 .*\n *within 0.1 ")
 
     def test_a_model_with_choices_has_a_cost_and_several_bounds_too(self):
-        models = choices_case.search(parameters=None, cost=self.cost, max_cost=[2.5, 0.4], minibatches=150, baseline=False)
+        models = choices_case.search(
+            parameters=None, cost=self.cost, max_cost=[2.5, 0.4], minibatches=150, baseline=False
+        )
 
         self.assertAlmostEqual(models[1].numbers["parameters_share"], size(models[1].load()) / size(models[0].load()))
         self.assertLess(self.calls_of_cost().total(), 80)
@@ -140,7 +150,13 @@ class FunctionSearchTest(SearchCase):
                 raise KeyboardInterrupt
             return loss(model, batch)
 
-        arguments = {"loss": stopping, "space": {"width": [8, 16]}, "minibatches": 1500, "learning_rate": 0.02, "baseline": False}
+        arguments = {
+            "loss": stopping,
+            "space": {"width": [8, 16]},
+            "minibatches": 1500,
+            "learning_rate": 0.02,
+            "baseline": False,
+        }
         self.assertRaises(KeyboardInterrupt, search, **arguments)
         [run] = self.folder.glob("runs/*")
         with self.assertWarnsRegex(Warning, "unfinished"):

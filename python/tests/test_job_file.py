@@ -28,7 +28,15 @@ class JobFileTest(unittest.TestCase):
 
     def test_each_type_and_layout_arrives(self) -> None:
         x = torch.randn(300, 300)
-        for given in (x.bfloat16(), x > 0, x.long(), torch.complex(x, x).conj(), x.to_sparse(), x[:0], x.clone().requires_grad_()):
+        for given in (
+            x.bfloat16(),
+            x > 0,
+            x.long(),
+            torch.complex(x, x).conj(),
+            x.to_sparse(),
+            x[:0],
+            x.clone().requires_grad_(),
+        ):
             file = io.BytesIO()
             ClusterPickler(file).dump(given)
             torch.testing.assert_close(pickle.loads(file.getvalue()), given, rtol=0, atol=0)

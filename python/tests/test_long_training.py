@@ -105,7 +105,9 @@ class StoppedSearchTest(SearchCase):
             found.append(unfinished.folder_of(Path("run/latest/layers.json"), None).as_posix())
 
         self.assertEqual(found, ["run/latest-2", "run/latest-2/front-2", "run/latest-2/front-2", "run/latest"])
-        self.assertRaisesRegex(actornas.ConfigurationError, "one of the bounds", unfinished.folder_of, Path("run"), None)
+        self.assertRaisesRegex(
+            actornas.ConfigurationError, "one of the bounds", unfinished.folder_of, Path("run"), None
+        )
 
     def interrupt_after(self, is_due):
         def interrupt():

@@ -115,7 +115,9 @@ class MovableGraphTest(unittest.TestCase):
             with self.subTest(name), warnings.catch_warnings():
                 warnings.simplefilter("ignore")
                 self.write(model := models()[name], X)
-                torch.onnx.export(torch.export.load(self.path), (X,), file := self.path.with_suffix(".onnx"), verbose=False)
+                torch.onnx.export(
+                    torch.export.load(self.path), (X,), file := self.path.with_suffix(".onnx"), verbose=False
+                )
                 session = onnxruntime.InferenceSession(file)
                 [result] = session.run(None, {session.get_inputs()[0].name: X[:2].numpy()})
                 torch.testing.assert_close(torch.from_numpy(result), model(X[:2]))

@@ -298,14 +298,17 @@ class TranslationTest(SearchCase):
         rows = [{"x": 1, "loss": 1, "param_count": 1, "feasible": False}]
 
         self.assertRegex(
-            self.warnings_of(rows, constraints=[{"name": "param_count", "max": 3}])[1], "^results has rows that were not"
+            self.warnings_of(rows, constraints=[{"name": "param_count", "max": 3}])[1],
+            "^results has rows that were not",
         )
 
     def test_a_trial_that_optuna_has_found_infeasible_cannot_be_the_best(self):
         study = optuna.create_study()
         for x in 1, 5:
             given = {"params": {"x": x}, "distributions": {"x": IntDistribution(0, 8)}, "user_attrs": {"size": x}}
-            study.add_trial(optuna.trial.create_trial(value=-x, system_attrs={"constraints": (numpy.float64(x - 3),)}, **given))
+            study.add_trial(
+                optuna.trial.create_trial(value=-x, system_attrs={"constraints": (numpy.float64(x - 3),)}, **given)
+            )
         frame = study.trials_dataframe()
         frame.to_csv("runs.csv")
 

@@ -61,7 +61,9 @@ class ScorerTest(unittest.TestCase):
             return numbers
 
         scorer, factor = Scorer(Task(lambda *_: 0, evaluate, None)), 0
-        measure = functools.partial(scorer.numbers, functools.partial(scorer.of_batch, Small()), split, split.jobs(1, 32))
+        measure = functools.partial(
+            scorer.numbers, functools.partial(scorer.of_batch, Small()), split, split.jobs(1, 32)
+        )
         first = measure()
         sizes.clear()
 
@@ -75,9 +77,15 @@ class ScorerTest(unittest.TestCase):
             model.train()
             return numbers
 
-        model, scorer, split = Small(), Scorer(Task(lambda own, _: own.training, evaluate, None)), Split("valid", (X, Y), None)
+        model, scorer, split = (
+            Small(),
+            Scorer(Task(lambda own, _: own.training, evaluate, None)),
+            Split("valid", (X, Y), None),
+        )
         for _ in range(2):
-            self.assertEqual(scorer.numbers(functools.partial(scorer.of_batch, model), split, split.jobs(1, 32))["loss"], 1)
+            self.assertEqual(
+                scorer.numbers(functools.partial(scorer.of_batch, model), split, split.jobs(1, 32))["loss"], 1
+            )
 
     def test_inputs_may_be_too_large_to_keep(self):
         with mock.patch.object(replay, "_LARGEST_COLUMN", 10_000):
@@ -133,7 +141,9 @@ class SupernetTest(unittest.TestCase):
 
 class FramesTest(unittest.TestCase):
     def test_a_table_gets_the_types_of_pytorch_or_a_message(self):
-        table = pd.DataFrame({"a": [0.5, 1.5], "b": [True, False], "y": [1, 0], "gap": [1, None], "city": ["x", "y"]}, [7, 3])
+        table = pd.DataFrame(
+            {"a": [0.5, 1.5], "b": [True, False], "y": [1, 0], "gap": [1, None], "city": ["x", "y"]}, [7, 3]
+        )
 
         x, y = Split("train", (table[["a", "b"]], table["y"]), None).take([1])
 

@@ -30,10 +30,14 @@ class SearchModelTest(SearchCase):
         before = model(X)
 
         with mock.patch.object(ChoiceServer, "handle", autospec=True, side_effect=ChoiceServer.handle) as handle:
-            found = search(model, flops=1200, designs={"second": {"half_used": 1}}, evaluate=lambda *_: {"noise": torch.rand(())})
+            found = search(
+                model, flops=1200, designs={"second": {"half_used": 1}}, evaluate=lambda *_: {"noise": torch.rand(())}
+            )
 
         requests = [one.args[1] for one in handle.call_args_list]
-        self.assertTrue(any(one.get("name", "").startswith("average:") for one in requests), "a finalist gets its average back")
+        self.assertTrue(
+            any(one.get("name", "").startswith("average:") for one in requests), "a finalist gets its average back"
+        )
         plain = found.load()
         self.assertTrue(torch.equal(model(X), before))
         self.assertIs(type(plain), Net)
@@ -48,8 +52,12 @@ class SearchModelTest(SearchCase):
         trials = actornas.load(found.folder)
         self.assertLessEqual(max(row["parameters"] for row in trials), 700)
         self.assertLessEqual(max(row["flops"] for row in trials), 1200)
-        self.assertRegex(repr(pickle.loads(pickle.dumps(found))), r"half_used +input 1\n(?s:.*)baseline model .*\nchosen ")
-        self.assertRegex(call("show", str(found.folder)).stdout, r"actornas.search_model\n(?s:.*latency, ms.*)input 1 +input 0\n")
+        self.assertRegex(
+            repr(pickle.loads(pickle.dumps(found))), r"half_used +input 1\n(?s:.*)baseline model .*\nchosen "
+        )
+        self.assertRegex(
+            call("show", str(found.folder)).stdout, r"actornas.search_model\n(?s:.*latency, ms.*)input 1 +input 0\n"
+        )
         self.assertTrue(torch.equal(actornas.restore(found.folder.name, Net())(X), plain(X)))
         self.assertRaisesRegex(actornas.ConfigurationError, "no decision", actornas.restore, found.path, plain)
         self.assertRegex(" ".join(repr(found).split()), rf"finalists: {found.origin}\. After .* \(second\)")
@@ -64,7 +72,9 @@ class SearchModelTest(SearchCase):
         torch.testing.assert_close(torch.tensor(output), plain(row), rtol=1e-4, atol=1e-4)
 
     def test_the_readme_has_the_example_of_the_tutorial_in_at_most_twenty_lines(self):
-        example = re.search(r"# digits.py\n(.*?)```", (ROOT / "docs/tutorial-pytorch.md").read_text("utf-8"), re.DOTALL)[1]
+        example = re.search(
+            r"# digits.py\n(.*?)```", (ROOT / "docs/tutorial-pytorch.md").read_text("utf-8"), re.DOTALL
+        )[1]
 
         self.assertIn(f"```python\n{example}```", (ROOT / "README.md").read_text("utf-8"))
         self.assertLessEqual(len(example.splitlines()), 20)

@@ -52,12 +52,16 @@ class ServedModel(unittest.TestCase):
         )
         cls.addClassCleanup(server.communicate, timeout=60)
         cls.url = json.loads(server.stdout.readline())["url"]
-        cls.client = openai.OpenAI(base_url=cls.url + "/v1", api_key="none", max_retries=0, _strict_response_validation=True)
+        cls.client = openai.OpenAI(
+            base_url=cls.url + "/v1", api_key="none", max_retries=0, _strict_response_validation=True
+        )
         cls.addClassCleanup(cls.client.close)
 
     @classmethod
     def call(cls, *command):
-        return subprocess.run(command, cwd=cls.folder, check=True, stdout=subprocess.PIPE, text=True, timeout=300).stdout
+        return subprocess.run(
+            command, cwd=cls.folder, check=True, stdout=subprocess.PIPE, text=True, timeout=300
+        ).stdout
 
     def python(self, program):
         self.assertIn("http://127.0.0.1:8800", program)
@@ -66,7 +70,9 @@ class ServedModel(unittest.TestCase):
     def test_the_guide_completes_a_word(self):
         (self.folder / "Use.java").write_text(
             "import java.nio.file.Path; import org.actornas.api.TextModel;"
-            "class Use { public static void main(String[] a) throws Exception {" + block("model.md", "Autocomplete") + "}}"
+            "class Use { public static void main(String[] a) throws Exception {"
+            + block("model.md", "Autocomplete")
+            + "}}"
         )
         self.assertEqual(self.call(JAVA, "-cp", f"{HOME}/lib/*", "Use.java").split()[0], "United")
 
@@ -79,7 +85,9 @@ class ServedModel(unittest.TestCase):
         self.assertEqual(self.python(block("model.md", "Chat").replace("stream=", "temperature=0, stream=")), ANSWER)
 
     def test_the_page_of_the_server_gets_a_completion(self):
-        self.assertTrue(self.python(block("serve.md", "Serve a model").replace("max_tokens=", "seed=1, max_tokens=")).strip())
+        self.assertTrue(
+            self.python(block("serve.md", "Serve a model").replace("max_tokens=", "seed=1, max_tokens=")).strip()
+        )
 
     def test_the_models_are_listed(self):
         self.assertEqual([one.id for one in self.client.models.list()], ["chat"])
@@ -102,7 +110,9 @@ class ServedModel(unittest.TestCase):
         choice = self.client.completions.create(
             model="chat", prompt="User: Who is the king?", temperature=0, stop="ited", echo=True, logprobs=3
         ).choices[0]
-        self.assertEqual((choice.text, choice.finish_reason), ("User: Who is the king?\nAssistant: A king of the Un", "stop"))
+        self.assertEqual(
+            (choice.text, choice.finish_reason), ("User: Who is the king?\nAssistant: A king of the Un", "stop")
+        )
         tokens = choice.logprobs.tokens
         self.assertEqual("".join(tokens), choice.text)
         self.assertEqual(choice.logprobs.text_offset, [len("".join(tokens[:at])) for at in range(len(tokens))])
@@ -110,9 +120,13 @@ class ServedModel(unittest.TestCase):
 
     def test_a_chat_has_logprobs_and_says_when_it_is_cut_off(self):
         request = {"model": "chat", "messages": QUESTION, "temperature": 0}
-        cut = self.client.chat.completions.create(**request, max_completion_tokens=2, logprobs=True, top_logprobs=2).choices[0]
+        cut = self.client.chat.completions.create(
+            **request, max_completion_tokens=2, logprobs=True, top_logprobs=2
+        ).choices[0]
         self.assertEqual((cut.message.content, cut.finish_reason), ("A king", "length"))
-        self.assertEqual([(bytes(one.bytes), len(one.top_logprobs)) for one in cut.logprobs.content], [(b"A", 2), (b" king", 2)])
+        self.assertEqual(
+            [(bytes(one.bytes), len(one.top_logprobs)) for one in cut.logprobs.content], [(b"A", 2), (b" king", 2)]
+        )
         with self.client.chat.completions.stream(**request, n=2, logprobs=True) as stream:
             choices = stream.get_final_completion().choices
         self.assertEqual([(one.message.role, one.message.content) for one in choices], [("assistant", ANSWER)] * 2)
@@ -125,7 +139,9 @@ class ServedModel(unittest.TestCase):
             texts = pieces, stream.get_final_response().output_text, self.client.responses.create(**request).output_text
         self.assertEqual(texts, (ANSWER,) * 3)
         cut = self.client.responses.create(**request, max_output_tokens=2)
-        self.assertEqual((cut.output_text, cut.status, cut.incomplete_details.reason), ("A king", "incomplete", "max_output_tokens"))
+        self.assertEqual(
+            (cut.output_text, cut.status, cut.incomplete_details.reason), ("A king", "incomplete", "max_output_tokens")
+        )
 
     def test_errors_become_the_exceptions_of_the_client(self):
         with self.assertRaises(openai.BadRequestError) as raised:

@@ -41,7 +41,9 @@ class ModuleCase(unittest.TestCase):
 
         self.assertIs(type(small), type(model))
         self.assertFalse(small.training)
-        torch.testing.assert_close(outputs(prepared.original.as_traced(small), call), outputs(graph, call), rtol=1e-4, atol=1e-5)
+        torch.testing.assert_close(
+            outputs(prepared.original.as_traced(small), call), outputs(graph, call), rtol=1e-4, atol=1e-5
+        )
         share = actornas.flops(small, *call.args, **call.kwargs) / actornas.flops(model, *call.args, **call.kwargs)
         self.assertAlmostEqual(share, space.share(space.shape(choices)))
         self.assertLessEqual(share, size)
@@ -140,7 +142,9 @@ class OwnClassTest(ModuleCase):
 
         model = Centred(nn.Linear(8, 16), nn.Linear(16, 3))
 
-        torch.testing.assert_close(prepare(model, *TASK).original.pristine.state_dict(), model.state_dict(), rtol=0, atol=0)
+        torch.testing.assert_close(
+            prepare(model, *TASK).original.pristine.state_dict(), model.state_dict(), rtol=0, atol=0
+        )
 
     def test_the_weights_of_an_unused_layer_are_missed_aloud(self):
         def build():

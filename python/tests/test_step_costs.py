@@ -12,7 +12,9 @@ from actornas._supernet.torch_tensors import to_device
 from actornas.nn import LayerChoice
 from torch import nn
 
-_SPEC = importlib.util.spec_from_file_location("final_step", Path(__file__).parents[2] / "benchmarks/peer/final_step.py")
+_SPEC = importlib.util.spec_from_file_location(
+    "final_step", Path(__file__).parents[2] / "benchmarks/peer/final_step.py"
+)
 benchmark = importlib.util.module_from_spec(_SPEC)
 _SPEC.loader.exec_module(benchmark)
 

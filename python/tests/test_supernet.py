@@ -111,7 +111,10 @@ class SupernetTest(unittest.TestCase):
             self.assertEqual(load_file(folder + "/weights.safetensors")["a"].astype("f").tobytes(), program.store["a"])
 
     def test_an_error_names_its_choices(self):
-        requests = [{"type": "reset", "seed": 1}, {"type": "train", "steps": [{"step": 0, "rate": 1, "choices": {"x": 2}}]}]
+        requests = [
+            {"type": "reset", "seed": 1},
+            {"type": "train", "steps": [{"step": 0, "rate": 1, "choices": {"x": 2}}]},
+        ]
         with (
             mock.patch.dict(os.environ, NAS_CHANNEL="unused"),
             mock.patch("actornas._supernet.server.Channel") as channel,

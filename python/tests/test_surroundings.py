@@ -63,7 +63,12 @@ class SurroundingsTest(unittest.TestCase):
     @classmethod
     def written(cls, folder, task=TASK):
         (folder / "scripts").mkdir(parents=True)
-        files = {"scripts/task.py": task, "scripts/helper.py": "import library\nFACTOR = 1", "scripts/call.py": CALLER, "factor.txt": "2"}
+        files = {
+            "scripts/task.py": task,
+            "scripts/helper.py": "import library\nFACTOR = 1",
+            "scripts/call.py": CALLER,
+            "factor.txt": "2",
+        }
         for name, text in files.items():
             (folder / name).write_text(text)
         return cls.python(folder, "scripts/call.py", version="1.0", MACHINE="laptop")
@@ -77,13 +82,17 @@ class SurroundingsTest(unittest.TestCase):
         path = os.pathsep.join([str(installed), os.environ.get("PYTHONPATH", "")])
         environment = {**os.environ, "PYTHONPATH": path, "PYTHONDONTWRITEBYTECODE": "1", **variables}
         command = [sys.executable, "-W", "error::UserWarning", *arguments]
-        return subprocess.run(command, cwd=folder, env=environment, check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
+        return subprocess.run(
+            command, cwd=folder, env=environment, check=True, stdout=subprocess.PIPE, text=True
+        ).stdout.strip()
 
     def setUp(self):
         self.copy = shutil.copytree(self.root / "sent", self.root / self._testMethodName)
 
     def node(self, version="1.0", before="", **variables):
-        return self.python(self.copy, "-c", textwrap.dedent(before) + NODE, version=version, MACHINE="node", **variables)
+        return self.python(
+            self.copy, "-c", textwrap.dedent(before) + NODE, version=version, MACHINE="node", **variables
+        )
 
     def test_a_node_gets_the_changed_variables_and_keeps_its_own(self):
         self.assertEqual(self.node(version="1.1"), "1 node ['library 1.1 where the caller has 1.0']")

@@ -30,7 +30,9 @@ X, Y = X[:, :4], X[:, :1] + X[:, 4:]
 
 def mlp():
     torch.manual_seed(0)
-    return nn.Sequential(nn.Linear(4, 64), LayerChoice([nn.ReLU(), nn.GELU()]), nn.Linear(64, 64), nn.ReLU(), nn.Linear(64, 1))
+    return nn.Sequential(
+        nn.Linear(4, 64), LayerChoice([nn.ReLU(), nn.GELU()]), nn.Linear(64, 64), nn.ReLU(), nn.Linear(64, 1)
+    )
 
 
 def loss(model, batch):
@@ -45,7 +47,9 @@ class OverfittingTest(SearchCase):
     def test_the_result_has_the_best_weights_by_the_users_metric_and_belongs_to_its_data(self):
         def search(y):
             data = {"train": (X[:60], y[:60]), "valid": (X[60:], y[60:]), "name": "mine", "quiet": True}
-            return actornas.search_model(mlp(), loss=loss, evaluate=evaluate, objectives={"r2": "max"}, minibatches=600, **data)
+            return actornas.search_model(
+                mlp(), loss=loss, evaluate=evaluate, objectives={"r2": "max"}, minibatches=600, **data
+            )
 
         with warnings.catch_warnings(record=True) as raised:
             found = search(Y)
@@ -55,7 +59,9 @@ class OverfittingTest(SearchCase):
             self.assertLess(one.kept, 300)
             self.assertGreater(one.numbers["r2"], 0.8 * LinearRegression().fit(X[:60], Y[:60]).score(X[60:], Y[60:]))
             self.assertAlmostEqual(one.numbers["r2"], evaluate(one.load(), (X[60:], Y[60:]))["r2"], places=5)
-        self.assertRegex(repr(found), f"at the rate {found.learning_rate:g}(?s:.*)minibatch {found.kept} for the chosen")
+        self.assertRegex(
+            repr(found), f"at the rate {found.learning_rate:g}(?s:.*)minibatch {found.kept} for the chosen"
+        )
         self.assertNotIn("nas.", str([found.numbers, *actornas.load(found.folder)]))
         self.assertRaisesRegex(actornas.ConfigurationError, "mine has a model for other data: train", search, -Y)
 
@@ -138,7 +144,10 @@ class FilesTest(unittest.TestCase):
 
         chosen = actornas.restore(self.folder, self.bert)
         chosen.save_pretrained(self.folder / "saved")
-        for one in type(chosen).from_pretrained(self.folder / "saved"), torch.export.load(self.folder / "inference.pt2").module():
+        for one in (
+            type(chosen).from_pretrained(self.folder / "saved"),
+            torch.export.load(self.folder / "inference.pt2").module(),
+        ):
             torch.testing.assert_close(one(self.IDS)["logits"], chosen(self.IDS).logits)
         self.assertEqual(self.bert.config.num_hidden_layers, 2)
 
@@ -153,5 +162,7 @@ class FilesTest(unittest.TestCase):
             def forward(self, x, scale):
                 return super().forward(x.cuda()) + scale * torch.ones(1, device="cuda")
 
-        self.assertEqual(files._export(Named(4, 1), Call((X,), {"scale": Y}), self.folder / "model.pt2", is_moved=True), "")
+        self.assertEqual(
+            files._export(Named(4, 1), Call((X,), {"scale": Y}), self.folder / "model.pt2", is_moved=True), ""
+        )
         self.assertEqual(torch.export.load(self.folder / "model.pt2").module()(X[:7], scale=Y[:7]).shape, (7, 1))

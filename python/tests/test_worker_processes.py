@@ -95,7 +95,13 @@ class WorkerProcessesTest(SearchCase):
         def server(calls, folder, in_processes):
             raise InterruptedError(in_processes)
 
-        expected = [("gpu:0", False), ("cpu", False), ("gpu:0,gpu:1", False), ("gpu:1", True), (["gpu:2", "gpu:0"], True)]
+        expected = [
+            ("gpu:0", False),
+            ("cpu", False),
+            ("gpu:0,gpu:1", False),
+            ("gpu:1", True),
+            (["gpu:2", "gpu:0"], True),
+        ]
         for devices, in_processes in expected:
             started = launch.Launch(launch.Kind("search_model", ""), job_of(Nested()), torch.device("cpu"), quiet=True)
             with mock.patch("actornas._search.FunctionServer", server), self.assertRaises(InterruptedError) as raised:

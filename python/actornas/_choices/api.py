@@ -120,9 +120,13 @@ def search_model(  # type: ignore[misc]
         SearchError: The search has failed.
     """
     deadline = None if time is None else monotonic() + arguments.seconds(time)
-    bounds = Bounds.of({FLOPS: flops, PARAMETERS: parameters, LATENCY: latency_ms, LATENCY_SHARE: latency, COST: max_cost})
+    bounds = Bounds.of(
+        {FLOPS: flops, PARAMETERS: parameters, LATENCY: latency_ms, LATENCY_SHARE: latency, COST: max_cost}
+    )
     if (cost is None) != (max_cost is None) or not (cost is None or callable(cost)):
-        raise ConfigurationError("cost must be a function of a module, and needs its bound, as in cost=milliseconds, max_cost=2.5")
+        raise ConfigurationError(
+            "cost must be a function of a module, and needs its bound, as in cost=milliseconds, max_cost=2.5"
+        )
     counts = {"batch_size": batch_size, "latency_batch_size": latency_batch_size, "minibatches": minibatches}
     arguments.check({"loss": loss, "evaluate": evaluate or loss}, counts, learning_rate)
     if optimizer is not None and (learning_rate is not None or not callable(optimizer)):
@@ -135,7 +139,9 @@ def search_model(  # type: ignore[misc]
     except ValueError as error:
         raise ConfigurationError(str(error)) from error.__cause__
     if designs and not (isinstance(designs, Mapping) and all(isinstance(one, Mapping) for one in designs.values())):
-        raise ConfigurationError(f'designs is {designs!r:.80}. It must have choices by name, as in {{"deep": {{"depth": 4}}}}.')
+        raise ConfigurationError(
+            f'designs is {designs!r:.80}. It must have choices by name, as in {{"deep": {{"depth": 4}}}}.'
+        )
     objective, goal = _objective({"loss": "min"} if objectives is None else objectives)
     keys: dict[str, Any] = {} if deadline else {"finals.minibatches": minibatches}
     keys["objectives"] = configuration.goals({objective: goal})
@@ -163,7 +169,9 @@ def search_model(  # type: ignore[misc]
 
     rest: dict[str, Any] = {
         "task": task.Task(loss, evaluate, None),
-        "data": task.Data({"train": train, "valid": valid, **({} if test is None else {"test": test})}, batch_size, collate),
+        "data": task.Data(
+            {"train": train, "valid": valid, **({} if test is None else {"test": test})}, batch_size, collate
+        ),
         "optimizer": optimizer or functools.partial(task.optimizer, rate=learning_rate or USUAL),
         "max_gradient_norm": max_gradient_norm,
         "latency_rows": latency_batch_size,
@@ -181,11 +189,17 @@ def search_model(  # type: ignore[misc]
             preparing.enter_context(step("trying the choices", quiet))
             if callable(model) and not isinstance(model, torch.nn.Module):
                 if learning_rate and RATE in _names(space):
-                    raise ConfigurationError("learning_rate is both an argument and a decision of space. Leave out one of them.")
-                search = BuiltSearch(BuiltJob(Factory(model, initialize=initialize), **rest), space, baseline, deadline, is_local, quiet)
+                    raise ConfigurationError(
+                        "learning_rate is both an argument and a decision of space. Leave out one of them."
+                    )
+                search = BuiltSearch(
+                    BuiltJob(Factory(model, initialize=initialize), **rest), space, baseline, deadline, is_local, quiet
+                )
             else:
                 if space is not None:
-                    raise ConfigurationError("space needs a function that builds the model, as in lambda choices: Net(**choices)")
+                    raise ConfigurationError(
+                        "space needs a function that builds the model, as in lambda choices: Net(**choices)"
+                    )
                 if isinstance(baseline, Mapping):
                     warn("The baseline model of a module has its first choices. Pass other ones in designs.")
                 device = device_of(model := initialized(unwrapped(model), initialize))
@@ -215,7 +229,9 @@ def freeze(model: Any, choices: Mapping[str, Any] | None = None) -> Any:
 
 def _objective(given: Any) -> tuple[str, str]:
     if not (isinstance(given, Mapping) and [*given.values()] in (["min"], ["max"])):
-        raise ConfigurationError(f'objectives is {given!r:.80}. It must give one number "min" or "max", as in {{"f1": "max"}}.')
+        raise ConfigurationError(
+            f'objectives is {given!r:.80}. It must give one number "min" or "max", as in {{"f1": "max"}}.'
+        )
     [(name, goal)] = given.items()
     return name, goal
 
@@ -229,4 +245,8 @@ def _objective_in(keys: Mapping[str, Any], given: str) -> str:
 
 
 def _names(space: Any) -> list[Any]:
-    return [one.get("name") if isinstance(one, Mapping) else one for one in space] if isinstance(space, (Mapping, list, tuple)) else []
+    return (
+        [one.get("name") if isinstance(one, Mapping) else one for one in space]
+        if isinstance(space, (Mapping, list, tuple))
+        else []
+    )

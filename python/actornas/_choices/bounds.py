@@ -21,7 +21,13 @@ _EXPECTED = {
     LATENCY: "milliseconds",
     COST: "that cost may return",
 }
-_UNITS = {FLOPS: "{} FLOPs", PARAMETERS: "{} parameters", LATENCY: "{} ms", COST: "a cost of {}", MEMORY: "{}B of memory"}
+_UNITS = {
+    FLOPS: "{} FLOPs",
+    PARAMETERS: "{} parameters",
+    LATENCY: "{} ms",
+    COST: "a cost of {}",
+    MEMORY: "{}B of memory",
+}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -48,18 +54,28 @@ class Bounds:
         lists = {name: _checked(name, value) for name, value in given.items() if value is not None}
         several = [name for name in lists if not isinstance(given[name], numbers.Real)]
         if len(several) > 1:
-            raise ConfigurationError(f"{' and '.join(map(_argument, several))} are lists. Only one bound can have several values.")
+            raise ConfigurationError(
+                f"{' and '.join(map(_argument, several))} are lists. Only one bound can have several values."
+            )
         if {LATENCY, LATENCY_SHARE} <= lists.keys():
             raise ConfigurationError("latency and latency_ms bound the same cost. Leave out one of them.")
         measures = {name: LATENCY if name == LATENCY_SHARE else name for name in lists}
         loosest = {measures[name]: max(values) for name, values in lists.items()}
-        shares = frozenset(measures[name] for name, values in lists.items() if name not in (LATENCY, COST) and max(values) < 1)
-        return Bounds(loosest, measures[several[0]], lists[several[0]], shares) if several else Bounds(loosest, shares=shares)
+        shares = frozenset(
+            measures[name] for name, values in lists.items() if name not in (LATENCY, COST) and max(values) < 1
+        )
+        return (
+            Bounds(loosest, measures[several[0]], lists[several[0]], shares)
+            if several
+            else Bounds(loosest, shares=shares)
+        )
 
     def of_design(self, costs: Mapping[str, float]) -> Bounds:
         """Replaces the shares by numbers, given the costs of the design."""
         loosest = {measure: bound * costs.get(measure, 1) for measure, bound in self.loosest.items()}
-        return Bounds(loosest, self.measure, tuple(one * costs.get(self.measure, 1) for one in self.front), self.shares, self)
+        return Bounds(
+            loosest, self.measure, tuple(one * costs.get(self.measure, 1) for one in self.front), self.shares, self
+        )
 
     @property
     def stated(self) -> Bounds:
@@ -78,13 +94,20 @@ def _checked(measure: str, given: Any) -> tuple[float, ...]:
     values = list(given) if isinstance(given, (list, tuple)) or getattr(given, "ndim", 0) == 1 else [given]
     share, count = (0.0, 1.0), (1.0, math.inf)
     ranges = {FLOPS: [share, count], PARAMETERS: [share, count], LATENCY_SHARE: [share]}.get(measure, [(0.0, math.inf)])
-    if not (values and any(all(isinstance(one, numbers.Real) and low < float(one) < high for one in values) for low, high in ranges)):
+    if not (
+        values
+        and any(
+            all(isinstance(one, numbers.Real) and low < float(one) < high for one in values) for low, high in ranges
+        )
+    ):
         raise ConfigurationError(
             f"{_argument(measure)} is {given!r:.80}. It must be one number: the most {_EXPECTED[measure]}. "
             "A list of such numbers gives a model for each."
         )
     if not len(set(values)) == len(values) <= _MOST:
-        raise ConfigurationError(f"{_argument(measure)} is {given!r:.80}. It must have at most {_MOST} different numbers.")
+        raise ConfigurationError(
+            f"{_argument(measure)} is {given!r:.80}. It must have at most {_MOST} different numbers."
+        )
     return tuple(map(float, values))
 
 

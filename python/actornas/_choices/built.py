@@ -65,11 +65,15 @@ class BuiltNet(Supernet):
         seed: the one with which the server builds it.
     """
 
-    def __init__(self, job: Setup, device: Any, splits: Mapping[str, Split], progress: Callable[[], Any] = lambda: None) -> None:
+    def __init__(
+        self, job: Setup, device: Any, splits: Mapping[str, Split], progress: Callable[[], Any] = lambda: None
+    ) -> None:
         self.choices, self.seed = job.first or {}, 0
         self._factory: Factory = job.model
         super().__init__(job, device, splits, progress)
-        self.recipe = dataclasses.replace(self.recipe, optimizer=lambda parameters: self._optimizer(parameters, self.choices))
+        self.recipe = dataclasses.replace(
+            self.recipe, optimizer=lambda parameters: self._optimizer(parameters, self.choices)
+        )
 
     def free(self) -> None:
         self.space, self._selected = BuiltSpace(torch.nn.Module(), {}, {}), None
@@ -117,9 +121,13 @@ class BuiltNet(Supernet):
         """Describes the first step of a model's training."""
         seed_all(0)
         start_training(model := self._plain(choices))
-        torch.autograd.backward(loss := self.task.loss(model, to_device(copy.deepcopy(self._first_batch), self._device)))
+        torch.autograd.backward(
+            loss := self.task.loss(model, to_device(copy.deepcopy(self._first_batch), self._device))
+        )
         gradients = (one.grad for one in model.parameters() if one.grad is not None)
-        sizes = [f"{float(one.detach().to_dense().float().abs().sum()):.5g}" for one in (loss, *gradients, *model.buffers())]
+        sizes = [
+            f"{float(one.detach().to_dense().float().abs().sum()):.5g}" for one in (loss, *gradients, *model.buffers())
+        ]
         return re.sub(r" at 0x\w+", "", repr((sizes, self._job.rate or self._optimizer(Parameters(model), choices))))
 
     def _facts(self, choices: Choices) -> dict[str, Any]:

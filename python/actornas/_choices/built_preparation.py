@@ -44,7 +44,9 @@ class BuiltPreparation(Prepared):
 
     _net: BuiltNet
 
-    def __init__(self, job: Setup, decisions: Decisions, given: Mapping[str, Any] | None, bounds: Sequence[Bound], end: float) -> None:
+    def __init__(
+        self, job: Setup, decisions: Decisions, given: Mapping[str, Any] | None, bounds: Sequence[Bound], end: float
+    ) -> None:
         """`bounds` has those of each model, the loosest first. After the time `end`, it looks only for what the search needs."""
         self._factory: Factory = job.model
         self._decisions, self._source, self._end = decisions, random.Random(0), end
@@ -134,14 +136,18 @@ class BuiltPreparation(Prepared):
         loads = [functools.partial(self._load, one) for one in bounds]
         for own, load_of in zip(bounds, loads):
             if not (found := scaling.scaled(load_of) or next(self._others_within(own, scaling), None)):
-                raise (not self.scaled and self._failure) or unmet(own or {MEMORY: self._screen.bounds[MEMORY]}, self._measured)
+                raise (not self.scaled and self._failure) or unmet(
+                    own or {MEMORY: self._screen.bounds[MEMORY]}, self._measured
+                )
             self.scaled.append(found)
 
         def in_time(load_of: Load) -> Load:
             return lambda choices: load_of(choices) if monotonic() < self._end else math.inf
 
         self.scaled = [scaling.filled(one, in_time(load_of)) for one, load_of in zip(self.scaled, loads)]
-        self.variants = [scaling.filled(one, own) for own in map(in_time, loads) for one in scaling.with_other_depths(own)]
+        self.variants = [
+            scaling.filled(one, own) for own in map(in_time, loads) for one in scaling.with_other_depths(own)
+        ]
 
     def _fits(self, bounds: Mapping[str, float], choices: Choices) -> bool:
         return (own := self._load(bounds, choices)) is not None and own <= 1

@@ -31,7 +31,9 @@ class BuiltSearch(ModelSearch):
 
     _prepared: BuiltPreparation
 
-    def __init__(self, job: Setup, space: Any, baseline: Any, deadline: float | None, is_local: bool, quiet: bool) -> None:
+    def __init__(
+        self, job: Setup, space: Any, baseline: Any, deadline: float | None, is_local: bool, quiet: bool
+    ) -> None:
         self._factory: Factory = job.model
         if not space:
             raise ConfigurationError(
@@ -46,13 +48,19 @@ class BuiltSearch(ModelSearch):
             raise ConfigurationError(f"The design 'baseline' is wrong. {error}") from None
         end = monotonic() + _PREPARING_SHARE * (deadline - monotonic()) if deadline else math.inf
         job.screened = {}
-        bounds = job.bounds = shares.resolved(job, BuiltNet, lambda: self._factory.build(self._space.design(given or {})))
+        bounds = job.bounds = shares.resolved(
+            job, BuiltNet, lambda: self._factory.build(self._space.design(given or {}))
+        )
         # Workers on other devices may meet a latency that this one misses.
         here = [{name: bound for name, bound in one.items() if is_local or name != LATENCY} for one in bounds.each()]
         prepared = BuiltPreparation(job, self._space, given, here, end)
         explained = {RATE, DECAY, "batch_size", *(_MISNAMED if job.rate else ())}
-        prepared.warn_of_idle([name for name in self._space.usual() if name not in explained], monotonic() + _CHECKING_SECONDS)
-        job = dataclasses.replace(job, first=prepared.baseline, costs=dict.fromkeys([FLOPS, PARAMETERS, *bounds.loosest]))
+        prepared.warn_of_idle(
+            [name for name in self._space.usual() if name not in explained], monotonic() + _CHECKING_SECONDS
+        )
+        job = dataclasses.replace(
+            job, first=prepared.baseline, costs=dict.fromkeys([FLOPS, PARAMETERS, *bounds.loosest])
+        )
         if LATENCY in bounds.loosest and not is_local:
             job.screened = {}
         super().__init__(job, prepared, self._space.entries, is_local, quiet)
@@ -64,7 +72,11 @@ class BuiltSearch(ModelSearch):
         return self._space.design(self._factory.declared.forms(choices))
 
     def _stated(self, given: Mapping[str, Any]) -> tuple[dict[str, Any], tuple[Any, ...]]:
-        keys = {"evaluation.kind": "supernet", "search-space.decisions": self._decisions, "search.minibatches-per-lease": 100}
+        keys = {
+            "evaluation.kind": "supernet",
+            "search-space.decisions": self._decisions,
+            "search.minibatches-per-lease": 100,
+        }
         design = self._prepared.design
         model = design, self._prepared.shapes(design), self._designs, self._has_baseline
         return keys | dict(given), (fingerprint(self._factory.function), model)
@@ -75,7 +87,9 @@ class BuiltSearch(ModelSearch):
     def _starts(self) -> list[dict[str, Any]]:
         """If the rate is a decision, the scaled designs get the found one."""
         prepared, rate = self._prepared, {RATE: self._rate} if self._rate else {}
-        scaled, variants = ([self._space.nearest(one | rate) for one in own] for own in (prepared.scaled, prepared.variants))
+        scaled, variants = (
+            [self._space.nearest(one | rate) for one in own] for own in (prepared.scaled, prepared.variants)
+        )
         # Each design that is not optional takes a place in the finals.
         is_wanted = prepared.baseline is prepared.design and (self._has_baseline or prepared.design in scaled)
         entries = [
@@ -102,7 +116,9 @@ class BuiltSearch(ModelSearch):
         planned["search.controller-steps"] += len(starts)
         planned["search.final-samples"] += len(starts)
         # A trial that mostly warms up would favour high rates.
-        planned["supernet.warm-up"] = min(self._launch.fitted.get("supernet.warm-up", 0), planned["search.trial-minibatches"] // 3)
+        planned["supernet.warm-up"] = min(
+            self._launch.fitted.get("supernet.warm-up", 0), planned["search.trial-minibatches"] // 3
+        )
         return {**planned, "start-with": starts, **self._yardstick()}
 
 
@@ -117,10 +133,14 @@ def _check_settings(decisions: Decisions, job: Setup) -> None:
             )
         for value in entry.get("choices", [entry.get("min")]) if job.rate else ():
             if not is_number(value) or value < 0 or (value == 0 and name == RATE):
-                raise ConfigurationError(f"The decision {name} has {value!r}. It must be {'above' if name == RATE else 'at least'} 0.")
+                raise ConfigurationError(
+                    f"The decision {name} has {value!r}. It must be {'above' if name == RATE else 'at least'} 0."
+                )
     for name in names.keys() & _MISNAMED.keys() if job.rate else ():
         warn(f"Only your function gets the decision {name}. To let it set the training, name it {_MISNAMED[name]}.")
     if "batch_size" in names:
         warn("Only your function gets the decision batch_size. All models train with the argument batch_size.")
     if COST in names and job.cost:
-        raise ConfigurationError("space has a decision cost, but that names the result of your function cost. Use another name.")
+        raise ConfigurationError(
+            "space has a decision cost, but that names the result of your function cost. Use another name."
+        )

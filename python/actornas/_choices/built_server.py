@@ -53,7 +53,10 @@ class BuiltServer(ChoiceServer):
         numbers = {name: value for name, value in costs.items() if name != MEMORY and value < math.inf}
         # The baseline model may be beyond a latency on this worker, or in this measurement.
         if beyond := [name for name in self._screen.missed(costs) if name != LATENCY or choices != self._job.first]:
-            return {"impossible": f"The model is beyond the bound of {listed(self._screen.bounds, beyond)}", "numbers": numbers}
+            return {
+                "impossible": f"The model is beyond the bound of {listed(self._screen.bounds, beyond)}",
+                "numbers": numbers,
+            }
         if cause := self._net.failure(choices):
             return {"impossible": self._skipped(choices, cause)}
         self._costs |= {repr((name, choices)): value for name, value in numbers.items()}

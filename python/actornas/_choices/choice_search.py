@@ -73,7 +73,9 @@ class ChoiceSearch(ModelSearch):
         step = self._prepared.step_seconds  # without a budget of time, the plan must not depend on it
         times = (_STEPS_PER_TRIAL + _CONTROLLER_SECONDS / step, self._prepared.validation_seconds / step)
         trial, validation = times if has_time else (_STEPS_PER_TRIAL, 1)
-        planned = plan.with_shared_weights(steps * (workers if has_time else 1), has_time, trial, validation, len(self._bounds.each()))
+        planned = plan.with_shared_weights(
+            steps * (workers if has_time else 1), has_time, trial, validation, len(self._bounds.each())
+        )
         others = {repr(one): named(one, SCALED) for one in self._scaled if one != self._first}
         planned["start-with"] = keys.get("start-with", [self._first, *self._designs, *others.values()])
         planned["search.final-samples"] += len(planned["start-with"]) - 1

@@ -22,7 +22,9 @@ def update(model: Any) -> None:
             chosen, built = _sizes(module), _built(module, module.config)
             changes = {pair for name in chosen.keys() & built.keys() for pair in zip(built[name], chosen[name])}
             for old, new in sorted(pair for pair in changes if pair[0] != pair[1]):
-                for field in [name for name, value in vars(module.config).items() if type(value) is int and value == old]:
+                for field in [
+                    name for name, value in vars(module.config).items() if type(value) is int and value == old
+                ]:
                     with contextlib.suppress(Exception):  # the sizes contradict each other
                         tried = _built(module, _changed(copy.deepcopy(module.config), field, new))
                         if len(chosen.items() ^ tried.items()) < len(chosen.items() ^ built.items()):

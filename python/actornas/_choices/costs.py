@@ -107,15 +107,21 @@ class Estimate:
         return sum(value for when, value in self.terms if holds(when, architecture))
 
     @staticmethod
-    def of_own_cost(space: ModelSpace, parts: Sequence[Estimate], samples: Sequence[tuple[Architecture, float]]) -> Estimate:
+    def of_own_cost(
+        space: ModelSpace, parts: Sequence[Estimate], samples: Sequence[tuple[Architecture, float]]
+    ) -> Estimate:
         """Fits a sum of a constant, the number of modules and other estimates to measured costs. No factor is negative."""
         modules = [(one.when, float(len(one.modules))) for one in space.branches]
         tables: list[list[tuple[Condition, float]]] = [[({}, 1.0)], modules, *(one.terms for one in parts)]
         rows = [[sum(value for when, value in table if holds(when, one)) for table in tables] for one, _ in samples]
-        features, costs = (torch.tensor(one, dtype=torch.float64, device="cpu") for one in (rows, [[cost] for _, cost in samples]))
+        features, costs = (
+            torch.tensor(one, dtype=torch.float64, device="cpu") for one in (rows, [[cost] for _, cost in samples])
+        )
         scales = features.amax(0).clamp(min=1)
         fits = []
-        for used in (list(one) for count in range(len(tables)) for one in itertools.combinations(range(len(tables)), count + 1)):
+        for used in (
+            list(one) for count in range(len(tables)) for one in itertools.combinations(range(len(tables)), count + 1)
+        ):
             factors = torch.linalg.lstsq((features / scales)[:, used], costs).solution.clamp(min=0) / scales[used, None]
             fits.append((float((features[:, used] @ factors - costs).norm()), used, factors.flatten().tolist()))
         _, used, found = min(fits)

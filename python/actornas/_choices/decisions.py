@@ -35,7 +35,9 @@ class Decisions:
         for entry in self.entries:
             self._by_name.setdefault(entry["name"], []).append(entry)
             if "choices" not in entry and not all(is_number(entry.get(key, 1)) for key in ("min", "max", "step")):
-                raise ConfigurationError(f"The decision {entry['name']} is {entry}. Its min, max and step must be numbers.")
+                raise ConfigurationError(
+                    f"The decision {entry['name']} is {entry}. Its min, max and step must be numbers."
+                )
 
     def usual(self) -> Choices:
         """Returns the first choice or the middle of each decision, whether it is active or not."""
@@ -46,15 +48,21 @@ class Decisions:
         return [value for one in self._by_name[name] for value in one.get("choices") or (one["min"], one["max"])]
 
     def are_alike(self, one: str, other: str) -> bool:
-        first, second = ({key: self._by_name[name][0].get(key) for key in ("choices", "min", "max")} for name in (one, other))
+        first, second = (
+            {key: self._by_name[name][0].get(key) for key in ("choices", "min", "max")} for name in (one, other)
+        )
         return first == second
 
     def nearest(self, wanted: Mapping[str, Any]) -> Choices:
         """Returns the architecture that comes closest to some values."""
-        return self._active(lambda entry: _nearest(entry, wanted[entry["name"]]) if entry["name"] in wanted else _usual(entry))
+        return self._active(
+            lambda entry: _nearest(entry, wanted[entry["name"]]) if entry["name"] in wanted else _usual(entry)
+        )
 
     def draw(self, source: random.Random) -> Choices:
-        return self._active(lambda one: source.choice(one["choices"]) if "choices" in one else _at(one, source.random()))
+        return self._active(
+            lambda one: source.choice(one["choices"]) if "choices" in one else _at(one, source.random())
+        )
 
     def design(self, given: Mapping[str, Any]) -> Choices:
         """Checks the user's values, and adds the usual ones."""
@@ -65,7 +73,9 @@ class Decisions:
             if name not in choices:
                 raise ConfigurationError(f"Its other choices turn the decision {name!r} off. Leave it out.")
             if not _equal(choices[name], value):
-                raise ConfigurationError(f"The choice for {name!r} is {value!r}, which the space lacks. It has {choices[name]!r}.")
+                raise ConfigurationError(
+                    f"The choice for {name!r} is {value!r}, which the space lacks. It has {choices[name]!r}."
+                )
         return choices
 
     def _active(self, choose: Callable[[Entry], Any]) -> Choices:
@@ -116,7 +126,9 @@ def _usual(entry: Entry) -> Any:
 
 def _at(entry: Entry, position: float) -> Any:
     low, high = entry["min"], entry["max"]
-    return _nearest(entry, coarse(low * (high / low) ** position if entry.get("log") else low + (high - low) * position))
+    return _nearest(
+        entry, coarse(low * (high / low) ** position if entry.get("log") else low + (high - low) * position)
+    )
 
 
 def coarse(number: float) -> float:

@@ -65,9 +65,13 @@ class Factory:
             model = unwrapped(self.function(self.declared.decode(architecture_in(choices))))
         if not isinstance(model, torch.nn.Module):
             hint = " Is a return statement missing?" * (model is None)
-            raise ConfigurationError(f"The function returns {model!r:.80} for {dict(choices)}. It must return a torch.nn.Module.{hint}")
+            raise ConfigurationError(
+                f"The function returns {model!r:.80} for {dict(choices)}. It must return a torch.nn.Module.{hint}"
+            )
         if ModelSpace(model).options:
-            raise ConfigurationError("The function returns a model with choices of actornas.nn. Put them into space, or pass that model.")
+            raise ConfigurationError(
+                "The function returns a model with choices of actornas.nn. Put them into space, or pass that model."
+            )
         if self.initialize and any(lazy.names_in(model)):
             with _Limit(most) if most < math.inf else contextlib.nullcontext():
                 self.initialize(model)

@@ -41,7 +41,12 @@ def write_module(folder: Path, space: ModelSpace, choices: Choices, facts: Mappi
 
 
 def write(
-    folder: Path, space: ModelSpace, choices: Choices, call: Call | None, latency_rows: int, facts: Mapping[str, Any] | None = None
+    folder: Path,
+    space: ModelSpace,
+    choices: Choices,
+    call: Call | None,
+    latency_rows: int,
+    facts: Mapping[str, Any] | None = None,
 ) -> Any:
     """Also writes the graph. `facts` go into choices.json."""
     architecture = space.architecture(choices)
@@ -57,7 +62,11 @@ def write(
         "reload_failure": configs.failure(module, call),
         "export_failure": _export(module, call, folder / GRAPH, is_moved) if call else "loss does not call model(...)",
     }
-    if call and (inputs := {key: one for key, one in call.kwargs.items() if key not in _TARGETS}).keys() < call.kwargs.keys():
+    if (
+        call
+        and (inputs := {key: one for key, one in call.kwargs.items() if key not in _TARGETS}).keys()
+        < call.kwargs.keys()
+    ):
         _export(module, Call(call.args, inputs), folder / INFERENCE, is_moved)
     (folder / CHOICES).write_text(json.dumps(description, indent=2) + "\n", encoding="utf-8")
     return module
@@ -83,7 +92,9 @@ def _export(module: Any, call: Call, file: Path, is_moved: bool) -> str:
     for tensor in example.tensors():
         sizes = tensor.shape[: 1 if tensor.dim() > 3 else None]  # tracing images of any size takes far longer
         shapes[tensor] = {dim: torch.export.Dim.AUTO for dim, size in enumerate(sizes) if size > 1}
-    module.register_forward_hook(lambda _, args, result: graph_file.plain_result(result))  # a class would need its library
+    module.register_forward_hook(
+        lambda _, args, result: graph_file.plain_result(result)
+    )  # a class would need its library
     disabled = logging.root.manager.disable
     logging.disable()  # a failed export logs and prints whole graphs
     try:
@@ -107,12 +118,16 @@ def builder(folder: Path, model: Any, space: Any) -> Any:
     if facts is None:
         return model
     if isinstance(model, torch.nn.Module) or not callable(model):
-        raise ConfigurationError(f"A function has built the model in {folder}. Pass that function, and no {type(model).__name__}.")
+        raise ConfigurationError(
+            f"A function has built the model in {folder}. Pass that function, and no {type(model).__name__}."
+        )
     factory = Factory(model)
     if space:
         factory.declare(space)
     elif facts["needs_space"]:
-        raise ConfigurationError(f"The run has only a name for the choice of {facts['needs_space'][0]}. Also pass the space.")
+        raise ConfigurationError(
+            f"The run has only a name for the choice of {facts['needs_space'][0]}. Also pass the space."
+        )
     return factory
 
 

@@ -23,7 +23,9 @@ _MOST_WITH_SOAP = 6e-3
 def found(net: Supernet, splits: Mapping[str, Split], choices: Choices, steps: int) -> tuple[float, float]:
     """Returns the rate for a long training, and one that may be as good. Without a doubt, they are equal."""
     train, valid, recipe = splits["train"], splits["valid"], net.recipe
-    jobs = valid.jobs(0, recipe.eval_batch_size, range(min(SAMPLED_BATCHES, valid.batches_per_pass(recipe.eval_batch_size))))
+    jobs = valid.jobs(
+        0, recipe.eval_batch_size, range(min(SAMPLED_BATCHES, valid.batches_per_pass(recipe.eval_batch_size)))
+    )
     most = _MOST_WITH_SOAP if net.matrix_steps.soap_size else math.inf
 
     @functools.cache

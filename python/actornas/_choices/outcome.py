@@ -46,7 +46,9 @@ class Outcome:
         ]
         self._numbers = {one["folder"]: dict(one["numbers"]) for one in self._winners}
         if job.objective not in self._winners[0]["numbers"]:
-            raise ConfigurationError(f"The run {trials.folder.name} has another objective. Give this call another name.")
+            raise ConfigurationError(
+                f"The run {trials.folder.name} has another objective. Give this call another name."
+            )
         if finals["yardstick"]:
             self._numbers[_BASELINE] = dict(finals["yardstick"])
 
@@ -61,7 +63,10 @@ class Outcome:
         self._warnings = measurement.warnings
         # An overconfident model may be good by another objective. A model that does not load has its own warning.
         with contextlib.suppress(Exception):
-            if job.objective == "loss" and (gain := prepared.gain(read(folders[self._winners[0]["folder"]]))) < SLIGHT_GAIN:
+            if (
+                job.objective == "loss"
+                and (gain := prepared.gain(read(folders[self._winners[0]["folder"]]))) < SLIGHT_GAIN
+            ):
                 self._warnings.append(
                     f"The chosen model has hardly learned: its loss is {100 * max(0, gain):.0f} % lower than with one output "
                     "for all rows. Check the data and learning_rate. If the loss was still falling, train for longer."
@@ -87,7 +92,9 @@ class Outcome:
         if baseline and not self._is_unrivalled(models[0]):
             self._compare(models, baseline, baseline_note, notes, warnings)
         if change := next(filter(None, (one._description.get("reload_failure") for one in models)), None):
-            warnings.append(f"After save_pretrained and from_pretrained, the model {change}. Use actornas.restore or torch.save.")
+            warnings.append(
+                f"After save_pretrained and from_pretrained, the model {change}. Use actornas.restore or torch.save."
+            )
         for text in warnings:
             warn(text)
         result = FoundModels(models) if self._bounds.front else models[0]
@@ -101,7 +108,11 @@ class Outcome:
         path = folder / (GRAPH if (folder / GRAPH).exists() else FILE)
         shares = with_shares(numbers, self._numbers.get(_BASELINE, self._numbers[self._winners[0]["folder"]]))
         found = FoundModel(self._trials.folder, path, shares, self._finals["minibatches"], self._job.model)
-        found._cluster, found._is_baseline, found._objective = self._trials._cluster, name == _BASELINE, self._job.objective
+        found._cluster, found._is_baseline, found._objective = (
+            self._trials._cluster,
+            name == _BASELINE,
+            self._job.objective,
+        )
         found.kept = self._finals.get("kept", {}).get(name, found.minibatches)
         if isinstance(self._job.model, Factory):
             found.choices = self._job.model.declared.decode(found.choices)
@@ -116,28 +127,40 @@ class Outcome:
         if has_time and found.minibatches >= max(_HARDLY_TRAINED, _OVERFITTED * found.kept):
             notes.append("Longer training has not helped. Try more data or more regularization.")
         if self._is_unrivalled(found):
-            notes.append("No other architecture has competed. A search needs more time, and a new name if the run has one.")
+            notes.append(
+                "No other architecture has competed. A search needs more time, and a new name if the run has one."
+            )
         return notes
 
     def _notes_on_front(self, models: list[FoundModel]) -> list[str]:
         notes = []
         for found, bound in zip(models, self._bounds.stated.front):
-            smaller = [one for one, own in zip(models, self._bounds.stated.front) if own < bound and self._beats(one, found)]
+            smaller = [
+                one for one, own in zip(models, self._bounds.stated.front) if own < bound and self._beats(one, found)
+            ]
             if smaller:
-                notes.append(f"The model within {short(smaller[0].bound or 0)} is better than that within {short(bound)}.")
+                notes.append(
+                    f"The model within {short(smaller[0].bound or 0)} is better than that within {short(bound)}."
+                )
         return notes
 
     def _beats(self, one: FoundModel, other: FoundModel) -> bool:
         return self._sign * one.numbers[self._job.objective] < self._sign * other.numbers[self._job.objective]
 
-    def _compare(self, models: list[FoundModel], baseline: FoundModel, note: str, notes: list[str], warnings: list[str]) -> None:
+    def _compare(
+        self, models: list[FoundModel], baseline: FoundModel, note: str, notes: list[str], warnings: list[str]
+    ) -> None:
         """Compares the baseline model with the chosen models whose bounds it meets."""
         rivals = [one for one in models if load(baseline.numbers, self._bounds_of(one)) <= 1]
         if all(one._description["choices"] == baseline._description["choices"] for one in models):
             note += " The search has found nothing better."
         elif not rivals:
             note += " It is beyond the bounds."
-        elif beaten := [one for one in rivals if self._beats(baseline, one) and one._description["choices"] != baseline._description["choices"]]:
+        elif beaten := [
+            one
+            for one in rivals
+            if self._beats(baseline, one) and one._description["choices"] != baseline._description["choices"]
+        ]:
             name = self._job.objective
             model = f"model within {short(beaten[0].bound)}" if beaten[0].bound else "chosen model"
             warnings.append(
@@ -149,4 +172,7 @@ class Outcome:
 
     def _bounds_of(self, found: FoundModel) -> Mapping[str, float]:
         bounds = self._bounds
-        return {**bounds.loosest, **({bounds.measure: bounds.front[bounds.stated.front.index(found.bound)]} if found.bound else {})}
+        return {
+            **bounds.loosest,
+            **({bounds.measure: bounds.front[bounds.stated.front.index(found.bound)]} if found.bound else {}),
+        }

@@ -54,7 +54,9 @@ def device_of(model: Any) -> Any:
     space, known = ModelSpace(model), set(model.modules())
     for module in (one for owner in known for one in pytree.tree_leaves(vars(owner))):
         if isinstance(module, torch.nn.Module) and module not in known and ModelSpace(module).options:
-            raise ConfigurationError("The model keeps a choice in a plain list or dict. Use nn.ModuleList or ModuleDict.")
+            raise ConfigurationError(
+                "The model keeps a choice in a plain list or dict. Use nn.ModuleList or ModuleDict."
+            )
     if not space.options:
         raise ConfigurationError(
             "The model has nothing to choose. It needs a LayerChoice, InputChoice or Repeat of actornas.nn with "
@@ -144,7 +146,9 @@ class Preparation(Prepared):
         first = self.space.architecture({})
         samples = [(first, self._net.own_cost(self.space.choices(first)))]
         drawn = sorted((self.space.draw(self._source) for _ in range(_MOST_PROBES)), key=self.estimates[FLOPS].of)
-        for one in (drawn[place * (len(drawn) - 1) // (_PROBES_OF_OWN_COST - 1)] for place in range(_PROBES_OF_OWN_COST)):
+        for one in (
+            drawn[place * (len(drawn) - 1) // (_PROBES_OF_OWN_COST - 1)] for place in range(_PROBES_OF_OWN_COST)
+        ):
             with contextlib.suppress(CostError):  # the search names each such architecture that it meets
                 if self._runs(one):
                     samples.append((one, self._net.own_cost(self.space.choices(one))))

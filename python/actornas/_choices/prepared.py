@@ -132,7 +132,11 @@ class Prepared:
         """Whether an exchange of the weights takes far less time than twenty steps."""
         flops, parameters = self._usual_costs[FLOPS], self._usual_costs[PARAMETERS]
         work = flops * len(self.splits["train"].rows_of(0, 0, self._job.data.batch_size))
-        return bool(self.device.type == "cpu" and parameters <= _SMALL_MODEL and work >= _LONG_STEP + _FLOPS_PER_WEIGHT * parameters)
+        return bool(
+            self.device.type == "cpu"
+            and parameters <= _SMALL_MODEL
+            and work >= _LONG_STEP + _FLOPS_PER_WEIGHT * parameters
+        )
 
     def learning_rate(self, steps: int, soap_size: int) -> tuple[float, float]:
         """Tries rates for some steps each. A large architecture within the bounds does that, as it diverges first."""

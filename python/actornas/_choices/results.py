@@ -155,7 +155,11 @@ class FoundModels(list[FoundModel]):
             *table.of_models([""], [([name], one.numbers) for name, one in named.items() if one], first._objective),
             *(line for note in notes for line in screen.wrapped(note)),
         ]
-        steps = ["", "Load a model:     result[0].load()", f"See all choices:  {screen.show_command(self.folder, first._cluster)}"]
+        steps = [
+            "",
+            "Load a model:     result[0].load()",
+            f"See all choices:  {screen.show_command(self.folder, first._cluster)}",
+        ]
         return _screen(titles, lines, warnings, steps)
 
 
@@ -164,11 +168,16 @@ def _screen(models: Mapping[str, FoundModel], lines: list[str], warnings: Sequen
     noun = "decision" if any("function" in one._description for one in models.values()) else "place"
     room = screen.HEIGHT - len(lines) - len(steps)
     warned = screen.warnings(warnings, room - _LEAST_PLACES)
-    return "\n".join([*screen.first(_rows(noun, models), max(_LEAST_PLACES, room - len(warned)), noun), *lines, *warned, *steps])
+    return "\n".join(
+        [*screen.first(_rows(noun, models), max(_LEAST_PLACES, room - len(warned)), noun), *lines, *warned, *steps]
+    )
 
 
 def _rows(noun: str, models: Mapping[str, FoundModel]) -> list[str]:
-    columns = [{_place(one): one["chosen"] for one in model._description["places"] if one["chosen"]} for model in models.values()]
+    columns = [
+        {_place(one): one["chosen"] for one in model._description["places"] if one["chosen"]}
+        for model in models.values()
+    ]
     names = {place: screen.cut(place, _LONGEST_PLACE // min(2, len(columns))) for column in columns for place in column}
     width = max(5, (screen.WIDTH - max(map(len, [noun, *names.values()]))) // len(columns) - 2)
     rows = ([name, *(screen.cut(column.get(place, "-"), width) for column in columns)] for place, name in names.items())

@@ -20,7 +20,9 @@ _OTHER_DEPTHS = 1.5, 1 / 1.5
 class Scaling:
     """A larger value of a depth adds tensors. One of a width adds channels to them, which a kernel's size does not."""
 
-    def __init__(self, decisions: Decisions, design: Choices, sample: Choices, shapes: Callable[[Choices], Shapes | None]) -> None:
+    def __init__(
+        self, decisions: Decisions, design: Choices, sample: Choices, shapes: Callable[[Choices], Shapes | None]
+    ) -> None:
         """`sample` is a version of the design whose shapes are known."""
         self._decisions, self._design = decisions, design
         self._widths: list[str] = []
@@ -52,7 +54,9 @@ class Scaling:
             ladder, place = self._ladder(self._design, self._depths)
             others = ladder[place + 1 :] if factor > 1 else ladder[:place]
             wanted = factor * self._depth(self._design)
-            if others and (found := self._largest(min(others, key=lambda one: abs(self._depth(one) - wanted)), self._widths, load)):
+            if others and (
+                found := self._largest(min(others, key=lambda one: abs(self._depth(one) - wanted)), self._widths, load)
+            ):
                 yield found
 
     def filled(self, design: Choices, load: Load) -> Choices:

@@ -79,7 +79,8 @@ class Screen:
         if flops > _CLEARLY * self.bounds.get(FLOPS, math.inf):
             return {**costs, FLOPS: flops}
         smaller = [
-            one for one in self._known.values()
+            one
+            for one in self._known.values()
             if _CLEARLY * one.get(FLOPS, math.inf) < flops and _CLEARLY * one[PARAMETERS] < parameters
         ]
         return costs | {name: math.inf for one in smaller for name in self.missed(one)}
@@ -110,7 +111,9 @@ def memory_of(device: Any, root: Path = Path("/")) -> float:
 def _limits(root: Path) -> Iterator[int]:
     """Yields those of the control groups around this process, as a container or Slurm sets them."""
     with contextlib.suppress(OSError):
-        for group in (Path(line.split(":", 2)[2].lstrip("/")) for line in (root / "proc/self/cgroup").read_text().splitlines()):
+        for group in (
+            Path(line.split(":", 2)[2].lstrip("/")) for line in (root / "proc/self/cgroup").read_text().splitlines()
+        ):
             for folder in group, *group.parents:
                 for file in folder / "memory.max", "memory" / folder / "memory.limit_in_bytes":
                     with contextlib.suppress(OSError, ValueError):

@@ -81,7 +81,9 @@ class ModelSearch(abc.ABC):
             self._launch.fitted = {key: keys.pop(key) for key in ("constraints", "finals.bounds") if key in keys}
         if finds_rate:
             left = deadline and (deadline - monotonic()) / self._prepared.step_seconds
-            self._launch.fitted |= self._optimizer(keys, 2 * keys["finals.minibatches"] if left is None else max(0, left))
+            self._launch.fitted |= self._optimizer(
+                keys, 2 * keys["finals.minibatches"] if left is None else max(0, left)
+            )
         else:  # an earlier call with this name may have found one
             keys.setdefault("supernet.rate-factor", 1.0)
         seconds = deadline and max(1, round(deadline - monotonic() - self._measuring_seconds()))
@@ -89,7 +91,10 @@ class ModelSearch(abc.ABC):
         if seconds:
             self._job.usual, keys["budget.time"] = self._usual, timedelta(seconds=seconds)
             self._warn_of_slow_baseline()
-        scope = f"with {counted(len({one['name'] for one in self._decisions}), 'decision')}" + f" and at most {listed(bounds.loosest)}" * bool(bounds.loosest)
+        scope = (
+            f"with {counted(len({one['name'] for one in self._decisions}), 'decision')}"
+            + f" and at most {listed(bounds.loosest)}" * bool(bounds.loosest)
+        )
         scope += f", for {counted(len(bounds.front), 'model')}" * bool(bounds.front)
         self._prepared.free()
         trials = self._launch.search(keys, stem, cluster, scope)
@@ -122,32 +127,58 @@ class ModelSearch(abc.ABC):
                 self._rate, other = self._prepared.learning_rate(probe, size)
             is_decision = isinstance(self._job.model, Factory) and any(one["name"] == RATE for one in self._decisions)
             if not is_decision and "supernet.rate-factor" not in keys:
-                factors = {"supernet.rate-factor": round(self._rate / USUAL, 6), "supernet.other-rate": round(other / self._rate, 3)}
+                factors = {
+                    "supernet.rate-factor": round(self._rate / USUAL, 6),
+                    "supernet.other-rate": round(other / self._rate, 3),
+                }
         return {**factors, "supernet.warm-up": 0 if self._job.schedule else probe // 2, "supernet.soap-size": size}
 
     def _fitted(self, keys: Mapping[str, Any], given: Mapping[str, Any], seconds: float | None) -> dict[str, Any]:
         """Returns the keys that follow from the time of a new search."""
-        steps = keys["finals.minibatches"] if seconds is None else max(1, (seconds - _OVERHEAD_SECONDS) / self._prepared.step_seconds)
+        steps = (
+            keys["finals.minibatches"]
+            if seconds is None
+            else max(1, (seconds - _OVERHEAD_SECONDS) / self._prepared.step_seconds)
+        )
         workers = count if isinstance(count := keys.get("workers.count"), int) else 1
         averages_often = self._prepared.averages_cheaply() and "workers.devices" not in keys
         of_teams = {"supernet.team-momentum": _TEAM_MOMENTUM, "finals.average-every": _SHORTEST_PERIOD * averages_often}
         # Other workers may be many or faster, and a user who shapes the search wants one.
         is_shaped = self._designs or self._bounds.front or any(key.startswith(_SHAPING) for key in given)
-        if seconds and steps * workers < plan.SHORTEST and self._is_local and not is_shaped and (alone := self._alone()):
+        if (
+            seconds
+            and steps * workers < plan.SHORTEST
+            and self._is_local
+            and not is_shaped
+            and (alone := self._alone())
+        ):
             warn("The time is too short for a search. Unless this call continues one, only your design trains.")
             return alone | of_teams
-        return self._plan(keys, steps, workers, bool(seconds)) | of_teams | ({"finals.candidates": 4} if keys.get("finals.rounds") else {})
+        return (
+            self._plan(keys, steps, workers, bool(seconds))
+            | of_teams
+            | ({"finals.candidates": 4} if keys.get("finals.rounds") else {})
+        )
 
     def _stem(self, keys: Mapping[str, Any], identity: tuple[Any, ...], cluster: str | None) -> str:
         """Returns the beginning of the names of this call's runs. Trainable weights may differ at each start."""
         job = self._job
-        further = filter(None, [job.schedule, job.objective != "loss" and job.task.evaluate, job.cost and job.cost.function])
+        further = filter(
+            None, [job.schedule, job.objective != "loss" and job.task.evaluate, job.cost and job.cost.function]
+        )
         call = (
             configuration.hocon({key: value for key, value in keys.items() if not key.startswith("workers.")}),
             *identity,
             [fingerprint(one) for one in (job.task.loss, job.optimizer, *further)],
             [split.fingerprint() for split in self._prepared.splits.values()],
-            (dict(self._bounds.stated.loosest), job.data.batch_size, job.latency_rows, job.max_gradient_norm, job.fixed_tensors(), cluster),
+            (
+                dict(self._bounds.stated.loosest),
+                job.data.batch_size,
+                job.latency_rows,
+                job.max_gradient_norm,
+                job.fixed_tensors(),
+                cluster,
+            ),
         )
         return f"model-{hashlib.sha256(repr(call).encode()).hexdigest()[:8]}-"
 

@@ -61,7 +61,11 @@ class ChoiceServer(JobServer):
     def _train(self, steps: list[dict[str, Any]]) -> dict[str, Any]:
         rate, matrices = self._highest_rate(), self._net.matrix_steps
         matrices.soap_size = self._request.get("soap_size", 0)
-        matrices.decay = strong_decay(rate, self._pass) if rate and self._request.get("memorizes") and self._net.has_usual_decay() else 0
+        matrices.decay = (
+            strong_decay(rate, self._pass)
+            if rate and self._request.get("memorizes") and self._net.has_usual_decay()
+            else 0
+        )
         return super()._train(steps)
 
     def _train_step(self, choices: Choices, batch: Any, rate: float) -> float | None:
@@ -151,4 +155,8 @@ class ChoiceServer(JobServer):
 
 
 def failure_text(choices: Choices, cause: Exception) -> str:
-    return str(cause) if isinstance(cause, CostError) else f"The model fails with the choices {choices!r:.400}: {cause!r:.300}"
+    return (
+        str(cause)
+        if isinstance(cause, CostError)
+        else f"The model fails with the choices {choices!r:.400}: {cause!r:.300}"
+    )

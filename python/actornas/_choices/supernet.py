@@ -135,7 +135,9 @@ class Supernet:
         """Returns a batch that is the same in all processes, and the call that loss makes with it."""
         numbers, order = self._train.numbers(), rows(0, 0, self._train.size, count)
         seed_all(0, 0)
-        batch = to_device(self._train.take([numbers[order[row % len(order)]] for row in range(count)]), device or self._device)
+        batch = to_device(
+            self._train.take([numbers[order[row % len(order)]] for row in range(count)]), device or self._device
+        )
         with calls_of(model) as calls, torch.no_grad():
             self.task.loss(model, batch)
         return batch, next(iter(calls), None)

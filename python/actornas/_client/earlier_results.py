@@ -158,7 +158,9 @@ class _Reader:
         return found
 
     def _accepts(self, numbers: Mapping[str, float]) -> bool:
-        return all(one.get("min", -math.inf) <= numbers[one["name"]] <= one.get("max", math.inf) for one in self._limits)
+        return all(
+            one.get("min", -math.inf) <= numbers[one["name"]] <= one.get("max", math.inf) for one in self._limits
+        )
 
     def doubts(self, results: Any, rows: Sequence[Row]) -> Iterator[str]:
         """Names what the results had, and the search lacks."""

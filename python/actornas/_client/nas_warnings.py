@@ -58,7 +58,9 @@ class NasWarnings:
             event = entry.get("event")
             if event == "setting-doubtful":
                 # The package has set the command itself.
-                self._raise(entry["reason"], f"{entry['setting']}: {entry['reason']}".removeprefix("evaluation.command: "))
+                self._raise(
+                    entry["reason"], f"{entry['setting']}: {entry['reason']}".removeprefix("evaluation.command: ")
+                )
             elif event and event not in _SUMMARIZED:
                 self._raise(event, _sentences(entry))
 

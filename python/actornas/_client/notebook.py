@@ -18,7 +18,9 @@ def html(shown: Mapping[str, Any]) -> str:
     """Returns the best trials and a chart. `shown` is the answer of `nas show --json`."""
     names = [one["name"] for one in shown["objectives"]]
     count, failed = len(shown["trials"]), sum(row["state"] == "failed" for row in shown["trials"])
-    title = counted(count, "trial") + f"{f', {failed} failed' if failed else ''}, {shown['state']}, in {shown['folder']}"
+    title = (
+        counted(count, "trial") + f"{f', {failed} failed' if failed else ''}, {shown['state']}, in {shown['folder']}"
+    )
     best = shown["top"][:_BEST_TRIALS]
     given = {row["trial"] for row in shown["trials"] if row["worker"] == "start-with"}
     decisions = list(dict.fromkeys(name for one in best for name in one["choices"]))

@@ -111,7 +111,9 @@ def _compare(job: str, stored: str, stem: str, state: str, search: str, is_named
             "Give this call another name, or continue that search with nas resume."
         )
     if stored and stored != job:
-        warn(f"The search {search} keeps its own code and variables, which differ from this call's. For yours, give the call a new name.")
+        warn(
+            f"The search {search} keeps its own code and variables, which differ from this call's. For yours, give the call a new name."
+        )
     elif not stored and is_named and state != "finished":
         warn_of_continued(search)
 

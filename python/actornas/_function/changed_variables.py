@@ -54,7 +54,11 @@ def value_of(variable: Variable) -> object:
 
 def _is_temporary(value: object) -> bool:
     """Whether a value is a path of tempfile, which each import makes anew."""
-    return isinstance(value, (str, Path)) and str(value).startswith(tempfile.gettempdir() + os.sep) and not Path(value).is_relative_to(Path.cwd())
+    return (
+        isinstance(value, (str, Path))
+        and str(value).startswith(tempfile.gettempdir() + os.sep)
+        and not Path(value).is_relative_to(Path.cwd())
+    )
 
 
 def _imported(modules: list[str]) -> dict[Variable, str]:
@@ -64,7 +68,14 @@ def _imported(modules: list[str]) -> dict[Variable, str]:
         with (errors := Path(scratch, "errors")).open("wb") as output:
             command = [sys.executable, "-B", "-c", _START, given]
             try:
-                subprocess.run(command, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=output, timeout=_SECONDS, check=False)
+                subprocess.run(
+                    command,
+                    stdin=subprocess.DEVNULL,
+                    stdout=subprocess.DEVNULL,
+                    stderr=output,
+                    timeout=_SECONDS,
+                    check=False,
+                )
             except subprocess.TimeoutExpired:
                 raise ImportError(f"another import here takes over {_SECONDS} s") from None
         if not file.exists():
@@ -84,7 +95,12 @@ def main(modules: list[str], arguments: list[str], file: str) -> NoReturn:
 
 def _protect(start: float, event: str, arguments: tuple[Any, ...]) -> None:
     """Ends this process before an import empties or deletes a file of the caller's, such as its log."""
-    if (event == "open" and arguments[2] & os.O_TRUNC) or event in ("os.remove", "os.rename", "os.truncate", "shutil.rmtree"):
+    if (event == "open" and arguments[2] & os.O_TRUNC) or event in (
+        "os.remove",
+        "os.rename",
+        "os.truncate",
+        "shutil.rmtree",
+    ):
         for path in arguments[: 2 if event == "os.rename" else 1]:
             is_file = not isinstance(path, int) and (os.path.isfile(path) or os.path.isdir(path))
             if is_file and os.stat(path).st_ctime <= start:
@@ -93,7 +109,9 @@ def _protect(start: float, event: str, arguments: tuple[Any, ...]) -> None:
 
 
 def _digests(modules: Collection[str]) -> dict[Variable, str]:
-    return {(name, owner, key): _digest(value) for name in modules for owner, key, value in variables_of(sys.modules[name])}
+    return {
+        (name, owner, key): _digest(value) for name in modules for owner, key, value in variables_of(sys.modules[name])
+    }
 
 
 def _digest(value: object) -> str:

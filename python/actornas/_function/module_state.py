@@ -51,7 +51,12 @@ def reached_from(names: Iterable[str]) -> tuple[dict[str, ModuleType], set[str]]
                 waiting.add(str(value.__name__ if issubclass(type(value), ModuleType) else owner.__module__))
             waiting.update(*map(imported_by, functions_of(module)))
         waiting -= seen
-    others = {name.partition(".")[0] for name in seen} - {*own, *getattr(sys, "stdlib_module_names", ()), "actornas", "__main__"}
+    others = {name.partition(".")[0] for name in seen} - {
+        *own,
+        *getattr(sys, "stdlib_module_names", ()),
+        "actornas",
+        "__main__",
+    }
     return {name: own[name] for name in sorted(seen & own.keys())}, {name for name in others if sys.modules.get(name)}
 
 

@@ -79,8 +79,7 @@ class Pickler(_ModulePickler):
         self.sources: dict[str, Any] = {}
         self._main = {id(one): name for name, one in reversed(vars(sys.modules["__main__"]).copy().items())}
         self._singletons = {
-            id(getattr(sys.modules.get(module), name, None)): f"{module}:{name}"
-            for module, name in _SINGLETONS.items()
+            id(getattr(sys.modules.get(module), name, None)): f"{module}:{name}" for module, name in _SINGLETONS.items()
         }
 
     def persistent_id(self, value: object) -> str | None:
@@ -197,7 +196,12 @@ class ClusterPickler(_ModulePickler):
         if _is_large_tensor(value):
             own = value.untyped_storage()
             storage = self._storages.setdefault((own.data_ptr(), own.nbytes(), value.dtype), _Storage(value))
-            return sys.modules["torch"].as_strided, (storage, tuple(value.shape), value.stride(), value.storage_offset())
+            return sys.modules["torch"].as_strided, (
+                storage,
+                tuple(value.shape),
+                value.stride(),
+                value.storage_offset(),
+            )
         if isinstance(value, (type, FunctionType)):
             name = value.__qualname__
             if released := MOVED.get(f"{value.__module__}:{name}"):

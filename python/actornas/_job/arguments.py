@@ -32,7 +32,9 @@ def check(functions: Mapping[str, Any], counts: Mapping[str, int | None], learni
         if count is not None and not (isinstance(count, int) and count > 0):
             raise ConfigurationError(f"{key} is {count!r}. It must be an integer of at least 1.")
     if counts["batch_size"] is None:
-        raise ConfigurationError("batch_size is None. It must be an integer of at least 1. With a DataLoader, leave it out.")
+        raise ConfigurationError(
+            "batch_size is None. It must be an integer of at least 1. With a DataLoader, leave it out."
+        )
     if learning_rate is not None and not learning_rate > 0:
         raise ConfigurationError(f"learning_rate is {learning_rate!r}. It must be above 0, or None.")
 

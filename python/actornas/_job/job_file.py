@@ -52,7 +52,11 @@ class Header:
         versions = _versions(name for name in self.packages if name in sys.modules)
         sources = _sources(name for name in self.sources if sys.modules.get(name))
         return [
-            *(f"{name} {own} where the caller has {self.packages[name]}" for name, own in versions.items() if own != self.packages[name]),
+            *(
+                f"{name} {own} where the caller has {self.packages[name]}"
+                for name, own in versions.items()
+                if own != self.packages[name]
+            ),
             *(f"another module {name}" for name, own in sources.items() if own != self.sources[name]),
         ]
 
@@ -63,11 +67,19 @@ def write(job: Any, device: Any, file: Path) -> str:
         (seen := ClusterPickler(nowhere)).dump(job)
     modules, packages = module_state.reached_from(seen.modules)
     for path in module_state.edited_files(modules.values()):
-        warn(f"{path} has changed since its import, and the nodes run its new code. Reload the module, or restart Python.")
+        warn(
+            f"{path} has changed since its import, and the nodes run its new code. Reload the module, or restart Python."
+        )
     state = module_state.ModuleState(is_limited=False, only=(changed := changed_variables(modules)))
-    settings = [(one, str(value).removeprefix(os.getcwd())) for one in sorted(changed) if isinstance(value := value_of(one), (int, float, str))]
+    settings = [
+        (one, str(value).removeprefix(os.getcwd()))
+        for one in sorted(changed)
+        if isinstance(value := value_of(one), (int, float, str))
+    ]
     proof = Proof.of(job, device)
-    header = Header(Surroundings(state), _python() * bool(seen.codes), _versions({"torch", *packages}), _sources(modules), proof)
+    header = Header(
+        Surroundings(state), _python() * bool(seen.codes), _versions({"torch", *packages}), _sources(modules), proof
+    )
     with file.open("wb") as content:
         pickle.dump(header, content)
         ClusterPickler(content, state.places).dump(job)
@@ -100,10 +112,14 @@ def read(file: Path) -> tuple[Any, list[str]]:
             name = (error.name or "").partition(".")[0]
             lacked = f"{name} {header.packages[name]}".strip() if name in header.packages else name or "a module"
             advice = "Install it there, or call from a folder that contains it"
-            raise OtherResultError(f"This node cannot import {lacked}: {error!s:.200}.{_having(header)} {advice}") from error
+            raise OtherResultError(
+                f"This node cannot import {lacked}: {error!s:.200}.{_having(header)} {advice}"
+            ) from error
         except Exception as error:
             advice = "Name the files that the job reads in evaluation.data" if isinstance(error, OSError) else ""
-            raise OtherResultError(f"This node fails where the caller does not: {error!r:.300}.{_having(header)} {advice}") from error
+            raise OtherResultError(
+                f"This node fails where the caller does not: {error!r:.300}.{_having(header)} {advice}"
+            ) from error
     if header.proof and loss is not None:
         raise OtherResultError(
             f"This node has the loss {loss:.6g} on a batch where the caller has {header.proof.loss:.6g}."

@@ -68,7 +68,9 @@ class Launch:
             else:
                 trials = self._search_on(cluster, keys, stem, recipe)
         except SearchError as error:  # the messages are worded for search()
-            hint = " After nas fetch, actornas.restore loads any model so far." * isinstance(error, submitting.StoppedError)
+            hint = " After nas fetch, actornas.restore loads any model so far." * isinstance(
+                error, submitting.StoppedError
+            )
             error.args = (re.sub(r"\bsearch\(", f"{self._kind.function}(", str(error)) + hint,)
             raise
         self._raised.raise_doubts(trials.doubts)
@@ -96,7 +98,9 @@ class Launch:
             apart = _search.further_gpu(keys) is not None
             self._raised = _search.run(calls, keys, runs, folder, quiet=True, shows_status=not self._quiet, apart=apart)
         except KeyboardInterrupt:
-            self.say(f"To continue, repeat the call of {self._kind.function}(). actornas.restore loads any model so far.")
+            self.say(
+                f"To continue, repeat the call of {self._kind.function}(). actornas.restore loads any model so far."
+            )
             raise
         return load(folder)
 
@@ -134,7 +138,10 @@ class Launch:
             file.name,
         ]
         further = keys.get("evaluation.data", [])
-        keys["evaluation.data"] = [*(further if isinstance(further, (list, tuple)) else str(further).split(",")), file.name]
+        keys["evaluation.data"] = [
+            *(further if isinstance(further, (list, tuple)) else str(further).split(",")),
+            file.name,
+        ]
         self.say(f"Searching at {cluster}, {recipe}.")
         name = str(keys.pop("run.id", ""))
         return submitting.search(

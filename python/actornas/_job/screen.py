@@ -14,7 +14,9 @@ _MOST_LINES_OF_TEXT = 3
 
 
 def wrapped(text: str, most: int = _MOST_LINES_OF_TEXT, ending: str = " ...") -> list[str]:
-    return textwrap.wrap(text, WIDTH, subsequent_indent="  ", break_on_hyphens=False, max_lines=most, placeholder=ending)
+    return textwrap.wrap(
+        text, WIDTH, subsequent_indent="  ", break_on_hyphens=False, max_lines=most, placeholder=ending
+    )
 
 
 def cut(text: str, width: int) -> str:

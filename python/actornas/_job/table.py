@@ -15,7 +15,9 @@ def with_shares(numbers: Mapping[str, float], original: Mapping[str, float]) -> 
     return {**numbers, **{share: numbers[name] / (original[name] or 1) for name, share in _COSTS.items()}}
 
 
-def of_models(head: list[str], models: Sequence[tuple[list[str], Mapping[str, float]]], objective: str = "loss") -> list[str]:
+def of_models(
+    head: list[str], models: Sequence[tuple[list[str], Mapping[str, float]]], objective: str = "loss"
+) -> list[str]:
     """Returns a table that fits the screen. Each model has its first cells, and its numbers with their shares."""
     names = dict.fromkeys([objective, *(name for _, numbers in models for name in numbers)])
     quality = [name for name in names if name.removesuffix("_share") not in (*_COSTS, "latency", *head)]
@@ -37,7 +39,9 @@ def of_models(head: list[str], models: Sequence[tuple[list[str], Mapping[str, fl
         table = lines(shown, only_shares=True)
         kept.pop()
     rest = [one for one in quality if one not in shown]
-    return table + [cut(f"... and {counted(len(rest), 'more column')} in nas show: {', '.join(rest)}", WIDTH)] * bool(rest)
+    return table + [cut(f"... and {counted(len(rest), 'more column')} in nas show: {', '.join(rest)}", WIDTH)] * bool(
+        rest
+    )
 
 
 def aligned(rows: Sequence[Sequence[str]]) -> list[str]:

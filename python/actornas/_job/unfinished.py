@@ -54,7 +54,9 @@ def folder_of(given: Path, bound: float | None) -> Path | None:
     if bounds_in(folder) and (bound is not None or folder not in (given, given.parent)):
         folder = _within(folder, as_stored(folder, bound), given)
     facts = _read(folder / _FILE)
-    done = f"has had {facts['minibatches']:,} of {facts['total']:,} minibatches" if facts["total"] else "is only repaired"
+    done = (
+        f"has had {facts['minibatches']:,} of {facts['total']:,} minibatches" if facts["total"] else "is only repaired"
+    )
     warn(f"The training is unfinished: the model in {folder} {done}.")
     return folder
 

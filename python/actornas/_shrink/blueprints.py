@@ -43,4 +43,6 @@ def recipe(blueprint: Blueprint, shape: Shape) -> dict[str, Any]:
     removals = (blueprint["removals"].get(block, {}) for block in sorted(shape.skipped))
     replaced = {path: how for one in removals for path, how in one.items()}
     way = {"by_config": blueprint["by_config"], "own_code": blueprint.get("own_code", False)}
-    return {"sizes": sizes, "replaced": replaced, **way} | ({"tables": blueprint["tables"]} if "tables" in blueprint else {})
+    return {"sizes": sizes, "replaced": replaced, **way} | (
+        {"tables": blueprint["tables"]} if "tables" in blueprint else {}
+    )

@@ -134,7 +134,9 @@ class Comparison:
         found: dict[str, list[tuple[float, int]]] = {}
         for output, *rows in self.pairs(own, original, masks):
             for name, value in {DISTANCE: output.distance(*rows), **output.likeness(*rows)}.items():
-                found.setdefault(name, []).append((float(value.clamp(min=0) if name == DISTANCE else value), len(rows[0])))
+                found.setdefault(name, []).append(
+                    (float(value.clamp(min=0) if name == DISTANCE else value), len(rows[0]))
+                )
         return {name: (math.fsum(value for value, _ in each) / len(each), each[0][1]) for name, each in found.items()}
 
     def ideal(self) -> dict[str, float]:

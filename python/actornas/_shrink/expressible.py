@@ -239,7 +239,9 @@ class _Experiments:
         """Finds the attributes of one layer, and tries the same ones in all others at once."""
         known = self.blueprint["slots"]
         if len(kind) > 2 and not self.blueprint["by_config"] and (wanted := self._needed_sizes(kind[:1])):
-            own = [slot for group in kind for key, slots in self._slots([group]).items() if key in wanted for slot in slots]
+            own = [
+                slot for group in kind for key, slots in self._slots([group]).items() if key in wanted for slot in slots
+            ]
             is_apart = len({(path, place) for path, _, place, _ in own}) == len(own)
             if is_apart and not self._fault(self._narrowed([[group] for group in kind]), slots=[*known, *own]):
                 self.blueprint["slots"] = [*known, *own]

@@ -65,7 +65,9 @@ class ModuleSpace:
         self._original, self._free, self._call = original, free, _shortened(original, call)
         self._bound = min(original.request.bounds, default=1)
         for start in _starts(original):
-            self.obstacle = self._try(Subject(original.pristine, self._call, original.as_traced, original.as_used, start))
+            self.obstacle = self._try(
+                Subject(original.pristine, self._call, original.as_traced, original.as_used, start)
+            )
             if not self.obstacle:
                 break
 

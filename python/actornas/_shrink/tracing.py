@@ -116,10 +116,17 @@ def _stop(*_: Any) -> None:
 
 def call_of(model: Any, function: Callable[[Any, Any], Any], batch: Any) -> Call:
     """Returns the arguments with which a user's function calls the model. The model does not run."""
-    with calls_of(model) as calls, model.register_forward_pre_hook(_stop), torch.no_grad(), contextlib.suppress(_Called):
+    with (
+        calls_of(model) as calls,
+        model.register_forward_pre_hook(_stop),
+        torch.no_grad(),
+        contextlib.suppress(_Called),
+    ):
         function(model, batch)
     if not calls:
-        raise ConfigurationError("loss or outputs does not call model(...). Only that call is traced, and no other method.")
+        raise ConfigurationError(
+            "loss or outputs does not call model(...). Only that call is traced, and no other method."
+        )
     call = dataclasses.replace(plain_call(calls[0].args, calls[0].kwargs), autocast=calls[0].autocast)
     for leaf in pytree.tree_leaves((call.args, call.kwargs), packing.is_sequence):
         if not torch.is_tensor(leaf) and not isinstance(leaf, _PLAIN):
@@ -167,7 +174,9 @@ def trace(model: Any, calls: list[Call]) -> Program:
         {dim for dim, sizes in enumerate(zip(*(one.shape for one in versions))) if len(set(sizes)) > 1}
         for versions in zip(*(call.tensors() for call in calls))
     ]
-    dynamic = [dims | set(range(one.dim())[: 1 if one.is_floating_point() else None]) for one, dims in zip(example, varying)]
+    dynamic = [
+        dims | set(range(one.dim())[: 1 if one.is_floating_point() else None]) for one, dims in zip(example, varying)
+    ]
     try:
         exported = _export(flat, example, dynamic)
     except ConfigurationError:

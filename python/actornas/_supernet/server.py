@@ -234,7 +234,11 @@ class Server:
     def _send_changes(self, wanted: str = "all") -> None:
         # Only the bytes reveal every change: PyTorch's version counters miss edits through .data.
         for name in self._learner.blocks():
-            is_wanted = {"weights": name in self._learner.weights, "model": not name.startswith("optimizer:"), "all": True}
+            is_wanted = {
+                "weights": name in self._learner.weights,
+                "model": not name.startswith("optimizer:"),
+                "all": True,
+            }
             if is_wanted[wanted] and (found := self._learner.digest(name)) != self._digests.get(name):
                 with self._learner.read(name) as data:
                     self._channel.send_block(name, data)
@@ -298,7 +302,9 @@ class Server:
                 self._doubt_means(evaluate, "valid" if averaged else "test", names)
         tested = {f"test_{name}": value for name, value in numbers.items()}
         if lacking := [name for name, value in (saved | tested).items() if value is None]:
-            self._doubts[f"The result of a model omits {', '.join(lacking)}, because the value is NaN or infinite"] = None
+            self._doubts[f"The result of a model omits {', '.join(lacking)}, because the value is NaN or infinite"] = (
+                None
+            )
         self._check_layout()
         return {"numbers": tested, "saved": saved}
 

@@ -152,7 +152,8 @@ def require_rows(name: str, data: Any) -> None:
         raise TypeError(
             f"{name} is a {type(data).__name__}. It must be a tuple or a dict of tensors, "
             "a Dataset with a length and numbered rows, or a DataLoader of one."
-            + " Pass its inputs and targets as a tuple, as in (frame[columns], frame['target'])." * ("DataFrame" in kinds)
+            + " Pass its inputs and targets as a tuple, as in (frame[columns], frame['target'])."
+            * ("DataFrame" in kinds)
         )
 
 

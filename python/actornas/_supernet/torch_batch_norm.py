@@ -53,7 +53,11 @@ class Statistics:
         return {name: buffer for name, buffer in named if buffer.is_floating_point() and buffer.dim() in (1, 2)}
 
     def calibrate(
-        self, modules: list[Any], batches: Callable[[], Iterable[Any]], evaluate: Callable[[Any], Any], rehearse: Rehearse
+        self,
+        modules: list[Any],
+        batches: Callable[[], Iterable[Any]],
+        evaluate: Callable[[Any], Any],
+        rehearse: Rehearse,
     ) -> None:
         """Overwrites the statistics that `evaluate` uses with those of some training batches.
 

@@ -33,7 +33,9 @@ class Marks:
                 return name
             if torch.equal(before, torch.cat(now)):
                 return None
-            return next(name for name, *pair in zip(parameters, torch.split(before, sizes), now) if not torch.equal(*pair))
+            return next(
+                name for name, *pair in zip(parameters, torch.split(before, sizes), now) if not torch.equal(*pair)
+            )
 
         return changed
 

@@ -148,7 +148,9 @@ def _encode(value: Any, parts: list[memoryview], read: Callable[[Any], memoryvie
         return {"tensor": [type_name(value), list(value.shape), start, start + len(parts[-1])]}
     if torch.is_tensor(value) and value.is_sparse:
         # Not coalesced, because the order of a sum changes its last bits.
-        return {"sparse": _encode([value._indices(), value._values(), list(value.shape), value.is_coalesced()], parts, read)}
+        return {
+            "sparse": _encode([value._indices(), value._values(), list(value.shape), value.is_coalesced()], parts, read)
+        }
     if isinstance(value, list):
         return [_encode(item, parts, read) for item in value]
     if isinstance(value, tuple):

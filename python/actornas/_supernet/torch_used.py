@@ -23,7 +23,10 @@ class Used:
         self.renormed = [one for one in embeddings if one.max_norm is not None]
         """The embeddings that change their weights in the forward pass."""
         places = [(one._parameters, "weight") for one in self.renormed] + [
-            (one._buffers, name) for one in modules for name in one._buffers if name not in one._non_persistent_buffers_set
+            (one._buffers, name)
+            for one in modules
+            for name in one._buffers
+            if name not in one._non_persistent_buffers_set
         ]
         self._places: dict[Any, list[tuple[Any, str]]] = {}
         for owner, name in places:
@@ -50,7 +53,9 @@ class Used:
             tensors = [owner[name] for owner, name in places]
             with torch.no_grad():
                 at_once = dtype in (torch.float32, torch.int64)  # one kernel on a GPU
-                saved.append((places, tensors, torch._foreach_mul(tensors, 1) if at_once else [*map(torch.clone, tensors)]))
+                saved.append(
+                    (places, tensors, torch._foreach_mul(tensors, 1) if at_once else [*map(torch.clone, tensors)])
+                )
 
         def restore() -> None:
             for places, tensors, values in saved:

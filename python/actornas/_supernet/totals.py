@@ -21,7 +21,9 @@ class Totals:
 
     def add(self, result: Any, count: int = 1) -> Totals:
         if not isinstance(result, Mapping) or not result:
-            raise TypeError(f"evaluate returned {result!r:.80}. It must return named numbers, as in {{'accuracy': 0.9}}.")
+            raise TypeError(
+                f"evaluate returned {result!r:.80}. It must return named numbers, as in {{'accuracy': 0.9}}."
+            )
         self._results.append({str(name): _entry(name, value) for name, value in result.items()})
         self._counts.append(count)
         first, last = self._results[0], self._results[-1]

@@ -97,7 +97,9 @@ class TransformersTest(unittest.TestCase):
             rows = [own(one + "ÿ" + own.eos_token) for one in PROMPTS]
             batch = DataCollatorForLanguageModeling(own, mlm=False)(rows)
             self.assertTrue(torch.equal(batch["labels"] == -100, batch["attention_mask"] == 0))
-            self.assertEqual(own.batch_decode(batch["input_ids"], skip_special_tokens=True), [f"\n{one}ÿ" for one in PROMPTS])
+            self.assertEqual(
+                own.batch_decode(batch["input_ids"], skip_special_tokens=True), [f"\n{one}ÿ" for one in PROMPTS]
+            )
             self.assertEqual(len(own), model.config.vocab_size)
 
     def test_autocast_changes_no_loss(self) -> None:
@@ -114,7 +116,10 @@ class TransformersTest(unittest.TestCase):
 
     def test_the_template_knows_other_names_of_roles(self) -> None:
         chat = [{"role": role, "content": "a"} for role in ("developer", " Human", "gpt")]
-        self.assertEqual(self.models["chat"][1].apply_chat_template(chat, tokenize=False), "<|endoftext|>System: a\nUser: a\nAssistant: a\n")
+        self.assertEqual(
+            self.models["chat"][1].apply_chat_template(chat, tokenize=False),
+            "<|endoftext|>System: a\nUser: a\nAssistant: a\n",
+        )
 
     def test_half_precision_is_rejected(self) -> None:
         model, tokenizer = self.models["copying"]
