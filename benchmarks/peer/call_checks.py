@@ -12,7 +12,7 @@ import os
 import statistics
 import subprocess
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 from time import monotonic
 from typing import Any
@@ -41,13 +41,13 @@ CHECKS = [
 
 
 @contextlib.contextmanager
-def timed(places: list[Any]) -> Iterator[list[tuple[float, float]]]:
+def timed(places: Iterable[tuple[object, str]]) -> Iterator[list[tuple[float, float]]]:
     """Yields the beginning and the end of each outermost call of some functions."""
     spans: list[tuple[float, float]] = []
 
-    def noting(function: Callable[..., Any]) -> Callable[..., Any]:
+    def noting(function: Callable[..., object]) -> Callable[..., object]:
         @functools.wraps(function)
-        def call(*args: Any, **kwargs: Any) -> Any:
+        def call(*args: object, **kwargs: object) -> object:
             began, earlier = monotonic(), len(spans)
             result = function(*args, **kwargs)
             spans[earlier:] = [(began, monotonic())]
@@ -61,7 +61,7 @@ def timed(places: list[Any]) -> Iterator[list[tuple[float, float]]]:
         yield spans
 
 
-def accuracy(model: Any, batch: Rows) -> dict[str, Any]:
+def accuracy(model: nn.Module, batch: Rows) -> dict[str, torch.Tensor]:
     return {"accuracy": (model(batch[0]).argmax(1) == batch[1]).float().mean()}
 
 

@@ -1,9 +1,10 @@
-"""Gives one method some seconds for a task of choice_tasks.py, function_tasks.py or real_tasks.py. The last line is JSON.
+"""Gives one method some seconds for a task of choice_tasks.py, function_tasks.py or real_tasks.py.
 
     python choice_suite.py TASK search|optuna|N|aloneN|front|boundN SEED SECONDS FOLDER
 
-N is the number of a design by hand. It and Optuna get a tuned learning rate at no cost in time. aloneN lets search_model
-train that design without a search. front searches for three bounds at once, and boundN for one of them.
+N is the number of a design by hand. It and Optuna get a tuned learning rate at no cost in time. aloneN lets
+search_model train that design without a search. front searches for three bounds at once, and boundN for one of them.
+The last line of the output is JSON.
 """
 
 import copy

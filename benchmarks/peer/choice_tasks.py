@@ -24,7 +24,10 @@ TABLE = Path("/usr/share/doc/opencv-doc/examples/data/letter-recognition.data")
 
 @dataclasses.dataclass
 class Task:
-    """The data is for training, validation and test. The first design has the first choices. The user gives the rate, if any."""
+    """The data is for training, validation and test.
+
+    The first design has the first choices. The user gives the rate, if any.
+    """
 
     data: Callable[[Path], list[Rows]]
     network: Callable[[], nn.Module]

@@ -15,7 +15,7 @@ import re
 import sys
 import threading
 import time
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -23,10 +23,13 @@ import actornas
 import torch
 from actornas._shrink.network import Network
 from actornas._shrink.search import Search
+from actornas._shrink.setup import Setup
+from actornas._supernet.recipe import Choices
 from published_tasks import TASKS, Batch, Task
 from torch import Tensor, nn
 
-# The rate of each rival, and the weight of its error in the hidden states. They are the best of short calls with seed 0.
+# The rate of each rival, and the weight of its error in the hidden states.
+# They are the best of short calls with seed 0.
 SETTINGS = {
     "distilbert": {"layers": (3e-4, 0.0), "torch-pruning": (1e-4, 10.0)},
     "minilm": {"layers": (2e-3, 0.0), "torch-pruning": (1e-3, 1.0)},
@@ -48,16 +51,16 @@ def batches(task: Task, seed: int) -> Iterator[Batch]:
         yield from (task.collate(rows[start : start + task.rows]) for start in starts)
 
 
-def share(task: Task, model: Any, batch: Batch, whole: list[int]) -> float:
+def share(task: Task, model: nn.Module, batch: Batch, whole: list[int]) -> float:
     whole[:] = whole or [actornas.flops(task.model, **batch)]
     return actornas.flops(model, **batch) / whole[0]
 
 
 @contextlib.contextmanager
-def states_of(layers: list[Any]) -> Iterator[dict[Any, Tensor]]:
-    states: dict[Any, Tensor] = {}
+def states_of(layers: list[nn.Module]) -> Iterator[dict[nn.Module, Tensor]]:
+    states: dict[nn.Module, Tensor] = {}
 
-    def note(layer: Any, _: Any, result: Any) -> None:
+    def note(layer: nn.Module, _: object, result: Tensor | tuple[Tensor, ...]) -> None:
         states[layer] = result[0] if isinstance(result, tuple) else result
 
     with contextlib.ExitStack() as hooks:
@@ -66,18 +69,18 @@ def states_of(layers: list[Any]) -> Iterator[dict[Any, Tensor]]:
         yield states
 
 
-Pruned = tuple[Any, list[tuple[Any, Any]]]
+Pruned = tuple[nn.Module, list[tuple[nn.Module, nn.Module]]]
 """A model, and each of its layers with the layer of the original that it imitates."""
 
 
-def layers_of(task: Task, model: Any) -> list[Any]:
+def layers_of(task: Task, model: nn.Module) -> list[nn.Module]:
     return [layer for stack in task.layers(model) for layer in stack]
 
 
 @torch.no_grad()
 def closest(task: Task, batch: Batch, candidates: Iterable[Pruned]) -> Pruned:
     target = task.output(task.model, batch)
-    return min(candidates, key=lambda one: float(task.distance(task.output(one[0], batch), target)))
+    return min(candidates, key=lambda candidate: float(task.distance(task.output(candidate[0], batch), target)))
 
 
 @torch.no_grad()
@@ -86,7 +89,7 @@ def fewer_layers(task: Task, data: Iterator[Batch]) -> Pruned:
     theirs, probe, whole = layers_of(task, task.model), next(data), list[int]()
     row, turns = {name: tensor[:1] for name, tensor in probe.items()}, {}
 
-    def note(layer: Any, args: Any, result: Any) -> None:
+    def note(layer: nn.Module, args: tuple[Tensor, ...], result: Tensor | tuple[Tensor, ...]) -> None:
         result = result[0] if isinstance(result, tuple) else result
         if args[0].shape == result.shape:
             turns[theirs.index(layer)] = -float(
@@ -113,8 +116,10 @@ def fewer_layers(task: Task, data: Iterator[Batch]) -> Pruned:
     each = 1 - share(task, without(places[-1:])[0], row, whole)
     count = math.ceil((1 - task.bound) / each)
     spread = [places[int((number + 0.5) * len(places) / count)] for number in range(count)]
-    choices = {tuple(sorted(one)) for one in (places[-count:], spread, sorted(turns, key=turns.__getitem__)[:count])}
-    return closest(task, probe, (without(list(one)) for one in sorted(choices)))
+    choices = {
+        tuple(sorted(dropped)) for dropped in (places[-count:], spread, sorted(turns, key=turns.__getitem__)[:count])
+    }
+    return closest(task, probe, (without(list(dropped)) for dropped in sorted(choices)))
 
 
 def torch_pruning(task: Task, data: Iterator[Batch]) -> Pruned:
@@ -124,17 +129,21 @@ def torch_pruning(task: Task, data: Iterator[Batch]) -> Pruned:
     original = task.model
     inside = {module for stack in task.layers(original) for module in stack.modules()}
     names = {name for name, module in original.named_modules() if module in inside and not name.endswith(WRITERS)}
-    student, row, whole = copy.deepcopy(original), {name: one[:1] for name, one in next(data).items()}, list[int]()
+    student, row, whole = (
+        copy.deepcopy(original),
+        {name: tensor[:1] for name, tensor in next(data).items()},
+        list[int](),
+    )
     config = getattr(student, "config", None)
     queries = ("q_lin", "k_lin", "v_lin", "query", "key", "value", "q_proj", "k_proj", "v_proj")
     is_grouped = getattr(config, "num_key_value_heads", None) not in (
         None,
         getattr(config, "num_attention_heads", None),
     )
-    layers = {name: one for name, one in student.named_modules() if isinstance(one, (nn.Linear, nn.Conv2d))}
-    attention = [one for name, one in layers.items() if name.endswith(queries)]
+    layers = {name: module for name, module in student.named_modules() if isinstance(module, (nn.Linear, nn.Conv2d))}
+    attention = [layer for name, layer in layers.items() if name.endswith(queries)]
     # With grouped keys, the library leaves each head of keys too few queries, and only the MLPs shrink well.
-    ignored = [one for name, one in layers.items() if name not in names or (is_grouped and one in attention)]
+    ignored = [layer for name, layer in layers.items() if name not in names or (is_grouped and layer in attention)]
     heads = {} if is_grouped or not config else dict.fromkeys(attention, config.num_attention_heads)
     for _ in range(4):
         output = task.output(student, next(data))
@@ -146,7 +155,7 @@ def torch_pruning(task: Task, data: Iterator[Batch]) -> Pruned:
         torch.autograd.backward(loss)
     count, ratio, tried = config.num_attention_heads if heads and config else 1, 1 - task.bound, [(0.0, 1.0)]
 
-    def pruned(importance: Any) -> Pruned:
+    def pruned(importance: object) -> Pruned:
         model, (whole_layers, own_heads) = copy.deepcopy((student, (ignored, heads)))
         for parameter, scored in zip(model.parameters(), student.parameters()):
             parameter.grad = scored.grad
@@ -183,25 +192,25 @@ def torch_pruning(task: Task, data: Iterator[Batch]) -> Pruned:
 
 def distil(
     task: Task,
-    student: Any,
-    pairs: list[tuple[Any, Any]],
+    student: nn.Module,
+    pairs: list[tuple[nn.Module, nn.Module]],
     data: Iterator[Batch],
     end: float,
     rate: float,
     streams: float,
 ) -> int:
     """Trains on the original's outputs and hidden states until the time is over. Returns the steps."""
-    tables = {one.weight for one in student.modules() if isinstance(one, nn.Embedding)}
-    trained = [one for one in student.parameters() if one.requires_grad_(one not in tables).requires_grad]
+    tables = {module.weight for module in student.modules() if isinstance(module, nn.Embedding)}
+    trained = [weight for weight in student.parameters() if weight.requires_grad_(weight not in tables).requires_grad]
     optimizer = torch.optim.AdamW(trained, weight_decay=0, fused=True)
     for module in student.modules():  # no dropout, but the statistics of each batch
         module.training = isinstance(module, nn.BatchNorm2d)
     start, steps = time.monotonic(), 0
     while (done := (time.monotonic() - start) / max(end - start, 1e-9)) < 1:
         batch, steps = next(data), steps + 1
-        with torch.no_grad(), states_of([one for _, one in pairs]) as theirs:
+        with torch.no_grad(), states_of([imitated for _, imitated in pairs]) as theirs:
             target = task.output(task.model, batch)
-        with states_of([one for one, _ in pairs]) as own:
+        with states_of([layer for layer, _ in pairs]) as own:
             loss = task.distance(task.output(student, batch), target)
         real = batch["attention_mask"].bool() if "attention_mask" in batch else slice(None)
         for layer, imitated in pairs if streams else []:
@@ -223,7 +232,7 @@ def distil(
 
 
 @torch.no_grad()
-def tested(task: Task, model: Any) -> Tensor:
+def tested(task: Task, model: nn.Module) -> Tensor:
     order = sorted(range(len(task.test)), key=lambda place: task.length(task.test[place]))
     parts = (order[start : start + task.rows] for start in range(0, len(order), task.rows))
     outputs = torch.cat([task.output(model, task.collate([task.test[place] for place in part])) for part in parts])
@@ -243,7 +252,7 @@ def distance_of(task: Task, own: Tensor, original: Tensor) -> float:
     return sum(float(task.distance(part, other)) * len(part) for part, other in parts) / len(own)
 
 
-def repaired(job: Any, choices: Any) -> Any:
+def repaired(job: Setup, choices: Choices) -> nn.Module:
     """Returns a model of shrink as it is before its distillation."""
     return job.student(Network.sharing(job.space.elastic.program), job.space.shape(choices))
 
@@ -272,13 +281,15 @@ def main(name: str, method: str, seed: int, data: Path, folder: Path, given: lis
     seconds = given[0] if given else task.seconds
     torch.manual_seed(seed)
     start = time.monotonic()
-    found: dict[str, Any] = {}
+    found: dict[str, object] = {}
     if method == "shrink":
         memory = Memory(daemon=True)
         memory.start()
-        ready, fits = list[Any](), folder / f"{name}-{seed}.fits"
+        ready, fits = list[Setup](), folder / f"{name}-{seed}.fits"
 
-        def run(search: Any, *arguments: Any, usual: Any = Search.run) -> Any:
+        def run(
+            search: Search, *arguments: object, usual: Callable[..., actornas.Trials] = Search.run
+        ) -> actornas.Trials:
             ready.append(search._job)
             torch.save(search._job.repair, fits)  # the call frees them, and memory is measured
             return usual(search, *arguments)

@@ -12,7 +12,6 @@ import subprocess
 import sys
 import time
 from pathlib import Path
-from typing import Any
 
 import torch
 from actornas._client.launcher import find
@@ -35,10 +34,13 @@ def measured(task: Sentiment, files: list[Path], rows: int) -> list[tuple[float,
     options.intra_op_num_threads = 1
     sessions = [runtime.InferenceSession(str(file), options) for file in files]
     batches = [task.collate(task.test[start : start + rows]) for start in range(0, len(task.test), rows)]
-    seconds, logits = [0.0 for _ in files], [list[Any]() for _ in files]
+    seconds, logits = [0.0 for _ in files], [list[object]() for _ in files]
     for start in range(0, len(batches), 64 // rows):
         for place, session in enumerate(sessions):
-            fed = [{name: one.numpy() for name, one in batch.items()} for batch in batches[start : start + 64 // rows]]
+            fed = [
+                {name: tensor.numpy() for name, tensor in batch.items()}
+                for batch in batches[start : start + 64 // rows]
+            ]
             began = time.perf_counter()
             logits[place] += [session.run(None, inputs)[0] for inputs in fed]
             seconds[place] += time.perf_counter() - began

@@ -19,7 +19,6 @@ import time
 from collections.abc import Callable, Iterator
 from datetime import datetime
 from pathlib import Path
-from typing import Any
 
 import actornas
 import torch
@@ -27,10 +26,11 @@ from actornas._client.launcher import find
 from actornas._shrink import steps
 from actornas._shrink.request import Request
 from actornas._shrink.search import Search
+from actornas._supernet.recipe import Choices
 from published import distance_of, expected, repaired, tested
-from published_tasks import TASKS, Task
+from published_tasks import TASKS, Batch, Task
 
-STRATEGIES: dict[str, dict[str, Any]] = {
+STRATEGIES: dict[str, dict[str, object]] = {
     "enas-memory": {},
     "enas": {"run.strategy": "enas"},
     "predictor": {"run.strategy": "predictor"},
@@ -61,13 +61,13 @@ class Searches:
         steps.calibrate(self._prepared, plan)
         self.starts, _ = steps.try_designs(self._prepared, plan)
 
-    def run(self, keys: dict[str, Any], cluster: str | None = None) -> Any:
-        usual: dict[str, Any] = {"search.epochs": 1, "search.controller-steps": self.trials, "finals.budget": 0}
+    def run(self, keys: dict[str, object], cluster: str | None = None) -> actornas.Trials:
+        usual: dict[str, object] = {"search.epochs": 1, "search.controller-steps": self.trials, "finals.budget": 0}
         usual |= {"evaluation.command": sys.executable} if cluster else {"run.directory": str(self.folder / "runs")}
         self._prepared.original.request = dataclasses.replace(self._request, keys=usual | keys, cluster=cluster)
         return Search(self._prepared).run(self.starts, math.inf)
 
-    def distance(self, choices: Any) -> float:
+    def distance(self, choices: Choices) -> float:
         own = tested(self.task, repaired(self._prepared.job, choices))
         return distance_of(self.task, own, expected(self.task, self.folder / "minilm.pt"))
 
@@ -114,7 +114,7 @@ def free_ports(count: int) -> list[int]:
 def workers(searches: Searches) -> Iterator[Row]:
     """Counts the trials from the moment at which each worker has returned one."""
 
-    def per_second(rows: Any) -> float:
+    def per_second(rows: actornas.Trials) -> float:
         lines = map(json.loads, (rows.folder / "history.jsonl").read_text(encoding="utf-8").splitlines())
         trials = [line for line in lines if line["stage"] == "controller"]
         names = [line["worker"] for line in trials]
@@ -122,25 +122,29 @@ def workers(searches: Searches) -> Iterator[Row]:
         ends = ends[max(len(ends) // 10, *map(names.index, names)) :]
         return (len(ends) - 1) / (ends[-1] - ends[0]).total_seconds()
 
-    def row(name: str, one: float, two: float) -> Row:
-        return "Workers: trials per second", name, {"one worker": one, "two workers": two, "ratio": two / one}
+    def row(name: str, single: float, double: float) -> Row:
+        return (
+            "Workers: trials per second",
+            name,
+            {"one worker": single, "two workers": double, "ratio": double / single},
+        )
 
     # Twice the trials keep the compiling of the Java code from counting much.
-    keys = {"search.controller-steps": 2 * searches.trials}
+    keys: dict[str, object] = {"search.controller-steps": 2 * searches.trials}
     yield row("one process tree", *(per_second(searches.run(keys | {"workers.count": count})) for count in (1, 2)))
     os.environ["NAS_TOKEN"] = secrets.token_hex(16)
     first, second, http, other = free_ports(4)
     with contextlib.chdir(searches.folder), node(searches.folder, "core,worker", first, first, http):
-        one = per_second(searches.run(keys, f"http://127.0.0.1:{http}"))
+        single = per_second(searches.run(keys, f"http://127.0.0.1:{http}"))
         with node(searches.folder, "worker", first, second, other):
-            yield row("nodes", one, per_second(searches.run(keys, f"http://127.0.0.1:{http}")))
+            yield row("nodes", single, per_second(searches.run(keys, f"http://127.0.0.1:{http}")))
 
 
 def latency(task: Task, folder: Path) -> Iterator[Row]:
     """Times single test sentences in a plain loop, after the call."""
     rows = [task.collate([text]) for text in task.test[::10]]
 
-    def in_onnx(model: Any) -> Callable[[Any], Any]:
+    def in_onnx(model: torch.nn.Module) -> Callable[[Batch], object]:
         import onnxruntime  # type: ignore[import-not-found,import-untyped,unused-ignore]
 
         example, options = task.collate(task.test[:2]), onnxruntime.SessionOptions()
@@ -152,13 +156,13 @@ def latency(task: Task, folder: Path) -> Iterator[Row]:
         return lambda row: session.run(None, {name: tensor.numpy() for name, tensor in row.items()})
 
     @torch.no_grad()
-    def seconds(run: Callable[[Any], Any]) -> float:
+    def seconds(run: Callable[[Batch], object]) -> float:
         began = time.perf_counter()
         for row in rows:
             run(row)
         return time.perf_counter() - began
 
-    def in_pytorch(model: Any) -> Callable[[Any], Any]:
+    def in_pytorch(model: torch.nn.Module) -> Callable[[Batch], object]:
         return lambda row: model(**row)
 
     for runtime, runner in {"pytorch": in_pytorch, "onnxruntime": in_onnx}.items():

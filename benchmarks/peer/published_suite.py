@@ -3,7 +3,8 @@
     python published_suite.py DATA FOLDER all|smoke
 
 Both rivals run with the first seed, and the better one with the others.
-Each line of the output is JSON, for one task and seed. FOLDER keeps the result of each call, so a repeated suite goes on.
+Each line of the output is JSON, for one task and seed.
+FOLDER keeps the result of each call, so a repeated suite goes on.
 """
 
 import itertools
@@ -58,13 +59,13 @@ def main(data: Path, folder: Path, is_smoke: bool) -> None:
 
     tasks = ["minilm"] if is_smoke else TASKS
     with ThreadPoolExecutor(2) as pool:
-        results = list(pool.map(lambda task: [(task, *one) for one in compare(task)], tasks))
+        results = list(pool.map(lambda task: [(task, *compared) for compared in compare(task)], tasks))
     for task, seed, found in itertools.chain(*results):
         ours, *rivals = found.values()
-        numbers = {method: one["distance"] for method, one in found.items()}
-        numbers["ratio"] = ours["distance"] / min(one["distance"] for one in rivals)
+        numbers = {method: result["distance"] for method, result in found.items()}
+        numbers["ratio"] = ours["distance"] / min(result["distance"] for result in rivals)
         numbers |= {"original's score": ours["original"]} | {
-            f"score of {method}": one["score"] for method, one in found.items()
+            f"score of {method}": result["score"] for method, result in found.items()
         }
         numbers |= {"trials": ours["trials"], "before distillation": ours["chosen"], "uniform sizes": ours["uniform"]}
         numbers |= {"share of the time": ours["seconds"] / ours["allowed"], "GiB": ours["GiB"]}

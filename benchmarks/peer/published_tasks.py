@@ -5,6 +5,7 @@ import csv
 import lzma
 import math
 import random
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -15,6 +16,10 @@ from torch import Tensor, nn
 from torch.nn import functional as F
 
 Batch = dict[str, Tensor]
+Example = Any
+"""A row of a task: a text, its tokens, or the file of a picture."""
+Published = Any
+"""A module of transformers or timm, whose attributes depend on its class."""
 
 
 class Task(abc.ABC):
@@ -26,29 +31,29 @@ class Task(abc.ABC):
         rows: the rows of a minibatch.
     """
 
-    model: Any
-    train: list[Any]
-    test: list[Any]
+    model: Published
+    train: list[Example]
+    test: list[Example]
     bound: float
     seconds: float
     kind, pooled, rows = "logits", False, 16
 
     @abc.abstractmethod
-    def collate(self, rows: list[Any]) -> Batch: ...
+    def collate(self, rows: list[Example]) -> Batch: ...
 
     @abc.abstractmethod
     def score(self, outputs: Tensor) -> float:
         """Returns the task's own score, from the outputs for all test rows."""
 
     @abc.abstractmethod
-    def layers(self, model: Any) -> list[Any]:
+    def layers(self, model: Published) -> list[nn.ModuleList | nn.Sequential]:
         """Returns the lists of layers, of which a simple model keeps only some."""
 
-    def output(self, model: Any, batch: Batch) -> Tensor:
+    def output(self, model: nn.Module, batch: Batch) -> Tensor:
         logits: Tensor = model(**batch).logits
         return logits
 
-    def length(self, row: Any) -> int:
+    def length(self, row: Example) -> int:
         return 0
 
     def distance(self, own: Tensor, original: Tensor) -> Tensor:
@@ -56,7 +61,7 @@ class Task(abc.ABC):
         if self.kind == "directions":
             return 1 - F.cosine_similarity(own, original).mean()
         heat = 2 if own.dim() == 2 else 1
-        logs = [(one / heat).log_softmax(-1).flatten(0, -2) for one in (own, original)]
+        logs = [(logits / heat).log_softmax(-1).flatten(0, -2) for logits in (own, original)]
         return heat**2 * F.kl_div(logs[0], logs[1], reduction="batchmean", log_target=True)
 
 
@@ -67,7 +72,7 @@ def table(file: Path, **format: Any) -> list[list[str]]:
 
 class Sentences(Task):
     bound = 0.25
-    tokenizer: Any
+    tokenizer: transformers.PreTrainedTokenizerBase
 
     def collate(self, rows: list[str]) -> Batch:
         options = {"padding": True, "truncation": True, "max_length": 64, "return_token_type_ids": False}
@@ -86,14 +91,16 @@ class Sentiment(Sentences):
         name = "distilbert/distilbert-base-uncased-finetuned-sst-2-english"
         self.model = transformers.AutoModelForSequenceClassification.from_pretrained(name).eval()
         self.tokenizer = transformers.AutoTokenizer.from_pretrained(name)
-        train, test = (table(data / f"sst2/{one}.tsv", delimiter="\t", quoting=3) for one in ("sentences-train", "dev"))
+        train, test = (
+            table(data / f"sst2/{part}.tsv", delimiter="\t", quoting=3) for part in ("sentences-train", "dev")
+        )
         self.train, self.test = [row[0].strip() for row in train], [row[0].strip() for row in test[1:]]
         self._labels = torch.tensor([int(row[1]) for row in test[1:]])
 
     def score(self, outputs: Tensor) -> float:
         return 100 * float((outputs.argmax(1) == self._labels).float().mean())
 
-    def layers(self, model: Any) -> list[Any]:
+    def layers(self, model: Published) -> list[nn.ModuleList | nn.Sequential]:
         return [model.distilbert.transformer.layer]
 
 
@@ -110,18 +117,21 @@ class Embedding(Sentences):
         self.test, self._gold = [text for row in pairs for text in row[:2]], [float(row[2]) for row in pairs]
         self.train = sorted({text for row in table(data / "stsb/train.csv") for text in row[:2]} - {*self.test})
 
-    def output(self, model: Any, batch: Batch) -> Tensor:
+    def output(self, model: nn.Module, batch: Batch) -> Tensor:
         return F.normalize((model(**batch).last_hidden_state * batch["attention_mask"][..., None]).sum(1))
 
     def score(self, outputs: Tensor) -> float:
         return 100 * float(spearmanr((outputs[::2] * outputs[1::2]).sum(1), self._gold)[0])
 
-    def layers(self, model: Any) -> list[Any]:
+    def layers(self, model: Published) -> list[nn.ModuleList | nn.Sequential]:
         return [model.encoder.layer]
 
 
 class Language(Task):
-    """SmolLM2-135M on rows of 128 tokens of WikiText-2 (Merity et al., 2016). The score is the perplexity of 32 rows."""
+    """SmolLM2-135M on rows of 128 tokens of WikiText-2 (Merity et al., 2016).
+
+    The score is the perplexity of 32 rows.
+    """
 
     bound, seconds, rows = 0.7, 240, 2
 
@@ -146,7 +156,7 @@ class Language(Task):
             sum(F.cross_entropy(own[:-1], row[1:]).item() for own, row in zip(outputs, self.test)) / len(outputs)
         )
 
-    def layers(self, model: Any) -> list[Any]:
+    def layers(self, model: Published) -> list[nn.ModuleList | nn.Sequential]:
         return [model.model.layers]
 
 
@@ -169,7 +179,10 @@ class Pictures(Task):
 
 
 class Classes(Pictures):
-    """ResNet-18 of timm. The score is the accuracy on a picture of every second class, which the original may have seen."""
+    """ResNet-18 of timm.
+
+    The score is the accuracy on a picture of every second class, which the original may have seen.
+    """
 
     seconds, rows = 90, 8
 
@@ -180,21 +193,26 @@ class Classes(Pictures):
         self.model = timm.create_model("resnet18.a1_in1k", pretrained=True).eval()
         self.train, self.test = self.in_fives, self.of_each_class[::2]
 
-    def output(self, model: Any, batch: Batch) -> Tensor:
+    def output(self, model: nn.Module, batch: Batch) -> Tensor:
         logits: Tensor = model(**batch)
         return logits
 
     def score(self, outputs: Tensor) -> float:
         return 100 * float((outputs.argmax(1) == torch.arange(0, 1000, 2)).float().mean())
 
-    def layers(self, model: Any) -> list[Any]:
+    def layers(self, model: Published) -> list[nn.ModuleList | nn.Sequential]:
         return [
-            one for name, one in model.named_children() if name.startswith("layer") and isinstance(one, nn.Sequential)
+            child
+            for name, child in model.named_children()
+            if name.startswith("layer") and isinstance(child, nn.Sequential)
         ]
 
 
 class Features(Pictures):
-    """DINOv2-small, on which nothing is tuned. The score is the share of 150 pictures whose nearest one has their class."""
+    """DINOv2-small, on which nothing is tuned.
+
+    The score is the share of 150 pictures whose nearest one has their class.
+    """
 
     seconds, rows, kind, pooled, argument = 120, 4, "directions", True, "pixel_values"
 
@@ -206,18 +224,18 @@ class Features(Pictures):
             [file for place, file in enumerate(self.in_fives) if place // 5 % 7 == 0][:150],
         )
 
-    def output(self, model: Any, batch: Batch) -> Tensor:
+    def output(self, model: nn.Module, batch: Batch) -> Tensor:
         return F.normalize(model(**batch).pooler_output)
 
     def score(self, outputs: Tensor) -> float:
         nearest = (outputs @ outputs.T).fill_diagonal_(-1).argmax(1)
         return 100 * float((nearest // 5 == torch.arange(len(outputs)) // 5).float().mean())
 
-    def layers(self, model: Any) -> list[Any]:
+    def layers(self, model: Published) -> list[nn.ModuleList | nn.Sequential]:
         return [model.encoder.layer]
 
 
-TASKS: dict[str, Any] = {
+TASKS: dict[str, Callable[[Path], Task]] = {
     "distilbert": Sentiment,
     "minilm": Embedding,
     "smollm2": Language,

@@ -1,9 +1,9 @@
 """Three tasks of real data for search_model, each with four designs by hand. Tune only on `prices`.
 
-The prices are the table `diamonds` of ggplot2 (Wickham, 2016; MIT licence), which the package plotnine has. The topics are
-those that the lexicographers of WordNet 3.0 gave its nouns (Princeton University, 2006; WordNet's licence). The heartbeats
-are record 208 of the MIT-BIH Arrhythmia Database (Moody and Mark, 2001; ODC-By). Debian has the last two in wordnet-base
-and python3-scipy.
+The prices are the table `diamonds` of ggplot2 (Wickham, 2016; MIT licence), which the package plotnine has. The topics
+are those that the lexicographers of WordNet 3.0 gave its nouns (Princeton University, 2006; WordNet's licence). The
+heartbeats are record 208 of the MIT-BIH Arrhythmia Database (Moody and Mark, 2001; ODC-By). Debian has the last two in
+wordnet-base and python3-scipy.
 """
 
 import collections

@@ -147,8 +147,8 @@ def search(
         keys = declared.encode(keys)
         if keys["workers.count"] == 1 and (gpu := further_gpu(keys)):
             warn(
-                f"workers.devices names gpu:{gpu}, but one worker runs the function in this process, which sees all GPUs. "
-                f'So "cuda" is the first one. Use "cuda:{gpu}", or set CUDA_VISIBLE_DEVICES before Python starts.'
+                f"workers.devices names gpu:{gpu}, but one worker runs the function in this process, which sees all "
+                f'GPUs. So "cuda" is the first one. Use "cuda:{gpu}", or set CUDA_VISIBLE_DEVICES before Python starts.'
             )
     runs = Path(keys.get("run.directory", "runs")).absolute()
     folder = runs / str(keys.pop("run.id", None) or next_name(_stem(objective, keys), runs))

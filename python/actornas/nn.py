@@ -123,7 +123,8 @@ class InputChoice(_Choice):
         subsets = [list(one) for one in itertools.islice(itertools.chain(*ways), _MOST_SUBSETS + 1)]
         if len(subsets) > _MOST_SUBSETS:
             raise ConfigurationError(
-                f"InputChoice({n_candidates}, {n_chosen}) has more than {_MOST_SUBSETS} options. Use several smaller ones."
+                f"InputChoice({n_candidates}, {n_chosen}) has more than {_MOST_SUBSETS} options. "
+                "Use several smaller ones."
             )
         super().__init__(range(n_candidates) if n_chosen == 1 else subsets, label)
         self._count, self._subsets, self._reduction = n_candidates, subsets, reduction

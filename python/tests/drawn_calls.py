@@ -40,9 +40,13 @@ LAYERS = {
 }
 LOSSES = {
     "classes": lambda model, batch: F.cross_entropy(model(batch[0]).float(), batch[1]),
-    "pairs": lambda model, batch: F.cross_entropy((own := model(batch[0]).float()) @ batch[0][:, :3].float().T, torch.arange(len(own))),
-    "neighbours": lambda model, batch: F.mse_loss(model(batch[0]).float().diff(dim=0), batch[0][:, :3].float().diff(dim=0)),
-}  # fmt: skip
+    "pairs": lambda model, batch: F.cross_entropy(
+        (own := model(batch[0]).float()) @ batch[0][:, :3].float().T, torch.arange(len(own))
+    ),
+    "neighbours": lambda model, batch: F.mse_loss(
+        model(batch[0]).float().diff(dim=0), batch[0][:, :3].float().diff(dim=0)
+    ),
+}
 METRICS = {
     "accuracy": lambda model, batch: (model(batch[0]).argmax(1) == batch[1]).float().mean(),
     "hits": lambda model, batch: (batch[1] == 0)[model(batch[0])[:, 0].topk(3).indices].sum(),
@@ -53,8 +57,10 @@ FORMS = {
     "dataset": lambda x, y, size: [*zip(x, y)],
     "loader": lambda x, y, size: DataLoader(TensorDataset(x, y), size + 3),
     "dropping loader": lambda x, y, size: DataLoader(TensorDataset(x, y), size - 1, drop_last=True),
-    "groups": lambda x, y, size: DataLoader(TensorDataset(x, y), batch_sampler=[range(len(x))[at :: 5] for at in range(5)]),
-}  # fmt: skip
+    "groups": lambda x, y, size: DataLoader(
+        TensorDataset(x, y), batch_sampler=[range(len(x))[at::5] for at in range(5)]
+    ),
+}
 TYPES = torch.float32, torch.float32, torch.float64, torch.bfloat16, torch.float16
 
 

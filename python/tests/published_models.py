@@ -34,15 +34,19 @@ SAYS = 'processor.batch_decode(model.generate(__import__("torch").load("sound.pt
 
 # The name, the task, the bound, the seconds, the options of the command or None for Python, and a use of the result.
 MODELS = [
-    ("distilbert/distilbert-base-uncased-finetuned-sst-2-english", "classes", "flops 0.25", 180, TEXTS, f"model(**{WORDS}).logits"),
+    ("distilbert/distilbert-base-uncased-finetuned-sst-2-english", "classes", "flops 0.25", 180,
+     TEXTS, f"model(**{WORDS}).logits"),
     ("dslim/bert-base-NER", "tokens", "flops 0.5", 180, TEXTS, f"model(**{WORDS}).logits.argmax(2)"),
-    ("distilbert/distilbert-base-cased-distilled-squad", "questions", "flops 0.5", 150, PAIRS, f"model(**{BOTH}).start_logits"),
+    ("distilbert/distilbert-base-cased-distilled-squad", "questions", "flops 0.5", 150,
+     PAIRS, f"model(**{BOTH}).start_logits"),
     ("cross-encoder/ms-marco-MiniLM-L6-v2", "reranking", "flops 0.5", 90, PAIRS, f"model(**{BOTH}).logits"),
-    ("sentence-transformers/all-MiniLM-L6-v2", "embeddings", "parameters 0.5", 90, TEXTS, 'model.encode("Żółw 🐢").shape'),
+    ("sentence-transformers/all-MiniLM-L6-v2", "embeddings", "parameters 0.5", 90,
+     TEXTS, 'model.encode("Żółw 🐢").shape'),
     ("sentence-transformers/all-mpnet-base-v2", "embeddings", "flops 0.5", 180, TEXTS, 'model.encode("A film.").shape'),
     ("distilbert/distilgpt2", "language", "flops 0.75", 180, TEXTS, WRITES),
     ("HuggingFaceTB/SmolLM2-135M-Instruct", "language", "flops 0.8", 300, TEXTS, WRITES),
-    ("google-t5/t5-small", "translation", "flops 0.75", 180, None, WRITES.replace('"A ', '"translate English to German: A ')),
+    ("google-t5/t5-small", "translation", "flops 0.75", 180,
+     None, WRITES.replace('"A ', '"translate English to German: A ')),
     ("facebook/bart-base", "denoising", "flops 0.7", 240, None, WRITES),
     ("openai/whisper-tiny", "speech", "flops 0.85", 360, None, SAYS),
     ("timm/resnet18.a1_in1k", "pictures", "flops 0.7", 90, PICTURES, CLASS),

@@ -93,7 +93,8 @@ class SlowShrinkTest(SearchCase):
 
         self.assertEqual(rates[0], rates[1])
 
-    # On some processors, the last bits of a remembered output depend on the batch in which the teacher first saw its row.
+    # On some processors, the last bits of a remembered output depend on the batch in which the teacher first saw its
+    # row.
     @mock.patch("actornas._shrink.distillation._CACHED_BYTES", 0)
     def test_the_same_call_continues_after_an_interruption(self):
         def interrupt():

@@ -26,7 +26,8 @@ def counts(model, rows):
 
 class CountsTest(unittest.TestCase):
     def test_a_step_waits_once_and_a_trial_adds_few_operations(self):
-        # A trial reads four batches. The CNN has a fifth forward pass, and eight operations for each batch normalization.
+        # A trial reads four batches.
+        # The CNN has a fifth forward pass, and eight operations for each batch normalization.
         for name, in_step, in_trial, waits in ("cnn", 7, 62, 7), ("transformer", 5, 11, 5), ("mlp", 5, 11, 5):
             with self.subTest(name):
                 found = counts(*getattr(benchmark, name)()[:2])

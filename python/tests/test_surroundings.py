@@ -20,7 +20,8 @@ FILE, LOCAL = None, {"labels": set("abcdef"), "machine": MACHINE}
 def loss(model, batch):
     import helper
     wrong = model(batch[0])[:, 0] - batch[1][:, COLUMN]
-    return OPTIONS["scale"] * float(Path(FILE).read_text()) * helper.FACTOR * wrong.square().mean() + float(os.getenv("EXTRA", 0))
+    factor = OPTIONS["scale"] * float(Path(FILE).read_text()) * helper.FACTOR
+    return factor * wrong.square().mean() + float(os.getenv("EXTRA", 0))
 """
 CALLER = """
 import sys
@@ -35,7 +36,8 @@ task.COLUMN, OPTIONS["scale"], helper.FACTOR, task.FILE = 1, 3, 5, str(Path("fac
 torch.manual_seed(0)
 rows = torch.randn(8, 2), torch.randn(8, 2)
 loss = lambda model, batch: task.loss(model, batch) + (OPTIONS is not task.OPTIONS)
-job = Job(torch.nn.Linear(2, 1), Task(loss, None, None), Data({"train": rows, "valid": rows}, 4, None), None, None, None)
+data = Data({"train": rows, "valid": rows}, 4, None)
+job = Job(torch.nn.Linear(2, 1), Task(loss, None, None), data, None, None, None)
 print(job_file.write(job, torch.device("cpu"), Path("job")))
 """
 NODE = """
@@ -115,7 +117,10 @@ class SurroundingsTest(unittest.TestCase):
 
     def test_the_second_import_empties_no_file(self):
         (self.copy / "logged.py").write_text("import logging\nlogging.basicConfig(filename='log', filemode='w')")
-        program = "import logged, logging, warnings; logging.error('kept'); warnings.showwarning = print; warnings.simplefilter('always')\n"
+        program = (
+            "import logged, logging, warnings; logging.error('kept'); "
+            "warnings.showwarning = print; warnings.simplefilter('always')\n"
+        )
         program += "from actornas._function.changed_variables import changed_variables; changed_variables(['logged'])"
 
         self.assertIn("would replace or delete", self.python(self.copy, "-c", program, version=None))

@@ -83,7 +83,8 @@ def search_model(  # type: ignore[misc]
         valid: The data that ranks architectures, and chooses the best weights of a training.
         space: The decisions of a function, as search() takes them. `learning_rate` and `weight_decay` set the training,
             and the function does not get them.
-        flops: The most FLOPs for one row. A multiplication with its addition is two. Below 1, it is a share of your design's.
+        flops: The most FLOPs for one row. A multiplication with its addition is two. Below 1, it is a share of your
+            design's.
         parameters: The most parameters, or such a share.
         latency_ms: The most milliseconds for one batch on a worker.
         latency: The same as a share of your design's time on this machine.
@@ -93,7 +94,8 @@ def search_model(  # type: ignore[misc]
         evaluate: (model, batch) -> named numbers for the table, such as accuracy or F1.
         objectives: The one number that counts, as in `{"f1": "max"}`. The default is `{"loss": "min"}`.
         test: The data for the numbers `test_*`.
-        batch_size: The rows of a batch, in training and in validation. A DataLoader has its own, and its own collate function.
+        batch_size: The rows of a batch, in training and in validation. A DataLoader has its own, and its own collate
+            function.
         collate: Turns a list of rows into a batch.
         latency_batch_size: The rows with which latency is measured. The default is a minibatch.
         learning_rate: The first rate of AdamW. By default, short trainings find a rate, which is warmed up.

@@ -47,7 +47,10 @@ class BuiltPreparation(Prepared):
     def __init__(
         self, job: Setup, decisions: Decisions, given: Mapping[str, Any] | None, bounds: Sequence[Bound], end: float
     ) -> None:
-        """`bounds` has those of each model, the loosest first. After the time `end`, it looks only for what the search needs."""
+        """`bounds` has those of each model, the loosest first.
+
+        After the time `end`, it looks only for what the search needs.
+        """
         self._factory: Factory = job.model
         self._decisions, self._source, self._end = decisions, random.Random(0), end
         self._tries = 0 if given is not None else _SIMILAR_DESIGNS
@@ -175,7 +178,8 @@ class BuiltPreparation(Prepared):
 
 def _constructor_fails(choices: Choices, error: Exception) -> ConfigurationError:
     return ConfigurationError(
-        f"The function fails with the choices {choices}: {error!r:.300}. It receives one dict, as in lambda choices: Net(**choices)."
+        f"The function fails with the choices {choices}: {error!r:.300}. "
+        "It receives one dict, as in lambda choices: Net(**choices)."
     )
 
 

@@ -66,7 +66,10 @@ class BuiltSearch(ModelSearch):
         super().__init__(job, prepared, self._space.entries, is_local, quiet)
         self._usual = prepared.usual
         shown = ", ".join(f"{name}={value}" for name, value in prepared.baseline.items())
-        self._note = f"The baseline model is your design{', scaled down to the bounds' * (prepared.baseline != prepared.design)}: {shown}."
+        self._note = (
+            "The baseline model is your design"
+            f"{', scaled down to the bounds' * (prepared.baseline != prepared.design)}: {shown}."
+        )
 
     def _completed(self, choices: Mapping[str, Any]) -> Choices:
         return self._space.design(self._factory.declared.forms(choices))

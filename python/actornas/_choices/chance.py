@@ -5,7 +5,6 @@ from __future__ import annotations
 import contextlib
 import math
 from collections.abc import Callable
-from typing import Any
 
 import torch
 from torch.utils import _pytree as pytree
@@ -15,14 +14,14 @@ CLEAR_GAIN, SLIGHT_GAIN = 0.4, 0.1
 
 
 @torch.no_grad()
-def gain(model: Any, loss: Callable[[], float]) -> float:
+def gain(model: torch.nn.Module, loss: Callable[[], float]) -> float:
     """Returns the share by which a loss is below that of the model's mean output.
 
     It is NaN if that cannot be told, as for a negative loss or a model that computes its own.
     """
-    means: dict[Any, Any] = {}
+    means: dict[torch.Size, torch.Tensor] = {}
 
-    def constant(output: Any) -> Any:
+    def constant(output: torch.Tensor) -> torch.Tensor:
         if not output.is_floating_point():
             return output
         if output.dim() == 0 or len(output) == 1:

@@ -88,7 +88,8 @@ class Probe:
 class Estimate:
     """A sum of conditional terms.
 
-    A branch usually has one cost. If other decisions change it, as an earlier stride does, a regression tree finds them.
+    A branch usually has one cost. If other decisions change it, as an earlier stride does, a regression tree finds
+    them.
 
     Attributes:
         is_additive: whether each branch has had one cost.
@@ -110,7 +111,10 @@ class Estimate:
     def of_own_cost(
         space: ModelSpace, parts: Sequence[Estimate], samples: Sequence[tuple[Architecture, float]]
     ) -> Estimate:
-        """Fits a sum of a constant, the number of modules and other estimates to measured costs. No factor is negative."""
+        """Fits a sum of a constant, the number of modules and other estimates to measured costs.
+
+        No factor is negative.
+        """
         modules = [(one.when, float(len(one.modules))) for one in space.branches]
         tables: list[list[tuple[Condition, float]]] = [[({}, 1.0)], modules, *(one.terms for one in parts)]
         rows = [[sum(value for when, value in table if holds(when, one)) for table in tables] for one, _ in samples]

@@ -10,6 +10,7 @@ import torch
 
 from .._client.diagnostics import warn
 from .._supernet.recipe import Choices, Recipe
+from .._supernet.split import Batch
 from .._supernet.torch_learner import TorchLearner
 
 _COMPARED_NUMBERS = 1024
@@ -20,13 +21,13 @@ _SHARE_OF_RATE = 0.02
 class FirstStep:
     """Has a learner, whose optimizer must not have trained before `check`."""
 
-    def __init__(self, recipe: Recipe, model: Any, has_own_optimizer: bool) -> None:
+    def __init__(self, recipe: Recipe, model: torch.nn.Module, has_own_optimizer: bool) -> None:
         self._model, self._is_own, self._is_watching = model, has_own_optimizer, False
-        self._before: dict[str, tuple[Any, dict[str, Any]]] = {}
+        self._before: dict[str, tuple[torch.Tensor, dict[str, Any]]] = {}
         self._omitted: list[str] = []
         self.learner = TorchLearner(dataclasses.replace(recipe, before_step=self._watch), model, lambda doubt: None)
 
-    def check(self, choices: Choices, batch: Any) -> None:
+    def check(self, choices: Choices, batch: Batch) -> None:
         self._is_watching = True
         self.learner.train(choices, batch, 1.0)
         self._is_watching = False
@@ -41,12 +42,12 @@ class FirstStep:
                 "may learn badly. Pass optimizer=lambda parameters: torch.optim.AdamW(parameters, 1e-3)."
             )
 
-    def _watch(self, optimizer: Any, *_: Any) -> None:
+    def _watch(self, optimizer: torch.optim.Optimizer, *_: object) -> None:
         if not self._is_watching:
             return
         groups = {weight: group for group in optimizer.param_groups for weight in group["params"]}
         # Weights that share their memory get each other's steps from any optimizer.
-        users = collections.Counter(one.data_ptr() for one in groups)
+        users = collections.Counter(weight.data_ptr() for weight in groups)
         for name, weight in (pair for pair in self._model.named_parameters() if pair[1].requires_grad):
             if weight not in groups:
                 self._omitted += [name] * self._is_own
@@ -62,7 +63,7 @@ class FirstStep:
         return torch.allclose(_sample(weight), expected, rounding, _SHARE_OF_RATE * settings["lr"], equal_nan=True)
 
 
-def _sample(tensor: Any) -> Any:
+def _sample(tensor: torch.Tensor) -> torch.Tensor:
     return tensor.detach().flatten()[:: tensor.numel() // _COMPARED_NUMBERS | 1].to("cpu", torch.float32, copy=True)
 
 

@@ -5,18 +5,18 @@ from __future__ import annotations
 import dataclasses
 import functools
 from collections.abc import Iterator
-from typing import Any
 
 import torch
 
 from .._client.launcher import ConfigurationError
 from .._job.copies import own_generators
 from .._job.task import Data, Task
+from .._supernet.split import Batch
 from .._supernet.torch_tensors import to_device
 from .space import ModelSpace
 
 
-def names_in(module: Any) -> Iterator[str]:
+def names_in(module: torch.nn.Module) -> Iterator[str]:
     tensors = (*module.named_parameters(), *module.named_buffers())
     return (name for name, tensor in tensors if torch.nn.parameter.is_lazy(tensor))
 
@@ -27,12 +27,12 @@ class Initializer:
     data: Data
 
     @functools.cached_property
-    def _batch(self) -> Any:
+    def _batch(self) -> Batch:
         with own_generators():
             return next(self.data.splits()["train"].minibatches(0, [0], self.data.batch_size))
 
     @torch.no_grad()
-    def __call__(self, model: Any) -> None:
+    def __call__(self, model: torch.nn.Module) -> None:
         """With choices, it runs each branch that has such a layer."""
         space, modes = ModelSpace(model), {module: module.training for module in model.modules()}
         for branch in space.branches:

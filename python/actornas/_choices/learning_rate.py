@@ -51,7 +51,7 @@ def found(net: Supernet, splits: Mapping[str, Split], choices: Choices, steps: i
 def best_and_other(loss_at: Callable[[float], float]) -> tuple[float, float]:
     """Returns the best rate of short trainings, and the furthest one that ties with it."""
     best = best_rate(loss_at, USUAL)
-    start = min(range(len(RATES)), key=lambda one: abs(math.log(RATES[one] / best)))
+    start = min(range(len(RATES)), key=lambda index: abs(math.log(RATES[index] / best)))
     lowest = loss_at(RATES[start])
 
     def ties(other: int) -> bool:

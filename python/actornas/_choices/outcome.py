@@ -68,8 +68,9 @@ class Outcome:
                 and (gain := prepared.gain(read(folders[self._winners[0]["folder"]]))) < SLIGHT_GAIN
             ):
                 self._warnings.append(
-                    f"The chosen model has hardly learned: its loss is {100 * max(0, gain):.0f} % lower than with one output "
-                    "for all rows. Check the data and learning_rate. If the loss was still falling, train for longer."
+                    f"The chosen model has hardly learned: its loss is {100 * max(0, gain):.0f} % lower than with one "
+                    "output for all rows. Check the data and learning_rate. If the loss was still falling, train for "
+                    "longer."
                 )
         if LATENCY not in self._bounds.loosest:
             for numbers, time in zip(self._numbers.values(), prepared.milliseconds([*folders.values()], read)):

@@ -44,7 +44,8 @@ def initialized(model: Any, initialize: Callable[[Any], None]) -> Any:
             raise
         except Exception as error:
             raise ConfigurationError(
-                f"loss fails while the lazy layers get their sizes: {error!r:.300}. Each keeps one size for all choices."
+                f"loss fails while the lazy layers get their sizes: {error!r:.300}. "
+                "Each keeps one size for all choices."
             ) from error
     return model
 

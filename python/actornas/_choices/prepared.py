@@ -72,7 +72,8 @@ class Prepared:
             raise ConfigurationError(f"evaluate returns {min(taken)!r}, which the search measures. Use another name.")
         if self._job.objective not in numbers:
             raise ConfigurationError(
-                f"The objective is {self._job.objective!r}, but the numbers are {list(numbers)}. Return it from evaluate."
+                f"The objective is {self._job.objective!r}, but the numbers are {list(numbers)}. "
+                "Return it from evaluate."
             )
         checks.warn_of_own_draws(functools.partial(self._numbers, model), self.splits)
 

@@ -28,7 +28,8 @@ class FoundModel:
         kept: the minibatch after which it had these weights, which are the best validated ones.
         learning_rate: the highest rate of its training. None with your own optimizer.
         origin: `"your design"`, `"your design, scaled"`, a name in `designs`, `"simple design"`,
-            `"baseline model"`, `"mixture of the leaders"` or `"strategy's proposal"`. Empty if no designs have competed.
+            `"baseline model"`, `"mixture of the leaders"` or `"strategy's proposal"`. Empty if no designs have
+            competed.
         path: the file for `torch.export.load`, or that of the weights if PyTorch cannot export the model.
         folder: the run.
         baseline: the baseline model, which is your design with as much training. None if there is none.
@@ -72,7 +73,10 @@ class FoundModel:
         return self.baseline.numbers if self.baseline else None
 
     def load(self, device: Any = "cpu") -> Any:
-        """Returns a new module of the model's class, in evaluation mode. It warns if your code now builds another model."""
+        """Returns a new module of the model's class, in evaluation mode.
+
+        It warns if your code now builds another model.
+        """
         from . import files
 
         if self._model is None:
@@ -95,7 +99,10 @@ class FoundModel:
         rate = f" at the rate {self.learning_rate:g}" if self.learning_rate else ""
         kept = [f"{one.kept:,} for the {name}" for name, one in named[::-1] if one and one.kept < one.minibatches]
         notes = [
-            f"Trained for {counted(self.minibatches, 'minibatch')}{rate}. FLOPs are per row. Latency is for a batch of {rows}.",
+            (
+                f"Trained for {counted(self.minibatches, 'minibatch')}{rate}. FLOPs are per row. "
+                f"Latency is for a batch of {rows}."
+            ),
             *[f"The best weights are from minibatch {', and '.join(kept)}."] * bool(kept),
             *self._notes,
             *[f"There is no model.pt2, because {failure}"] * bool(failure),
@@ -146,7 +153,10 @@ class FoundModels(list[FoundModel]):
         named = {"baseline model": self.baseline, **titles}
         rows = first._description["latency_rows"]
         notes = [
-            f"Trained for {counted(first.minibatches, 'minibatch')}. FLOPs are per row. Latency is for a batch of {rows}.",
+            (
+                f"Trained for {counted(first.minibatches, 'minibatch')}. FLOPs are per row. "
+                f"Latency is for a batch of {rows}."
+            ),
             " ".join(f"{title[0].upper()}{title[1:]}: {one.origin}." for title, one in titles.items() if one.origin),
             *self._notes,
         ]

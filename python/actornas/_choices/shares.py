@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any
+from typing import TYPE_CHECKING
 
 from .._client.launcher import ConfigurationError
 from .._job import checks
@@ -12,8 +12,11 @@ from .setup import Setup
 from .space import ModelSpace
 from .supernet import Supernet
 
+if TYPE_CHECKING:
+    import torch
 
-def resolved(job: Setup, kind: type[Supernet], design: Callable[[], Any]) -> Bounds:
+
+def resolved(job: Setup, kind: type[Supernet], design: Callable[[], torch.nn.Module]) -> Bounds:
     """`design` builds the plain module."""
     if not (bounds := job.bounds or Bounds()).shares:
         return bounds
@@ -21,7 +24,7 @@ def resolved(job: Setup, kind: type[Supernet], design: Callable[[], Any]) -> Bou
         module = design().eval()
         net = kind(job, device := checks.only_device(module), job.data.splits())
         meter = net.meter_of(module, net.rows, device)
-        return bounds.of_design({one: meter.total(one, ModelSpace(module).branches) for one in bounds.shares})
+        return bounds.of_design({cost: meter.total(cost, ModelSpace(module).branches) for cost in bounds.shares})
     except ConfigurationError:
         raise
     except Exception as error:

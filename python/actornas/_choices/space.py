@@ -109,7 +109,10 @@ class ModelSpace:
             self.options[site.decision] = first.choice._options
 
     def _condition_of(self, name: str) -> Condition:
-        """Returns what all places of a decision require. Exact alternatives would each become a decision of their own."""
+        """Returns what all places of a decision require.
+
+        Exact alternatives would each become a decision of their own.
+        """
         ways = [one.branch.when for one in self.sites if one.decision == name]
         common = (other for other in ways[0] if all(other in way for way in ways))
         allowed = {other: frozenset(place for way in ways for place in way[other]) for other in common}

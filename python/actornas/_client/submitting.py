@@ -112,7 +112,8 @@ def _compare(job: str, stored: str, stem: str, state: str, search: str, is_named
         )
     if stored and stored != job:
         warn(
-            f"The search {search} keeps its own code and variables, which differ from this call's. For yours, give the call a new name."
+            f"The search {search} keeps its own code and variables, which differ from this call's. "
+            "For yours, give the call a new name."
         )
     elif not stored and is_named and state != "finished":
         warn_of_continued(search)

@@ -39,11 +39,11 @@ def changed_variables(modules: Collection[str]) -> set[Variable]:
     except ImportError as error:
         warn(f"The nodes import {', '.join(sorted(modules))} anew, without your changes to variables, because {error}.")
         return set()
-    changed = {one: digest for one, digest in _digests(modules).items() if imported.get(one) != digest}
-    changed = {one: digest for one, digest in changed.items() if not _is_temporary(value_of(one))}
-    lost = {one for one, digest in changed.items() if digest.startswith(_UNPICKLABLE)}
-    for one in sorted(lost):
-        warn(f"The nodes do not get {'.'.join(filter(None, one))}, because {changed[one]} cannot be sent.")
+    changed = {variable: digest for variable, digest in _digests(modules).items() if imported.get(variable) != digest}
+    changed = {variable: digest for variable, digest in changed.items() if not _is_temporary(value_of(variable))}
+    lost = {variable for variable, digest in changed.items() if digest.startswith(_UNPICKLABLE)}
+    for variable in sorted(lost):
+        warn(f"The nodes do not get {'.'.join(filter(None, variable))}, because {changed[variable]} cannot be sent.")
     return changed.keys() - lost
 
 
@@ -135,7 +135,7 @@ class _StablePickler(ClusterPickler):
     def persistent_id(self, value: object) -> object:
         return sorted(map(_digest, value)) if isinstance(value, (set, frozenset)) else None
 
-    def reducer_override(self, value: Any) -> Any:
+    def reducer_override(self, value: object) -> object:
         torch = sys.modules.get("torch")
         if torch and isinstance(value, torch.Tensor) and value.layout == torch.strided:
             if not value.is_cpu:

@@ -19,16 +19,16 @@ class Surroundings:
         script = vars(sys.modules["__main__"])
         self.state, self.script, self.names = state, script.get("__file__"), set(script)
         self._folder = self._copy = os.getcwd()
-        self._path = [os.path.abspath(one) for one in map(str, sys.path) if not _is_installed(one)]
+        self._path = [os.path.abspath(entry) for entry in map(str, sys.path) if not _is_installed(entry)]
         self._arguments = sys.argv
 
     def move_to(self, copy: Path) -> None:
         """Lets a copy of the folder replace it. Folders outside come last in the import path."""
         self._copy = str(copy)
         os.chdir(copy)
-        inside = [one for one in self._path if Path(one).is_relative_to(self._folder)]
-        sys.path[:0] = [str(copy / Path(one).relative_to(self._folder)) for one in inside]
-        sys.path += [one for one in self._path if one not in inside]
+        inside = [entry for entry in self._path if Path(entry).is_relative_to(self._folder)]
+        sys.path[:0] = [str(copy / Path(entry).relative_to(self._folder)) for entry in inside]
+        sys.path += [entry for entry in self._path if entry not in inside]
 
     def read(self, file: BinaryIO) -> Any:
         """Loads a pickle that may refer to the variables of modules, and to paths in the folder."""
@@ -45,7 +45,7 @@ class Surroundings:
         surroundings = self
 
         class Unpickler(pickle.Unpickler):
-            def persistent_load(self, place: Any) -> object:
+            def persistent_load(self, place: str | tuple[Callable[[str], object], bytes]) -> object:
                 if isinstance(place, str):
                     return surroundings.state.value_at(place)
                 kind, inside = place[0], os.fsdecode(place[1])
@@ -56,8 +56,8 @@ class Surroundings:
     def _folder_with(self, inside: str) -> str:
         """Returns the folder that has more of a path, which may be a pattern. The caller's may be on a shared disk."""
         path = PurePath(inside.lstrip(os.sep))
-        folders = ((one, part) for part in (path, *path.parents) for one in (self._folder, self._copy))
-        return next(one for one, part in folders if os.path.exists(os.path.join(one, part)))
+        folders = ((folder, part) for part in (path, *path.parents) for folder in (self._folder, self._copy))
+        return next(folder for folder, part in folders if os.path.exists(os.path.join(folder, part)))
 
 
 def _is_installed(folder: str) -> bool:

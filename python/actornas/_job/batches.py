@@ -5,9 +5,8 @@ from __future__ import annotations
 import itertools
 import math
 from collections.abc import Iterator, Sequence
-from typing import Any
 
-from .._supernet.split import Job, Split
+from .._supernet.split import Batch, Job, RowKey, Split
 
 _GOLDEN_RATIO = 0.618
 
@@ -24,10 +23,10 @@ class GivenBatches(Split):
         strides = itertools.count(round(_GOLDEN_RATIO * self._usual))
         self._stride = next(stride for stride in strides if math.gcd(stride, self._usual) == 1)
 
-    def numbers(self) -> Sequence[Any]:
+    def numbers(self) -> Sequence[RowKey]:
         return self._whole.numbers()
 
-    def take(self, chosen: list[int]) -> Any:
+    def take(self, chosen: list[int]) -> Batch:
         return self._whole.take(chosen)
 
     def fingerprint(self) -> str:
@@ -36,12 +35,12 @@ class GivenBatches(Split):
     def batches_per_pass(self, batch_size: int) -> int:
         return self._usual
 
-    def rows_of(self, seed: int, step: int, batch_size: int) -> list[Any]:
+    def rows_of(self, seed: int, step: int, batch_size: int) -> list[RowKey]:
         """Successive steps lie far apart, because the data may be sorted."""
         return self._batches[(seed + step * self._stride) % self._usual]
 
-    def _all_rows(self, batch_size: int) -> list[list[Any]]:
+    def _all_rows(self, batch_size: int) -> list[list[RowKey]]:
         return self._batches
 
-    def _read(self, jobs: list[Job]) -> Iterator[Any]:
+    def _read(self, jobs: list[Job]) -> Iterator[Batch]:
         return self._whole._read(jobs)

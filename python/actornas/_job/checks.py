@@ -42,7 +42,10 @@ def warn_of_own_draws(measure: Callable[[str], Numbers], splits: Container[str])
 def hint(error: Exception) -> str:
     """Returns advice on a usual fault in the user's functions, and otherwise an empty text."""
     if re.search("does not require grad|must require grad", str(error)):
-        return "Validation runs without gradients. If the function needs those of its input, put @torch.enable_grad() above it."
+        return (
+            "Validation runs without gradients. "
+            "If the function needs those of its input, put @torch.enable_grad() above it."
+        )
     is_about_types = isinstance(error, RuntimeError) and re.search(r"(?i)\b(double|float64|long)\b", str(error))
     return bool(is_about_types) * (
         "Inputs need the model's type, and classes int64. Convert the data, as in x.astype('float32') or x.float()."

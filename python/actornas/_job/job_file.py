@@ -14,7 +14,7 @@ import sys
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 from types import CodeType
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from .._client.diagnostics import warn
 from .._function import module_state
@@ -23,7 +23,10 @@ from .._function.pickling import ClusterPickler
 from .._function.surroundings import Surroundings
 from .._runtime import torch_settings
 from .._supernet.torch_tensors import worker_device
-from .proof import Proof
+from .proof import Proof, Provable
+
+if TYPE_CHECKING:
+    import torch
 
 
 class OtherResultError(Exception):
@@ -61,20 +64,21 @@ class Header:
         ]
 
 
-def write(job: Any, device: Any, file: Path) -> str:
+def write(job: Provable, device: torch.device, file: Path) -> str:
     """Returns a digest of the user's code in the job and in its modules, with the settings changed there."""
     with open(os.devnull, "wb") as nowhere:
         (seen := ClusterPickler(nowhere)).dump(job)
     modules, packages = module_state.reached_from(seen.modules)
     for path in module_state.edited_files(modules.values()):
         warn(
-            f"{path} has changed since its import, and the nodes run its new code. Reload the module, or restart Python."
+            f"{path} has changed since its import, and the nodes run its new code. "
+            "Reload the module, or restart Python."
         )
     state = module_state.ModuleState(is_limited=False, only=(changed := changed_variables(modules)))
     settings = [
-        (one, str(value).removeprefix(os.getcwd()))
-        for one in sorted(changed)
-        if isinstance(value := value_of(one), (int, float, str))
+        (variable, str(value).removeprefix(os.getcwd()))
+        for variable in sorted(changed)
+        if isinstance(value := value_of(variable), (int, float, str))
     ]
     proof = Proof.of(job, device)
     header = Header(
@@ -83,7 +87,7 @@ def write(job: Any, device: Any, file: Path) -> str:
     with file.open("wb") as content:
         pickle.dump(header, content)
         ClusterPickler(content, state.places).dump(job)
-    code = sorted({repr([*_parts(one)]) for one in seen.codes}), header.sources, settings
+    code = sorted({repr([*_parts(compiled)]) for compiled in seen.codes}), header.sources, settings
     return hashlib.sha256(repr(code).encode()).hexdigest()[:8]
 
 

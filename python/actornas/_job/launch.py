@@ -170,12 +170,16 @@ class Launch:
         if names := [name for name in own if own[name] != stored.get(name)]:
             raise ConfigurationError(
                 f"The run {run} has a model for other data: {names[0]} has {own[names[0]]} here, but had "
-                f"{stored.get(names[0], 'no rows')}. Give this call another name, or load that model with actornas.restore."
+                f"{stored.get(names[0], 'no rows')}. "
+                "Give this call another name, or load that model with actornas.restore."
             )
 
 
 def _fetch(trials: Trials) -> Path:
-    """Downloads `best` for good. Its parent becomes the folder of the trials, unless this machine sees the run's own."""
+    """Downloads `best` for good.
+
+    Its parent becomes the folder of the trials, unless this machine sees the run's own.
+    """
     run = Path(FETCHED, trials.folder.name).absolute()
     run.mkdir(parents=True, exist_ok=True)
     run.with_name(".gitignore").write_text("*\n", encoding="utf-8")  # this also keeps it out of snapshots

@@ -7,12 +7,11 @@ import math
 import random
 import statistics
 from collections.abc import Callable, Container, Mapping
-from typing import Any
 
 import torch
 
 from .._runtime.randomness import seed_all
-from .._supernet.split import Split
+from .._supernet.split import Batch, Split
 from .._supernet.torch_tensors import has_coarse_weights, to_device
 from .._supernet.totals import Numbers, Totals, differ, mean
 from .scoring import Scorer, silent_metrics
@@ -32,7 +31,12 @@ class Measurement:
     """
 
     def __init__(
-        self, scorer: Callable[[], Scorer], splits: Mapping[str, Split], batch_size: int, seed: int, device: Any
+        self,
+        scorer: Callable[[], Scorer],
+        splits: Mapping[str, Split],
+        batch_size: int,
+        seed: int,
+        device: torch.device,
     ) -> None:
         self.warnings: list[str] = []
         self._scorer, self._size, self._seed, self._device = scorer, batch_size, seed, device
@@ -41,7 +45,7 @@ class Measurement:
 
     @torch.no_grad()
     def corrected(
-        self, title: str, build: Callable[[], Any], seen: Mapping[str, float], silent: Container[str] = ()
+        self, title: str, build: Callable[[], torch.nn.Module], seen: Mapping[str, float], silent: Container[str] = ()
     ) -> dict[str, float]:
         """Returns the numbers that the search has seen, with the values of the module that a function builds.
 
@@ -64,7 +68,7 @@ class Measurement:
             )
         return {**seen, **{name: _or_nan(value) for name, value in changed.items()}}
 
-    def _numbers(self, module: Any) -> Numbers:
+    def _numbers(self, module: torch.nn.Module) -> Numbers:
         numbers: Numbers = {}
         for part, split in self._splits.items():
             scorer = self._scorer()
@@ -77,23 +81,26 @@ class Measurement:
             self._doubt_order(module, loss)
         return numbers
 
-    def _read(self, scorer: Scorer, module: Any, split: Split, count: int | None) -> Numbers:
+    def _read(self, scorer: Scorer, module: torch.nn.Module, split: Split, count: int | None) -> Numbers:
         jobs = split.jobs(self._seed, self._size)[:count]
         return scorer.numbers(lambda batch: scorer.of_batch(module, to_device(batch, self._device)), split, jobs)
 
-    def _is_steady(self, module: Any, name: str) -> bool:
+    def _is_steady(self, module: torch.nn.Module, name: str) -> bool:
         """A time differs between any two measurements."""
         with contextlib.suppress(Exception):
             first, second = (self._read(self._scorer(), module, self._splits["valid"], 1) for _ in range(2))
             return not differ(first[name := name.removeprefix("test_")], second[name], _ROUNDING)
         return True
 
-    def _doubt_all_rows(self, module: Any, split: Split, scorer: Scorer, name: str, whole: float | None) -> None:
+    def _doubt_all_rows(
+        self, module: torch.nn.Module, split: Split, scorer: Scorer, name: str, whole: float | None
+    ) -> None:
         """The value of all rows is the wanted one, unless it is a rank, or the batches of a loader are groups."""
         own, counts = ([*column] for column in zip(*scorer.of_batches[name]))
         if not differ(whole, usual := mean(own, counts), _NOTABLE):
             return
-        # The best rows of all may simply be those of one batch. A largest error is that of one batch too, but no round one.
+        # The best rows of all may simply be those of one batch.
+        # A largest error is that of one batch too, but no round one.
         is_of_a_batch = whole is not None and whole in own and (whole.is_integer() or own.count(whole) > 1)
         if not (name in scorer.inexact or is_of_a_batch):
             if not split.is_loader:
@@ -106,21 +113,22 @@ class Measurement:
         self.doubted.add(name)
         self.warnings.append(
             f"The result has {name} {_or_nan(whole):#.4g} for all rows at once, and the mean over your batches is "
-            f"{_or_nan(usual):#.4g}. Say which you want: let evaluate return (function, targets, outputs) for all rows, "
-            "or (statistics.fmean, [float(value)]) if each batch is a group, such as a query."
+            f"{_or_nan(usual):#.4g}. Say which you want: let evaluate return (function, targets, outputs) for all "
+            "rows, or (statistics.fmean, [float(value)]) if each batch is a group, such as a query."
         )
 
-    def _doubt_order(self, module: Any, loss: float) -> None:
+    def _doubt_order(self, module: torch.nn.Module, loss: float) -> None:
         """Weights of classes cancel in a batch of one class."""
         function = self._scorer().task.loss
         mixed = self._of_mixed_rows(self._splits["valid"], lambda batch: float(function(module, batch)))
         if _are_apart([loss], mixed, mixed) and differ(loss, other := statistics.fmean(mixed), _BY_ORDER):
             self.warnings.append(
-                f"The loss is {loss:#.4g} on the batches of valid, but {other:#.4g} if its rows are mixed. If their order "
-                "has no meaning, as when they are sorted by class, shuffle them: the search has ranked by the first value."
+                f"The loss is {loss:#.4g} on the batches of valid, but {other:#.4g} if its rows are mixed. If their "
+                "order has no meaning, as when they are sorted by class, shuffle them: the search has ranked by the "
+                "first value."
             )
 
-    def _of_mixed_rows(self, split: Split, measure: Callable[[Any], float | None]) -> list[float]:
+    def _of_mixed_rows(self, split: Split, measure: Callable[[Batch], float | None]) -> list[float]:
         batches = [rows for _, _, rows in split.jobs(self._seed, self._size)]
         rows, size, values = [row for batch in batches for row in batch], len(batches[0]), []
         seed_all(self._seed)
@@ -135,7 +143,7 @@ def _are_apart(own: list[float], mixed: list[float], like_own: list[float]) -> b
     """Whether two means differ by more than chance. `like_own` varies as the first values do."""
     if min(len(mixed), len(like_own)) < _LEAST_BATCHES:
         return False
-    error = math.sqrt(sum(statistics.variance(one) / len(one) for one in (mixed, like_own)))
+    error = math.sqrt(sum(statistics.variance(values) / len(values) for values in (mixed, like_own)))
     return abs(statistics.fmean(own) - statistics.fmean(mixed)) > _STANDARD_ERRORS * error + _ROUNDING
 
 
@@ -143,7 +151,7 @@ def _or_nan(value: float | None) -> float:
     return math.nan if value is None else value
 
 
-def _cause(module: Any) -> str:
+def _cause(module: torch.nn.Module) -> str:
     if has_coarse_weights(module):
         return "Its weights of 16 bits are the likely cause."
     return (

@@ -4,16 +4,28 @@ from __future__ import annotations
 
 import dataclasses
 import math
-from typing import Any
+from collections.abc import Callable, Mapping
+from typing import Any, Protocol
 
 import torch
 from torch.overrides import TorchFunctionMode
 
 from .._runtime.randomness import seed_all
+from .._supernet.split import Batch, Split
 from .._supernet.torch_tensors import to_device
+from .task import Data
 
 # The shares by which rounding may change a loss: with 32 bits on CPUs, and otherwise.
 _EXACT, _ROUGH = 1e-4, 2e-2
+
+
+class Provable(Protocol):
+    """The part of a job that a proof needs."""
+
+    data: Data
+
+    def probe(self, device: torch.device, splits: Mapping[str, Split]) -> Callable[[Batch], torch.Tensor]:
+        """Returns the loss of a fixed model, as a function of a batch."""
 
 
 @dataclasses.dataclass(frozen=True)
@@ -31,7 +43,7 @@ class Proof:
     is_random: bool
 
     @staticmethod
-    def of(job: Any, device: Any) -> Proof | None:
+    def of(job: Provable, device: torch.device) -> Proof | None:
         """Returns None if the loss does not repeat in this process, as with a generator of the user's own."""
         try:
             loss = _loss(job, device)
@@ -44,7 +56,7 @@ class Proof:
         is_exact = is_on_cpu and not precision.has_16_bits and torch.get_float32_matmul_precision() == "highest"
         return Proof(loss, is_on_cpu, is_exact, is_random) if _agree(loss, again, _EXACT) else None
 
-    def other_loss(self, job: Any, device: Any) -> float | None:
+    def other_loss(self, job: Provable, device: torch.device) -> float | None:
         """Returns the loss of this process, if rounding does not explain its difference."""
         loss, is_on_cpu = _loss(job, device), device.type == "cpu"
         if self.is_random and not (self.is_on_cpu and is_on_cpu):
@@ -53,7 +65,7 @@ class Proof:
 
 
 @torch.no_grad()
-def _loss(job: Any, device: Any, seed: int = 0) -> float:
+def _loss(job: Provable, device: torch.device, seed: int = 0) -> float:
     splits = job.data.splits()
     [(batch, _)] = splits["valid"].counted(splits["valid"].jobs(0, job.data.batch_size, [0]))
     seed_all(0)
@@ -62,14 +74,16 @@ def _loss(job: Any, device: Any, seed: int = 0) -> float:
     return float(loss_of(to_device(batch, device)))
 
 
-def _agree(one: float, other: float, share: float) -> bool:
-    return math.isclose(one, other, rel_tol=share, abs_tol=share / 100)
+def _agree(loss: float, other: float, share: float) -> bool:
+    return math.isclose(loss, other, rel_tol=share, abs_tol=share / 100)
 
 
 class _Precision(TorchFunctionMode):
     has_16_bits = False
 
-    def __torch_function__(self, function: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
+    def __torch_function__(
+        self, function: Callable[..., object], types: object, args: Any = (), kwargs: Any = None
+    ) -> object:
         result = function(*args, **kwargs or {})
         self.has_16_bits |= isinstance(result, torch.Tensor) and result.dtype in (torch.float16, torch.bfloat16)
         return result

@@ -30,10 +30,15 @@ _MOST_ROWS, _INPUT_NUMBERS, _STORED_NUMBERS, _MOST_CALLS = 8, 128, 64, 64
 _ROUNDING, _COARSE_ROUNDING = (2e-3, 2e-5), (0.1, 0.03)
 _PRIME = 65521
 
+_Entry = dict[str, Any]
+"""The JSON of one module: its `call` and its `outputs`."""
+_Output = dict[str, Any]
+"""The JSON of one output: its `shape` and some of its `values`."""
 
-def write(folder: Path, model: Any, use: Callable[[Any], Any]) -> None:
+
+def write(folder: Path, model: torch.nn.Module, use: Callable[[torch.nn.Module], object]) -> None:
     """Stores the outputs of the outermost modules that `use` calls with plain arguments. It gets a copy on the CPU."""
-    stored: dict[str, Any] = {}
+    stored: dict[str, _Entry] = {}
     (module, used), paths = (on_cpu(working_copy(model)) for _ in range(2)), [""]  # `use` may change the mode
     with own_generators(), torch.no_grad():
         while paths and len(stored) < _MOST_CALLS:
@@ -48,7 +53,7 @@ def write(folder: Path, model: Any, use: Callable[[Any], Any]) -> None:
     (folder / OUTPUTS).write_text(json.dumps(stored) + "\n", encoding="utf-8")
 
 
-def check(folder: Path, model: Any) -> None:
+def check(folder: Path, model: torch.nn.Module) -> None:
     """Warns if a loaded module computes something else. A folder without the file passes."""
     if not (folder / OUTPUTS).exists():
         return
@@ -63,14 +68,17 @@ def check(folder: Path, model: Any) -> None:
         if fault:
             warn(
                 f"The loaded model is not the one that was trained: {path or 'it'} {fault}. So the numbers of "
-                f"{relative(folder)} do not hold for it. Its function or class has changed, or a variable that they read."
+                f"{relative(folder)} do not hold for it. "
+                "Its function or class has changed, or a variable that they read."
                 + f" {GRAPH} in that folder has the trained model."
                 * (folder / GRAPH).exists()
             )
             return
 
 
-def _first_calls(module: Any, paths: list[str], use: Callable[[Any], Any]) -> dict[str, Call]:
+def _first_calls(
+    module: torch.nn.Module, paths: list[str], use: Callable[[torch.nn.Module], object]
+) -> dict[str, Call]:
     calls = {}
     with contextlib.suppress(Exception), contextlib.ExitStack() as hooks:
         for path in (path for path in paths if not isinstance(member(module, path), torch.jit.ScriptModule)):
@@ -79,9 +87,9 @@ def _first_calls(module: Any, paths: list[str], use: Callable[[Any], Any]) -> di
     return {path: own[0] for path, own in calls.items() if own}
 
 
-def _entry(module: Any, call: Call) -> dict[str, Any] | None:
+def _entry(module: torch.nn.Module, call: Call) -> _Entry | None:
     """Returns the first invented call whose outputs repeat. A model may need all rows, or reject arbitrary integers."""
-    widest = max((math.prod(one.shape[1:]) for one in tensors_of((call.args, call.kwargs))), default=1)
+    widest = max((math.prod(tensor.shape[1:]) for tensor in tensors_of((call.args, call.kwargs))), default=1)
     for rows, integer in itertools.product(
         (max(2, min(_MOST_ROWS, _INPUT_NUMBERS // (widest or 1))), None), (None, 1, 0)
     ):
@@ -93,7 +101,7 @@ def _entry(module: Any, call: Call) -> dict[str, Any] | None:
     return None
 
 
-def _described(value: Any, rows: int | None, integer: int | None) -> Any:
+def _described(value: Any, rows: int | None, integer: int | None) -> object:
     if value is None or isinstance(value, (bool, int, float)):
         return value
     if type(value) in (list, tuple):
@@ -107,11 +115,11 @@ def _described(value: Any, rows: int | None, integer: int | None) -> Any:
     return {"tensor": [type_name(value), list((value[:rows] if value.dim() else value).shape), *ends]}
 
 
-def _ends(tensor: Any) -> list[float]:
+def _ends(tensor: torch.Tensor) -> list[float]:
     return [float(end) for end in tensor.double().nan_to_num(0, 0, 0).aminmax()]
 
 
-def _invented(described: Any) -> Any:
+def _invented(described: object) -> Any:
     """Gives the same values in each version of PyTorch, which its random numbers need not."""
     if not isinstance(described, dict):
         return described
@@ -129,36 +137,44 @@ def _invented(described: Any) -> Any:
     return values.to(dtype)
 
 
-class _Fields(dict[str, Any]):
+class _Fields(dict[str, object]):
     """Has its keys as attributes too, like the batch of a tokenizer."""
 
-    def __getattr__(self, name: str) -> Any:
+    def __getattr__(self, name: str) -> object:
         if name not in self:
             raise AttributeError(name)
         return self[name]
 
 
-def _outputs(module: Any, entry: Mapping[str, Any]) -> list[dict[str, Any]]:
+def _outputs(module: torch.nn.Module, entry: _Entry) -> list[_Output]:
     """Returns the shape and some values of each finite output of floats."""
     args, kwargs = _invented(entry["call"])
     seed_all(0)
     with without_fast_path(), torch.autocast("cpu", enabled=False):
-        tensors = [one for one in tensors_of(module(*args, **kwargs)) if one.is_floating_point() and one.numel()]
-    samples = ((one, one.flatten()[:: one.numel() // _STORED_NUMBERS | 1][:_STORED_NUMBERS]) for one in tensors)
+        tensors = [
+            tensor for tensor in tensors_of(module(*args, **kwargs)) if tensor.is_floating_point() and tensor.numel()
+        ]
+    samples = (
+        (tensor, tensor.flatten()[:: tensor.numel() // _STORED_NUMBERS | 1][:_STORED_NUMBERS]) for tensor in tensors
+    )
     return [
-        {"shape": list(one.shape), "values": values.nan_to_num(math.nan, 0, 0).tolist()}
-        for one, values in samples
+        {"shape": list(tensor.shape), "values": values.nan_to_num(math.nan, 0, 0).tolist()}
+        for tensor, values in samples
         if not values.isnan().any()
     ][:_MOST_CALLS]
 
 
-def _are_among(expected: list[dict[str, Any]], found: list[dict[str, Any]], share: tuple[float, float]) -> bool:
+def _are_among(expected: list[_Output], found: list[_Output], share: tuple[float, float]) -> bool:
     """A class may have got further outputs."""
 
-    def agree(one: dict[str, Any], other: dict[str, Any]) -> bool:
-        most = share[0] * (max(one["values"]) - min(one["values"])) + share[1] * max(map(abs, one["values"])) + 1e-5
-        return one["shape"] == other["shape"] and all(
-            abs(a - b) <= most for a, b in zip(one["values"], other["values"])
+    def agree(output: _Output, other: _Output) -> bool:
+        most = (
+            share[0] * (max(output["values"]) - min(output["values"]))
+            + share[1] * max(map(abs, output["values"]))
+            + 1e-5
+        )
+        return output["shape"] == other["shape"] and all(
+            abs(a - b) <= most for a, b in zip(output["values"], other["values"])
         )
 
-    return all(any(agree(one, other) for other in found) for one in expected)
+    return all(any(agree(output, other) for other in found) for output in expected)

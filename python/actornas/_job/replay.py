@@ -72,7 +72,7 @@ class Replay:
         return has_pairs, {place for place, (one, other) in picks if other[0] > one[0] and other[1] == one[1]}
 
     def with_other_rows(self, batches: Sequence[int], picks: Container[int]) -> Any:
-        """Returns the result if these calls choose the lowest rows in the place of the highest, and the other way round."""
+        """Returns the result if these calls choose the lowest rows instead of the highest, and vice versa."""
         return self.result(batches, _Guard(picks))
 
     def result(self, batches: Sequence[int], guard: _Guard | None = None) -> Any:

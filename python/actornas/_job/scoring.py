@@ -37,7 +37,8 @@ class Scorer:
     Attributes:
         averaged: the other numbers of the latest measurement that are means over several batches.
         inexact: those of all rows that change a little if each row comes several times.
-        of_batches: for the numbers of all rows, the value and the rows of each batch, if that measurement has computed them.
+        of_batches: for the numbers of all rows, the value and the rows of each batch, if that measurement has computed
+            them.
     """
 
     def __init__(self, task: Task, progress: Callable[[], Any] = lambda: None) -> None:
@@ -147,7 +148,10 @@ class _Evaluation:
 
         @functools.cache
         def is_sound(name: str) -> bool:
-            """Copies of the rows change a time, a count, a rank, and all if `evaluate` sorts rows or draws random numbers."""
+            """Copies of the rows change a time, a count and a rank.
+
+            They change all numbers if `evaluate` sorts rows or draws random numbers.
+            """
             finite = sorted(pair for pair in zip(averaged.get(name, ()), self._succeeded) if math.isfinite(pair[0]))
             for value, place in {*finite[:_PROBED], *finite[-_PROBED:]}:
                 copied = replayed(*[place] * _COPIES)[name]

@@ -53,7 +53,10 @@ class JobCalls(Calls):
         return {name: value for name, value in given.items() if name != _VISIBLE} | self._visible
 
     def works_in_forks(self) -> bool:
-        """Tries it. Where PyTorch sees a GPU, any backward pass starts threads that a fork lacks, even one on the CPU."""
+        """Tries it.
+
+        Where PyTorch sees a GPU, any backward pass starts threads that a fork lacks, even one on the CPU.
+        """
         if self._job.device is not None and self._job.device.type != "cpu":
             return False
         with warnings.catch_warnings():

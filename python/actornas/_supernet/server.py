@@ -318,9 +318,9 @@ class Server:
             again = self._numbers(evaluate, data, jobs) if names else usual
             if names := [name for name in names if usual[name] == again[name]]:
                 self._doubts[
-                    f"The result has the mean over batches of {', '.join(names)}, which depends on their size. For the value "
-                    'of all rows, let evaluate return a function and its columns, as in {"f1": (f1_score, y, predicted)}. '
-                    "If the mean is right, return (statistics.fmean, [float(value)])"
+                    f"The result has the mean over batches of {', '.join(names)}, which depends on their size. "
+                    "For the value of all rows, let evaluate return a function and its columns, as in "
+                    '{"f1": (f1_score, y, predicted)}. If the mean is right, return (statistics.fmean, [float(value)])'
                 ] = None
 
     def _saved(self, choices: Choices, folder: str, batch: int | None) -> tuple[Callable[[Any], Any], Numbers]:

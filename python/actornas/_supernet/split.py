@@ -16,7 +16,11 @@ _READINGS = 8
 _SAMPLED_ROWS = 32
 _SAMPLED_NUMBERS = 20_000
 
-Job = tuple[int, int, list[Any]]
+Batch = Any
+"""Some rows of the user's data, in any form that the user's functions take."""
+RowKey = Any
+"""The index of a row. It is a number, unless the user's sampler yields something else."""
+Job = tuple[int, int, list[RowKey]]
 """The seed, the number and the rows of a batch."""
 
 
@@ -122,7 +126,7 @@ def _rows_of(parts: list[Any], chosen: list[int]) -> list[Any]:
 
 
 def _without_frames(name: str, data: Any) -> Any:
-    """Turns each DataFrame or Series among the parts into an array: of int64 if it has only integers, or else float32."""
+    """Turns each DataFrame or Series among the parts into an array: int64 if it has only integers, or else float32."""
 
     def array(part: Any) -> Any:
         if not hasattr(part, "iloc"):

@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING
 
 from .torch_tensors import COARSE
+
+if TYPE_CHECKING:
+    import torch
 
 
 class Masters:
@@ -15,12 +18,12 @@ class Masters:
         copies: by the names of the weights.
     """
 
-    def __init__(self, weights: Mapping[str, Any]) -> None:
+    def __init__(self, weights: Mapping[str, torch.Tensor]) -> None:
         self._weights = {name: weight for name, weight in weights.items() if weight.dtype in COARSE}
         self.copies = {name: weight.detach().float() for name, weight in self._weights.items()}
-        self._replaced: list[tuple[Any, Any]] = []
+        self._replaced: list[tuple[torch.Tensor, torch.Tensor]] = []
 
-    def widen(self, optimizer: Any, *_: Any) -> None:
+    def widen(self, optimizer: torch.optim.Optimizer, *_: object) -> None:
         for name, weight in self._weights.items():
             if (gradient := weight.grad) is None:
                 continue
@@ -30,7 +33,7 @@ class Masters:
             weight.grad, weight.data = None, master
             weight.grad = gradient.float()
             state = optimizer.state.get(weight, {})
-            state |= {key: one.float() for key, one in state.items() if getattr(one, "dtype", None) in COARSE}
+            state |= {key: value.float() for key, value in state.items() if getattr(value, "dtype", None) in COARSE}
 
     def narrow(self) -> None:
         while self._replaced:
