@@ -16,7 +16,7 @@ _LEAST_SHARE = 0.001
 def count(original: Original) -> float:
     """Returns the FLOPs or the parameters, as the table has them."""
     if original.request.measure == "parameters":
-        return float(sum(one.numel() for one in original.given.parameters()))
+        return float(sum(parameter.numel() for parameter in original.given.parameters()))
     call, rows = original.timed_call()
     return flops(call.repeat, original.module) / rows
 

@@ -12,21 +12,23 @@ from typing import Any
 from .._client import submitting
 from .._client.launcher import ConfigurationError, find
 from .._job import arguments
+from .._supernet.split import Batch
 from . import packages
 from .quality import RUNGS
 from .request import ONNX_RUNTIME, PYTORCH, Request
 from .results import SmallerModels
+from .user_types import Model, Result, Row
 
 # A call that gives no share plans with this size until it has measured.
 _USUAL_SIZE = 0.4
 
 
 def shrink(
-    model: Any,
+    model: object,
     *,
-    train: Any,
-    valid: Any = None,
-    loss: Callable[[Any, Any], Any] | None = None,
+    train: object,
+    valid: object = None,
+    loss: Callable[[Model, Batch], Result] | None = None,
     flops: float | Sequence[float] | None = None,
     parameters: float | Sequence[float] | None = None,
     latency: float | Sequence[float] | None = None,
@@ -34,18 +36,18 @@ def shrink(
     agreement: float | None = None,
     at_least: Mapping[str, float] | None = None,
     time: str | float | timedelta | None = None,
-    evaluate: Callable[[Any, Any], Mapping[str, Any]] | None = None,
-    test: Any = None,
+    evaluate: Callable[[Model, Batch], Mapping[str, Any]] | None = None,
+    test: object = None,
     batch_size: int = 64,
-    collate: Callable[[list[Any]], Any] | None = None,
+    collate: Callable[[list[Row]], Batch] | None = None,
     latency_batch_size: int | None = None,
     latency_runtime: str = "pytorch",
-    keep: Any = (),
+    keep: object = (),
     multiple_of: int | None = None,
     mode: str | None = None,
-    outputs: str | int | Sequence[str | int] | Callable[[Any, Any], Any] | None = None,
+    outputs: str | int | Sequence[str | int] | Callable[[Model, Batch], Result] | None = None,
     distill: str | Mapping[str, str] | None = "auto",
-    mask: Callable[[Any], Any] | None = None,
+    mask: Callable[[Batch], Result] | None = None,
     equal_layers: bool | None = None,
     learning_rate: float | None = None,
     minibatches: int = 1000,
@@ -57,14 +59,18 @@ def shrink(
     quiet: bool = False,
     cluster: str | None = None,
 ) -> SmallerModels:
-    """Returns a smaller trained model for each bound, or the smallest one with a quality. After Ctrl-C or a crash, the same call continues.
+    """Returns a smaller trained model for each bound, or the smallest one with a quality.
+
+    After Ctrl-C or a crash, the same call continues.
 
     Args:
         model: A trained torch.nn.Module. It stays unchanged.
-        train: A list of rows, a DataLoader, a Dataset, a tensor, or a tuple, dict or dataclass of tensors. It needs no labels.
+        train: A list of rows, a DataLoader, a Dataset, a tensor, or a tuple, dict or dataclass of tensors.
+            It needs no labels.
         valid: The data that ranks architectures. The default is a part of `train`.
         loss: (model, batch) -> a tensor to minimize beside the distance from the original. It then ranks the
-            architectures. Without it, a dict is passed to the model as keyword arguments, and a tuple as positional ones.
+            architectures. Without it, a dict is passed to the model as keyword arguments, and a tuple as
+            positional ones.
         flops: The bounds, as shares of the model's FLOPs, as in `[0.5, 0.25]`. Above 1, they are FLOPs for one row.
         parameters: The bounds as shares or as numbers of its parameters instead.
         latency: The bounds as shares of its measured latency instead.
@@ -75,7 +81,8 @@ def shrink(
         time: The time for everything, in seconds or as in `"10m"`.
         evaluate: (model, batch) -> named numbers for the table, such as accuracy or F1.
         test: The data for the numbers `test_*`.
-        batch_size: The rows of a batch, in training and in validation. A DataLoader has its own, and its own collate function.
+        batch_size: The rows of a batch, in training and in validation. A DataLoader has its own, and its own
+            collate function.
         collate: Turns a list of rows into a batch.
         latency_batch_size: The rows with which latency is measured. The default is a minibatch.
         latency_runtime: Where latency is measured: in `"pytorch"`, or in `"onnxruntime"` on the CPU.
@@ -109,13 +116,13 @@ def shrink(
     least = least_values(agreement, at_least)
     shares = {"flops": flops, "parameters": parameters, "latency": latency}
     amounts = _amounts_in({"flops": flops, "parameters": parameters, "latency_ms": latency_ms}, latency)
-    shares |= {name: [_USUAL_SIZE * one / max(own) for one in own] for name, own in amounts.items()}
+    shares |= {name: [_USUAL_SIZE * amount / max(own) for amount in own] for name, own in amounts.items()}
     measure, bounds = bounds_of(shares, bool(least), takes_amounts=True)
     _check_runtime(latency_runtime)
     seconds = None if time is None else arguments.seconds(time)
     positive = {"batch_size": batch_size, "latency_batch_size": latency_batch_size, "minibatches": minibatches}
     functions = {"loss": loss, "evaluate": evaluate, "outputs": outputs if callable(outputs) else None}
-    given = {name: one for name, one in functions.items() if one is not None}
+    given = {name: function for name, function in functions.items() if function is not None}
     counted = {"workers": workers} if isinstance(workers, int) else {}
     arguments.check(given, positive | counted | {"multiple_of": multiple_of}, learning_rate)
     _check_comparison(loss, outputs, distill, mask)
@@ -170,7 +177,7 @@ def shrink(
     return models
 
 
-def _check_comparison(loss: Any, outputs: Any, distill: Any, mask: Any) -> None:
+def _check_comparison(loss: object, outputs: object, distill: object, mask: object) -> None:
     kinds = ("logits", "values", "directions")
     if isinstance(distill, Mapping):
         is_right = bool(distill) and all(isinstance(name, str) and kind in kinds for name, kind in distill.items())
@@ -182,7 +189,7 @@ def _check_comparison(loss: Any, outputs: Any, distill: Any, mask: Any) -> None:
             "the names of outputs. With loss, it may be None."
         )
     names = outputs if isinstance(outputs, (list, tuple)) else [outputs]
-    if not (outputs is None or callable(outputs) or (names and all(isinstance(one, (str, int)) for one in names))):
+    if not (outputs is None or callable(outputs) or (names and all(isinstance(name, (str, int)) for name in names))):
         raise ConfigurationError(
             f"outputs is {outputs!r:.80}. It must be names or places of outputs, as in "
             '["logits"], or a function, as in outputs=lambda model, batch: model(batch[0]).'
@@ -193,13 +200,13 @@ def _check_comparison(loss: Any, outputs: Any, distill: Any, mask: Any) -> None:
         )
 
 
-def _check_runtime(runtime: Any) -> None:
+def _check_runtime(runtime: object) -> None:
     if runtime not in (PYTORCH, ONNX_RUNTIME):
         raise ConfigurationError(f'latency_runtime is {runtime!r:.80}. It must be "{PYTORCH}" or "{ONNX_RUNTIME}".')
     packages.require(f'latency_runtime="{runtime}"', *packages.ONNX * (runtime == ONNX_RUNTIME))
 
 
-def least_values(agreement: Any, at_least: Any) -> dict[str, float]:
+def least_values(agreement: float | None, at_least: Mapping[str, float] | None) -> dict[str, float]:
     if agreement is not None and not (isinstance(agreement, numbers.Real) and 0 < float(agreement) <= 1):
         raise ConfigurationError(
             f"agreement is {agreement!r:.80}. It must be one number above 0 and at most 1, as in 0.97."
@@ -214,13 +221,13 @@ def least_values(agreement: Any, at_least: Any) -> dict[str, float]:
     return {str(name): float(value) for name, value in given.items()}
 
 
-def _amounts_in(given: Mapping[str, Any], latency: Any) -> dict[str, list[float]]:
+def _amounts_in(given: Mapping[str, Any], latency: object) -> dict[str, list[float]]:
     """Returns the bounds that are no shares, by their measure."""
     found = {}
     for name, value in given.items():
         listed, least = list(value) if isinstance(value, (list, tuple)) else [value], int(name != "latency_ms")
-        if listed and all(isinstance(one, numbers.Real) and least < float(one) < math.inf for one in listed):
-            found[name.removesuffix("_ms")] = [float(one) for one in listed]
+        if listed and all(isinstance(bound, numbers.Real) and least < float(bound) < math.inf for bound in listed):
+            found[name.removesuffix("_ms")] = [float(bound) for bound in listed]
     if given["latency_ms"] is not None and ("latency" not in found or latency is not None):
         raise ConfigurationError(
             f"latency_ms is {given['latency_ms']!r:.80}. It must be milliseconds above 0, and replaces latency."
@@ -240,7 +247,7 @@ def bounds_of(given: Mapping[str, Any], has_quality: bool, takes_amounts: bool =
     measure, value = named[0]
     shares = [value] if isinstance(value, (numbers.Real, str)) else list(value)
     if not (
-        all(isinstance(one, numbers.Real) and 0 < float(one) < 1 for one in shares)
+        all(isinstance(share, numbers.Real) and 0 < float(share) < 1 for share in shares)
         and 0 < len(set(shares)) == len(shares) <= 16
     ):
         raise ConfigurationError(
@@ -249,4 +256,4 @@ def bounds_of(given: Mapping[str, Any], has_quality: bool, takes_amounts: bool =
             + (" For milliseconds, pass latency_ms." if measure == "latency" else " Or all are numbers above 1.")
             * takes_amounts
         )
-    return measure, [float(one) for one in shares]
+    return measure, [float(share) for share in shares]

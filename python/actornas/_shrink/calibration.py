@@ -6,7 +6,7 @@ import collections
 import dataclasses
 import itertools
 import math
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 import torch
@@ -19,6 +19,7 @@ from .elastic import Elastic
 from .network import Network
 from .padding import Masks
 from .tracing import BATCH_NORM, Ref, Step, names_in, substitute
+from .user_types import Leaf, Result
 
 # The covariance of more inputs would take over 600 MB.
 _MOST_INPUTS = 12288
@@ -48,7 +49,7 @@ class Reader:
     offset: str | None
     sign: int
 
-    def matrix(self, weight: Any) -> Any:
+    def matrix(self, weight: torch.Tensor) -> torch.Tensor:
         """Returns a weight as [outputs, inputs]. The inputs of a convolution are its channels at each tap."""
         return weight.flatten(1) if self.dim else weight.T
 
@@ -60,7 +61,7 @@ class Moments:
         gradients: the sum of the products of the gradients of the layer's results, or only the diagonal of that matrix.
     """
 
-    def __init__(self, first: Any) -> None:
+    def __init__(self, first: torch.Tensor) -> None:
         """The sums are taken around the mean of the first samples, which keeps their rounding errors small."""
         self.mean = first.mean(0)
         self.covariance = first.new_zeros(len(self.mean), len(self.mean))
@@ -68,7 +69,7 @@ class Moments:
         self._sum = torch.zeros_like(self.mean)
         self._weight = self._squared_weight = 0.0
 
-    def add(self, samples: Any, weights: Any) -> None:
+    def add(self, samples: torch.Tensor, weights: torch.Tensor) -> None:
         roots, size = weights.sqrt(), len(self.mean)
         centred = (samples - self.mean).mul_(roots[:, None])
         for stripe in range(_STRIPES):  # the upper triangle is enough
@@ -78,7 +79,7 @@ class Moments:
         self._weight += float(weights.sum())
         self._squared_weight += float(weights.norm()) ** 2
 
-    def add_gradients(self, gradients: Any) -> None:
+    def add_gradients(self, gradients: torch.Tensor) -> None:
         is_small = gradients.shape[1] <= _MOST_CORRELATED_OUTPUTS
         self.gradients += gradients.T @ gradients if is_small else gradients.square().sum(0)
 
@@ -142,14 +143,14 @@ class Calibration:
         batches: how many it has read.
     """
 
-    def __init__(self, elastic: Elastic, groups: Collection[str], device: Any) -> None:
+    def __init__(self, elastic: Elastic, groups: Collection[str], device: torch.device) -> None:
         self.moments: dict[Reader, Moments] = {}
         self.batches = 0
         self._network = Network.sharing(elastic.program, device)
         self._readers = {reader.step: reader for reader in readers_of(elastic, groups)}
         self._generator = torch.Generator().manual_seed(0)
 
-    def read(self, call: Call, masks: Masks, probe: Callable[[list[Any]], Any]) -> None:
+    def read(self, call: Call, masks: Masks, probe: Callable[[list[Leaf]], Result]) -> None:
         """Adds a batch.
 
         Args:
@@ -177,18 +178,22 @@ class Calibration:
 
     @property
     def is_complete(self) -> bool:
-        return len(self.moments) == len(self._readers) and all(one.is_complete for one in self.moments.values())
+        return len(self.moments) == len(self._readers) and all(moments.is_complete for moments in self.moments.values())
 
-    def _observe(self, reader: Reader, step: Step, values: Mapping[str, Any], gradient: Any, masks: Masks) -> None:
+    def _observe(
+        self, reader: Reader, step: Step, values: Mapping[str, Any], gradient: torch.Tensor, masks: Masks
+    ) -> None:
         inputs, weight = values[reader.source], values[reader.weight]
         if weight.dim() > 2:
             given = dict(zip(argument_names(step), substitute(step.args, values.__getitem__))) | step.kwargs
-            inputs, gradient = (one if one.dim() == weight.dim() else one[None] for one in (inputs, gradient))
+            inputs, gradient = (
+                tensor if tensor.dim() == weight.dim() else tensor[None] for tensor in (inputs, gradient)
+            )
             samples, places = self._windows(inputs, weight.shape[2:], given)
             gradients = gradient.movedim(1, -1).flatten(0, -2)
             effects = gradients[places].norm(dim=1)
         else:
-            samples, gradients = (one.reshape(-1, one.shape[-1]) for one in (inputs, gradient))
+            samples, gradients = (tensor.reshape(-1, tensor.shape[-1]) for tensor in (inputs, gradient))
             if (real := masks.real(step.name, inputs)) is not None:
                 samples, gradients = samples[real], gradients[real]
             effects = gradients.norm(dim=1)
@@ -206,7 +211,9 @@ class Calibration:
             if not moments.is_complete:
                 moments.add(samples, effects)
 
-    def _windows(self, inputs: Any, kernel: Any, given: Mapping[str, Any]) -> tuple[Any, Any]:
+    def _windows(
+        self, inputs: torch.Tensor, kernel: Sequence[int], given: Mapping[str, Any]
+    ) -> tuple[torch.Tensor, torch.Tensor]:
         """Returns some of the windows that a convolution reads, as [samples, channels * taps], and their places."""
 
         def each(name: str, usual: int) -> list[int]:
@@ -241,7 +248,7 @@ def dispensable(elastic: Elastic, call: Call, masks: Masks) -> list[str]:
             seen[step.name] = values[step.name]
         for name, block in elastic.skips.items():
             if block.step == step.name and block.shortcut in seen:
-                pair = [masks.positions(step.name, one) for one in (seen[block.shortcut], values[step.name])]
+                pair = [masks.positions(step.name, stream) for stream in (seen[block.shortcut], values[step.name])]
                 turns[name] = 1 - float(F.cosine_similarity(pair[0], pair[1]).mean())
                 readers[block.shortcut] -= 1
                 if not readers[block.shortcut]:

@@ -25,6 +25,7 @@ from .._job import arguments, screen
 from . import api, destination, packages
 from .packages import UnfitMachineError
 from .request import Request
+from .user_types import Row
 
 if TYPE_CHECKING:
     from .libraries.library import Published
@@ -121,16 +122,18 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
     if options["json"]:
         records = [
             {
-                "folder": str(one.folder),
-                "lines": one.lines,
-                **json.loads((one.folder / destination.RECORD).read_bytes()),
+                "folder": str(saved_model.folder),
+                "lines": saved_model.lines,
+                **json.loads((saved_model.folder / destination.RECORD).read_bytes()),
             }
-            for one in saved
+            for saved_model in saved
         ]
         print(json.dumps({"run": relative(models.folder), "models": records, "warnings": warned}))
         return
     notes = screen.first([*map(worded, models._notes)], screen.HEIGHT // 3, "note")
-    files = (f"\nThe model is in {one.folder}, with its card README.md.\n{one}" for one in saved)
+    files = (
+        f"\nThe model is in {saved_model.folder}, with its card README.md.\n{saved_model}" for saved_model in saved
+    )
     print(
         *models._table(),
         *notes,
@@ -159,7 +162,7 @@ def _load(options: Mapping[str, Any]) -> Published:
     from .libraries.source import Source
 
     source = Source(options["model"], options["trust_remote_code"])
-    library = next((one for one in libraries.ALL if source.config and one.publishes(source)), None)
+    library = next((library for library in libraries.ALL if source.config and library.publishes(source)), None)
     if library is None:
         raise ConfigurationError(f"config.json of {source.name} is not that of transformers or timm.")
     packages.require(source.name, library.name, *["pillow", "torchvision"] * ("pictures" in options))
@@ -182,7 +185,7 @@ def _load(options: Mapping[str, Any]) -> Published:
     return published
 
 
-def _rows(options: Mapping[str, Any], published: Published) -> tuple[list[Any], dict[str, Any]]:
+def _rows(options: Mapping[str, Any], published: Published) -> tuple[list[Row], dict[str, Any]]:
     """Returns the rows of `train`, and the arguments of shrink() that read them."""
     from .libraries.library import PAIRS, PICTURES, TEXTS
 
@@ -215,7 +218,7 @@ def _stop_with_nas() -> None:
     """A terminal sends Ctrl-C to nas and to this process, so only the first signal counts."""
     first, pid = threading.Lock(), os.getpid()
 
-    def interrupt(*_: Any) -> None:
+    def interrupt(*_: object) -> None:
         if first.acquire(blocking=False):
             raise KeyboardInterrupt
 
@@ -223,8 +226,8 @@ def _stop_with_nas() -> None:
         os.read(descriptor, 1)
         os.kill(pid, signal.SIGINT)
 
-    for one in signal.SIGINT, signal.SIGHUP:
-        signal.signal(one, interrupt)
+    for number in signal.SIGINT, signal.SIGHUP:
+        signal.signal(number, interrupt)
     threading.Thread(target=watch, args=(os.dup(0),), daemon=True).start()
     os.dup2(os.open(os.devnull, os.O_RDONLY), 0)  # a library must not wait for an answer
 
@@ -232,7 +235,7 @@ def _stop_with_nas() -> None:
 def main() -> int:
     warned: list[str] = []
 
-    def show(message: Warning | str, category: type[Warning], filename: str, *_: Any, **__: Any) -> None:
+    def show(message: Warning | str, category: type[Warning], filename: str, *_: object, **__: object) -> None:
         if category is UserWarning and "runpy" in filename:  # warn() names the first caller outside this package
             warned.append(worded(str(message)))
             print(f"warning: {warned[-1]}", file=sys.stderr, flush=True)

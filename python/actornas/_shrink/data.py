@@ -13,7 +13,7 @@ import torch
 
 from .._job.task import Data
 from .._runtime.randomness import rows
-from .._supernet.split import Job, Split, like, parts_of
+from .._supernet.split import Batch, Job, RowKey, Split, like, parts_of
 from .._supernet.torch_tensors import COARSE
 
 _MOST_HIDDEN_BATCHES = 8
@@ -29,7 +29,7 @@ def widened(value: Any) -> Any:
         return getattr(value, "_make", type(value))([*map(widened, value)])
     parts = parts_of(value) or []
     changed = [*map(widened, parts)]
-    if all(one is other for one, other in zip(parts, changed)):
+    if all(part is other for part, other in zip(parts, changed)):
         return value
     if isinstance(value, UserDict):  # the batches of transformers have their keys as attributes too
         return type(value)(dict(zip(value, changed)))
@@ -73,20 +73,20 @@ class Rows(Data):
 class _Reading(Split):
     """Reads another split without some of its rows, and in smaller batches."""
 
-    def __init__(self, whole: Split, most: int | None, widens: bool, hidden: frozenset[Any] = frozenset()) -> None:
+    def __init__(self, whole: Split, most: int | None, widens: bool, hidden: frozenset[RowKey] = frozenset()) -> None:
         self.data, self.size, self.is_loader = whole.data, whole.size - len(hidden), whole.is_loader
         self._whole, self._most, self._widens, self._hidden = whole, most, widens, hidden
         self._known_pieces: dict[int, int] = {}
 
     @functools.cached_property
-    def _numbers(self) -> Sequence[Any]:
+    def _numbers(self) -> Sequence[RowKey]:
         numbers = self._whole.numbers()
         return [number for number in numbers if number not in self._hidden] if self._hidden else numbers
 
-    def numbers(self) -> Sequence[Any]:
+    def numbers(self) -> Sequence[RowKey]:
         return self._numbers
 
-    def take(self, chosen: list[int]) -> Any:
+    def take(self, chosen: list[int]) -> Batch:
         batch = self._whole.take(chosen)
         return widened(batch) if self._widens else batch
 
@@ -102,7 +102,7 @@ class _Reading(Split):
     def batches_per_pass(self, batch_size: int) -> int:
         return self._whole.batches_per_pass(batch_size) * self._pieces(batch_size)
 
-    def rows_of(self, seed: int, step: int, batch_size: int) -> list[Any]:
+    def rows_of(self, seed: int, step: int, batch_size: int) -> list[RowKey]:
         pieces = self._pieces(batch_size)
         for later in range(_MOST_HIDDEN_BATCHES):
             batch = self._whole.rows_of(seed, step // pieces + later, batch_size)
@@ -110,11 +110,13 @@ class _Reading(Split):
                 return batch[step % pieces :: pieces] or batch[:1]
         return [self._numbers[step % len(self._numbers)]]
 
-    def _all_rows(self, batch_size: int) -> list[list[Any]]:
-        batches = ([one for one in batch if one not in self._hidden] for batch in self._whole._all_rows(batch_size))
+    def _all_rows(self, batch_size: int) -> list[list[RowKey]]:
+        batches = (
+            [number for number in batch if number not in self._hidden] for batch in self._whole._all_rows(batch_size)
+        )
         return [piece for batch in batches for piece in _chunks(batch, self._most or len(batch) or 1)]
 
-    def _read(self, jobs: list[Job]) -> Iterator[Any]:
+    def _read(self, jobs: list[Job]) -> Iterator[Batch]:
         batches = self._whole._read(jobs)
         return map(widened, batches) if self._widens else batches
 
@@ -122,7 +124,7 @@ class _Reading(Split):
 class _HeldOut(_Reading):
     """Some batches of `train`."""
 
-    def __init__(self, train: Split, widens: bool, batches: list[list[Any]]) -> None:
+    def __init__(self, train: Split, widens: bool, batches: list[list[RowKey]]) -> None:
         super().__init__(train, None, widens)
         self._numbers, self._batches = [number for batch in batches for number in batch], batches
         self.size = len(self._numbers)
@@ -133,10 +135,10 @@ class _HeldOut(_Reading):
     def batches_per_pass(self, batch_size: int) -> int:
         return len(self._batches)
 
-    def rows_of(self, seed: int, step: int, batch_size: int) -> list[Any]:
+    def rows_of(self, seed: int, step: int, batch_size: int) -> list[RowKey]:
         return self._batches[step % len(self._batches)]
 
-    def _all_rows(self, batch_size: int) -> list[list[Any]]:
+    def _all_rows(self, batch_size: int) -> list[list[RowKey]]:
         return self._batches
 
 
@@ -145,5 +147,5 @@ def spread(jobs: list[Job], count: int) -> list[Job]:
     return jobs[:: max(1, len(jobs) // count)][:count]
 
 
-def _chunks(numbers: list[Any], size: int) -> list[list[Any]]:
+def _chunks(numbers: list[RowKey], size: int) -> list[list[RowKey]]:
     return [numbers[start : start + size] for start in range(0, len(numbers), size)]

@@ -31,6 +31,7 @@ from .preparation import Prepared
 from .restoring import read_module, read_tensors_in
 from .results import SmallerModel, SmallerModels
 from .saving import Saver
+from .user_types import Model
 
 
 def models(prepared: Prepared, launch: Launch, trials: Trials, calibrated_rows: int, notes: list[str]) -> SmallerModels:
@@ -45,7 +46,7 @@ def models(prepared: Prepared, launch: Launch, trials: Trials, calibrated_rows: 
         bounds = [quality.chosen([(bound, winner["numbers"]) for bound, winner in by_bound.items()], at_least)]
         notes = [remarks.trained_sizes(by_bound, at_least), *notes]
     winners = [by_bound[bound] for bound in bounds]
-    paths = [front.folder(best, one["folder"]) / GRAPH for one in winners]
+    paths = [front.folder(best, winner["folder"]) / GRAPH for winner in winners]
     last, built, measured = LastNumbers(prepared), [], []
     for bound, winner, path in zip(bounds, winners, paths):
         build, loaded = _module(prepared, path.parent) or (None, read(path, device=original.device))
@@ -76,11 +77,14 @@ def models(prepared: Prepared, launch: Launch, trials: Trials, calibrated_rows: 
             finals["minibatches"],
         )
     notes += (
-        f"Within {bound:g}, {one['name']} was dropped after {counted(one['minibatches'], 'minibatch')}: "
-        f"loss {one['numbers']['loss']:#.4g} against {one['leader']:#.4g}."
+        f"Within {bound:g}, {entrant['name']} was dropped after {counted(entrant['minibatches'], 'minibatch')}: "
+        f"loss {entrant['numbers']['loss']:#.4g} against {entrant['leader']:#.4g}."
         for bound, winner in zip(bounds, winners)
-        for one in finals["entrants"]
-        if one.get("name") and one["bracket"] == winner["bracket"] and one["minibatches"] and not one["folder"]
+        for entrant in finals["entrants"]
+        if entrant.get("name")
+        and entrant["bracket"] == winner["bracket"]
+        and entrant["minibatches"]
+        and not entrant["folder"]
     )
     result = SmallerModels(found, usual, prepared.whole_layers(), trials.folder, notes)
     warnings = last.warnings + [
@@ -105,14 +109,14 @@ def _shape(folder: Path) -> Shape:
     return Shape(layers["widths"], frozenset(layers["skipped"]))
 
 
-def _costs(prepared: Prepared, modules: list[Any], folders: list[Path]) -> list[dict[str, float]]:
+def _costs(prepared: Prepared, modules: list[Model], folders: list[Path]) -> list[dict[str, float]]:
     """Returns the costs of the original, and of some results."""
     timer, original = prepared.timer, prepared.original
     networks = (_traced(prepared, folder) if timer.is_onnx else module for module, folder in zip(modules, folders))
     return [
         {
             "flops": flops(prepared.timed.repeat, module) / prepared.timed_rows,
-            "parameters": sum(one.numel() for one in module.parameters()),
+            "parameters": sum(parameter.numel() for parameter in module.parameters()),
             "latency_ms": 1000 * seconds,
         }
         for module, seconds in zip([original.usual(), *modules], timer.seconds(zip(modules, networks)))
@@ -132,7 +136,9 @@ def _repaired(prepared: Prepared, trials: Trials, bound: float, folder: Path) ->
     }
 
 
-def _module(prepared: Prepared, folder: Path) -> tuple[Callable[[Any], Any], Any] | None:
+def _module(
+    prepared: Prepared, folder: Path
+) -> tuple[Callable[[torch.device | str], torch.nn.Module], torch.nn.Module] | None:
     """Returns the function that builds a result as a module, and that module, if that computes what its trace does."""
     original, layers = prepared.original, _layers(folder)
     if prepared.obstacle:
@@ -143,7 +149,7 @@ def _module(prepared: Prepared, folder: Path) -> tuple[Callable[[Any], Any], Any
         module = build("cpu")
         copy = original.as_traced(module, original.device)
         if agree(outputs(copy, prepared.small), outputs(_traced(prepared, folder), prepared.small)):
-            call, name = prepared.small.each(lambda one: one.cpu()), f"the model in {relative(folder)}"
+            call, name = prepared.small.each(lambda tensor: tensor.cpu()), f"the model in {relative(folder)}"
             has_configs = blueprints.has_configs(recipe)
             if not prepared.fault_in_use and (
                 fault := libraries.fault(module, original.given, call, original.as_traced, has_configs, name)
@@ -158,7 +164,7 @@ def _module(prepared: Prepared, folder: Path) -> tuple[Callable[[Any], Any], Any
     return None
 
 
-def _store_outputs(prepared: Prepared, folder: Path, module: Any) -> None:
+def _store_outputs(prepared: Prepared, folder: Path, module: torch.nn.Module) -> None:
     """A worker cannot do that, because it lacks the model's class."""
     original = prepared.original
     if not (folder / OUTPUTS).exists():
@@ -170,7 +176,7 @@ def _store_outputs(prepared: Prepared, folder: Path, module: Any) -> None:
             reference.write(folder, module, lambda copy: original.task.loss(copy, batch))
 
 
-def _traced(prepared: Prepared, folder: Path) -> Any:
+def _traced(prepared: Prepared, folder: Path) -> Network:
     """Returns the model in a folder as its trace computes it. That loads far sooner than the file of its graph."""
     elastic, program, shape = prepared.free.elastic, prepared.free.elastic.program, _shape(folder)
     elastic = prepared.job.space.elastic if shape.skipped <= {*prepared.job.space.elastic.blocks} else elastic

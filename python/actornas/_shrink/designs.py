@@ -5,13 +5,13 @@ from __future__ import annotations
 import itertools
 import math
 from collections.abc import Iterable
-from typing import Any
 
 import torch
 
 from .._client.launcher import ConfigurationError
 from .._job.rates import best_rate
 from .._supernet.recipe import Choices
+from .._supernet.split import Batch
 from .._supernet.torch_tensors import to_device
 from .._supernet.totals import Numbers
 from . import distillation
@@ -26,7 +26,8 @@ UNIFORM, INNER, BY_HARM, SHALLOW = "uniform pruning", "whole stream", "sensitivi
 _PROBE_STEPS = 25
 # The most numbers of skipped blocks that are tried for a bound.
 _DEPTHS = 4
-# The rate of a brief training, as a share of the size of a weight. Vectors give steadier gradients than logits or labels.
+# The rate of a brief training, as a share of the size of a weight.
+# Vectors give steadier gradients than logits or labels.
 _USUAL_RATE, _RATE_FOR_VECTORS = 0.0015, 0.008
 
 
@@ -45,7 +46,8 @@ class Designs:
             least = self._space.share(self._space.narrowest(blocks))
             raise ConfigurationError(
                 f"The bound {bound} cannot be met. The smallest model has a share of {least:.3g} "
-                f"of the {self._job.share_name.removesuffix('_share')}. {self._prepared.whole() or 'Choose a larger bound.'}"
+                f"of the {self._job.share_name.removesuffix('_share')}. "
+                f"{self._prepared.whole() or 'Choose a larger bound.'}"
                 + (" A busy machine distorts the times, so try again on a quiet one." if self._job.timed else "")
             )
 
@@ -112,7 +114,7 @@ class Designs:
         original, judge = self._original, Judge(self._teacher)
         split = original.splits["valid"]
 
-        def score(rows: Any) -> Any:
+        def score(rows: Batch) -> dict[str, float]:
             batch = to_device(rows, original.device)
             return judge.of_batch(Part(student, self._job.padding, batch), batch)
 
@@ -134,7 +136,10 @@ class Designs:
         )
 
     def best_rate(self, size: float) -> float:
-        """Returns the rate that suits a short training. No measured time takes part, so a repeated call has the same."""
+        """Returns the rate that suits a short training.
+
+        No measured time takes part, so a repeated call has the same.
+        """
         space = self._space.restored({})
         shape = space.shape(space.design(size, whole=not self._job.has_loss))
 

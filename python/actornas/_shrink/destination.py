@@ -15,12 +15,12 @@ RECORD = "shrink.json"
 
 
 def require_free(folder: Path, overwrite: bool) -> None:
-    existing = next(one for one in (folder.absolute(), *folder.absolute().parents) if os.path.lexists(one))
+    existing = next(path for path in (folder.absolute(), *folder.absolute().parents) if os.path.lexists(path))
     if not existing.is_dir():
         raise ConfigurationError(f"{existing} exists, and is no folder. Name another folder.")
     if not os.access(existing, os.W_OK | os.X_OK):
         raise ConfigurationError(f"You may not write in {existing}. Name another folder.")
-    if folder.is_dir() and any(not one.name.startswith(".") for one in folder.iterdir()):
+    if folder.is_dir() and any(not entry.name.startswith(".") for entry in folder.iterdir()):
         if not (folder / RECORD).exists():
             raise ConfigurationError(f"{folder} has files, and they are no smaller model. Name a new folder.")
         if not overwrite:
@@ -37,8 +37,8 @@ def staging(folder: Path) -> Iterator[Path]:
 
 
 def files_in(folder: Path) -> list[str]:
-    found = (one for one in folder.rglob("*") if one.is_file() and "__pycache__" not in one.parts)
-    return sorted(one.relative_to(folder).as_posix() for one in found)
+    found = (path for path in folder.rglob("*") if path.is_file() and "__pycache__" not in path.parts)
+    return sorted(path.relative_to(folder).as_posix() for path in found)
 
 
 def _contents(folder: Path) -> set[str]:
@@ -48,7 +48,10 @@ def _contents(folder: Path) -> set[str]:
 
 
 def move(staged: Path, folder: Path) -> None:
-    """Deletes the files that only an earlier model has, and no others. The record comes first, and names the new ones."""
+    """Deletes the files that only an earlier model has, and no others.
+
+    The record comes first, and names the new ones.
+    """
     for name in (_contents(folder) - _contents(staged)).intersection(files_in(folder)):
         (folder / name).unlink()
     for name in sorted(files_in(staged), key=lambda name: name != RECORD):

@@ -5,13 +5,14 @@ from __future__ import annotations
 import dataclasses
 import math
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import Any
 
 import torch
 from torch.nn import functional as F
 
 from .._client.launcher import ConfigurationError
+from .._supernet.split import Batch
 from .padding import Masks, named
+from .user_types import Model, Result
 
 LOGITS, VALUES, DIRECTIONS = "logits", "values", "directions"
 AUTO = "auto"
@@ -44,7 +45,7 @@ class Output:
         name = self.name or ""
         return f"output {name}" if name[:1].isdecimal() else name or "the output"
 
-    def rows(self, tensors: Mapping[str, Any], masks: Masks) -> Any:
+    def rows(self, tensors: Mapping[str, torch.Tensor], masks: Masks) -> torch.Tensor:
         """Returns the output as [positions, channels], without the padding."""
         tensor = next(iter(tensors.values())) if self.name is None else tensors[self.name]
         tensor = tensor.to(torch.promote_types(tensor.dtype, torch.float32))
@@ -57,7 +58,7 @@ class Output:
             tensor[:, None] if tensor.dim() == 1 else tensor.movedim(1 if tensor.dim() > 3 else -1, -1).flatten(0, -2)
         )
 
-    def distance(self, own: Any, original: Any) -> Any:
+    def distance(self, own: torch.Tensor, original: torch.Tensor) -> torch.Tensor:
         if self.kind == VALUES:
             return F.mse_loss(own, original) / self.scale
         if self.kind == DIRECTIONS:
@@ -71,7 +72,7 @@ class Output:
         crossed = torch.dot(chances.flatten(), (logs - (own / temperature).log_softmax(1)).flatten())
         return temperature**2 * crossed / len(own)
 
-    def probe(self, rows: Any) -> Any:
+    def probe(self, rows: torch.Tensor) -> torch.Tensor:
         """Projects the original's rows on a random direction, in which the distance would notice a change."""
         signs = torch.randn_like(rows).sign()
         if self.kind != LOGITS:
@@ -82,17 +83,17 @@ class Output:
         direction = chances.sqrt() * signs
         return (rows.clamp(min=-1e9) * F.normalize(direction - chances * direction.sum(1, keepdim=True))).sum()
 
-    def likeness(self, own: Any, original: Any) -> dict[str, Any]:
+    def likeness(self, own: torch.Tensor, original: torch.Tensor) -> dict[str, torch.Tensor]:
         if self.kind == LOGITS:
             return {AGREEMENT: (_two_classes(own).argmax(1) == _two_classes(original).argmax(1)).float().mean()}
         return {SIMILARITY: F.cosine_similarity(own, original).mean()} if own.shape[1] > 1 else {}
 
 
-def _temperature(logits: Any) -> float:
+def _temperature(logits: torch.Tensor) -> float:
     return _TEMPERATURE if logits.shape[1] <= _SOFTENED_CLASSES else 1.0
 
 
-def _two_classes(logits: Any) -> Any:
+def _two_classes(logits: torch.Tensor) -> torch.Tensor:
     return F.pad(logits, (1, 0)) if logits.shape[1] == 1 else logits
 
 
@@ -105,14 +106,14 @@ class Comparison:
     """
 
     outputs: Sequence[Output] = ()
-    read: Callable[[Any, Any], Any] | None = None
+    read: Callable[[Model, Batch], Result] | None = None
 
     @property
     def has_vectors(self) -> bool:
         """Whether all outputs are vectors. They give steadier errors and gradients than logits and single scores."""
-        return all(one.kind != LOGITS and one.channels > 1 for one in self.outputs)
+        return all(output.kind != LOGITS and output.channels > 1 for output in self.outputs)
 
-    def pairs(self, own: Any, original: Any, masks: Masks) -> Iterator[tuple[Output, Any, Any]]:
+    def pairs(self, own: Result, original: Result, masks: Masks) -> Iterator[tuple[Output, torch.Tensor, torch.Tensor]]:
         """Yields each output of two results that has any real position."""
         results = floats_in(own), floats_in(original)
         for output in self.outputs if results[0] else ():
@@ -120,16 +121,16 @@ class Comparison:
             if len(rows[0]):
                 yield output, rows[0], rows[1]
 
-    def distance(self, own: Any, original: Any, masks: Masks) -> Any:
+    def distance(self, own: Result, original: Result, masks: Masks) -> torch.Tensor | float | None:
         """Returns the mean over the outputs, or None if there are none."""
         each = [output.distance(*rows) for output, *rows in self.pairs(own, original, masks)]
         return sum(each) / len(each) if each else None
 
-    def probe(self, result: Any, masks: Masks) -> Any:
+    def probe(self, result: Result, masks: Masks) -> torch.Tensor:
         """Returns a number whose gradient stands in for that of the distance, which is 0 at the original."""
         return sum((output.probe(rows) for output, rows, _ in self.pairs(result, result, masks)), torch.zeros(()))
 
-    def numbers(self, own: Any, original: Any, masks: Masks) -> dict[str, tuple[float, int]]:
+    def numbers(self, own: Result, original: Result, masks: Masks) -> dict[str, tuple[float, int]]:
         """Returns the distance, and the agreement or the similarity. Each comes with the positions that it covers."""
         found: dict[str, list[tuple[float, int]]] = {}
         for output, *rows in self.pairs(own, original, masks):
@@ -142,9 +143,9 @@ class Comparison:
     def ideal(self) -> dict[str, float]:
         """Returns the original's own numbers."""
         names = (
-            AGREEMENT if one.kind == LOGITS else SIMILARITY
-            for one in self.outputs
-            if one.kind == LOGITS or one.channels > 1
+            AGREEMENT if output.kind == LOGITS else SIMILARITY
+            for output in self.outputs
+            if output.kind == LOGITS or output.channels > 1
         )
         return {DISTANCE: 0.0, **dict.fromkeys(names, 1.0)} if self.outputs else {}
 
@@ -168,12 +169,12 @@ def mean_of(batches: Sequence[Mapping[str, tuple[float, int]]]) -> dict[str, flo
     return found
 
 
-def floats_in(result: Any) -> dict[str, Any]:
+def floats_in(result: Result) -> dict[str, torch.Tensor]:
     """Returns the outputs that have floats and are no single number, such as a loss."""
-    return {name: one for name, one in named(result) if one.is_floating_point() and one.dim()}
+    return {name: tensor for name, tensor in named(result) if tensor.is_floating_point() and tensor.dim()}
 
 
-def chosen(result: Any, names: Sequence[str] | None, kinds: str | Mapping[str, str], has_loss: bool) -> list[Output]:
+def chosen(result: Result, names: Sequence[str] | None, kinds: str | Mapping[str, str], has_loss: bool) -> list[Output]:
     """Returns the outputs of a result that the user has named, or else the usual ones."""
     tensors = floats_in(result)
 

@@ -19,6 +19,7 @@ from .._job.task import (
     optimizer as optimizer,  # noqa: PLC0414 - stored pickles look for it here
 )
 from .._supernet import split
+from .._supernet.split import Batch
 from .._supernet.torch_tensors import bytes_of
 from .._supernet.totals import Numbers
 from .data import widened
@@ -27,6 +28,7 @@ from .mappings import plain_call
 from .network import Network, Variant
 from .padding import Masks, Padding
 from .tracing import Program, Step
+from .user_types import Leaf, Result
 
 _WARM_UP = 10
 _CACHED_BYTES = 1 << 28
@@ -65,8 +67,8 @@ class Pass:
 
     call: Call
     masks: Masks
-    leaves: list[Any]
-    streams: dict[str, Any]
+    leaves: list[Leaf]
+    streams: dict[str, torch.Tensor]
 
 
 def run(network: Network, variant: Variant, call: Call, masks: Masks, sums: Collection[str] = ()) -> Pass:
@@ -99,13 +101,18 @@ class Part(_StandIn):
     """Runs a network or a variant of it on one batch, and remembers its passes."""
 
     def __init__(
-        self, network: Network, padding: Padding, batch: Any, variant: Variant | None = None, sums: Collection[str] = ()
+        self,
+        network: Network,
+        padding: Padding,
+        batch: Batch,
+        variant: Variant | None = None,
+        sums: Collection[str] = (),
     ) -> None:
         super().__init__(network)
         self._padding, self._batch, self._variant, self._sums = padding, batch, variant or network.whole, sums
         self.passes: list[Pass] = []
 
-    def forward(self, *args: Any, **kwargs: Any) -> Any:
+    def forward(self, *args: Any, **kwargs: Any) -> Result:
         call = plain_call(args, kwargs)
         for earlier in self.passes:  # loss and evaluate need only one pass
             if earlier.call.form() == call.form() and all(
@@ -128,11 +135,11 @@ def _for(network: Network, call: Call) -> Call:
 class _Answer(_StandIn):
     """Answers the first call with a known result, and computes that of any further one."""
 
-    def __init__(self, network: Network, leaves: list[Any]) -> None:
+    def __init__(self, network: Network, leaves: list[Leaf]) -> None:
         super().__init__(network)
         self._known = [leaves]
 
-    def forward(self, *args: Any, **kwargs: Any) -> Any:
+    def forward(self, *args: Any, **kwargs: Any) -> Result:
         network, call = self.network, _for(self.network, plain_call(args, kwargs))
         return network.result(self._known.pop() if self._known else network.run(network.whole, call, True))
 
@@ -140,16 +147,16 @@ class _Answer(_StandIn):
 class Teacher:
     """The whole program. On a CPU it can remember its output for each row, because it is slower than its students."""
 
-    def __init__(self, program: Program, goal: Goal, device: Any) -> None:
+    def __init__(self, program: Program, goal: Goal, device: torch.device) -> None:
         self.network = Network.sharing(program, device)
         self.goal = goal
-        self._rows: dict[bytes, list[Any]] = {}
-        self._latest: list[Any] = []
+        self._rows: dict[bytes, list[torch.Tensor]] = {}
+        self._latest: list[Leaf] = []
         self._bytes = 0
         # Unpacking pads a row to the longest one of its batch.
         self._may_remember = not any(step.kind == "_pad_packed_sequence" for step in program.steps)
 
-    def step(self, student: Part, batch: Any, optimizer: Any) -> Any:
+    def step(self, student: Part, batch: Batch, optimizer: torch.optim.Optimizer) -> Result:
         """Trains on a batch. The learning rate rises over the first steps, while Adam's moments are still rough."""
         goal, done = self.goal, steps_of(optimizer)
         loss = goal.task.loss(student, batch)
@@ -175,23 +182,26 @@ class Teacher:
         optimizer.step()
         return loss.detach()
 
-    def outputs(self, leaves: list[Any], batch: Any) -> Any:
+    def outputs(self, leaves: list[Leaf], batch: Batch) -> Result:
         """Returns what the comparison reads of a result."""
         read = self.goal.comparison.read
         return read(_Answer(self.network, leaves), batch) if read else self.network.result(leaves)
 
-    def probe(self, batch: Any, masks: Masks, leaves: list[Any]) -> Any:
+    def probe(self, batch: Batch, masks: Masks, leaves: list[Leaf]) -> Result:
         """Returns a number whose gradient shows what affects the outputs that matter, or else the user's loss."""
         if self.goal.comparison.outputs:
             return self.goal.comparison.probe(self.outputs(leaves, batch), masks)
         return self.goal.task.loss(_Answer(self.network, leaves), batch)
 
     @torch.no_grad()
-    def leaves(self, call: Call, masks: Masks) -> list[Any]:
-        """Returns the original's result. If it is remembered, a single number such as a loss is that of another batch."""
+    def leaves(self, call: Call, masks: Masks) -> list[Leaf]:
+        """Returns the original's result.
+
+        If it is remembered, a single number such as a loss is that of another batch.
+        """
         call = _for(self.network, call)
         inputs = call.tensors()
-        has_rows = all(one.is_cpu and one.dim() and len(one) == len(inputs[0]) for one in inputs)
+        has_rows = all(tensor.is_cpu and tensor.dim() and len(tensor) == len(inputs[0]) for tensor in inputs)
         keys = _keys(inputs) if has_rows and self._may_remember else []
         if keys and all(key in self._rows for key in keys):
             known = map(torch.stack, zip(*(self._rows[key] for key in keys)))
@@ -201,9 +211,9 @@ class Teacher:
             self._may_remember = self._has_own_rows(call)
         if len(keys) > 1 and self._may_remember and self._bytes < _CACHED_BYTES:
             columns = _columns(leaves)
-            self._latest = [... if any(leaf is one for one in columns) else leaf for leaf in leaves]
+            self._latest = [... if any(leaf is column for column in columns) else leaf for leaf in leaves]
             self._rows.update(zip(keys, map(list, zip(*columns))))
-            self._bytes += sum(one.nbytes + 1000 * len(keys) for one in columns)
+            self._bytes += sum(column.nbytes + 1000 * len(keys) for column in columns)
         return leaves
 
     def _has_own_rows(self, call: Call) -> bool:
@@ -218,26 +228,30 @@ class Teacher:
         except RuntimeError:  # the first dimension has a fixed size, so it has no rows
             return False
         return bool(some) and all(
-            len(one) == rows and one[order].shape == other.shape and torch.allclose(one[order], other, 1e-3, 1e-3)
-            for one, other in zip(some, shuffled)
+            len(column) == rows
+            and column[order].shape == other.shape
+            and torch.allclose(column[order], other, 1e-3, 1e-3)
+            for column, other in zip(some, shuffled)
         )
 
 
 def typical_size(program: Program) -> float:
     """Returns the median over the matrices and kernels of their root mean square."""
-    weights = (one for name, one in program.tensors.items() if name in program.parameters and one.dim() > 1)
-    return statistics.median([float(one.norm()) / math.sqrt(one.numel() or 1) for one in weights] or [1]) or 1.0
+    weights = (tensor for name, tensor in program.tensors.items() if name in program.parameters and tensor.dim() > 1)
+    return (
+        statistics.median([float(weight.norm()) / math.sqrt(weight.numel() or 1) for weight in weights] or [1]) or 1.0
+    )
 
 
-def steps_of(optimizer: Any) -> int:
+def steps_of(optimizer: torch.optim.Optimizer) -> int:
     return next((int(state["step"]) for state in optimizer.state.values() if "step" in state), 0)
 
 
-def _columns(leaves: list[Any]) -> list[Any]:
-    return [one for one in leaves if torch.is_tensor(one) and one.dim()]
+def _columns(leaves: list[Leaf]) -> list[torch.Tensor]:
+    return [leaf for leaf in leaves if torch.is_tensor(leaf) and leaf.dim()]
 
 
-def _stream_error(own: Mapping[str, Any], original: Mapping[str, Any]) -> Any:
+def _stream_error(own: Mapping[str, torch.Tensor], original: Mapping[str, torch.Tensor]) -> torch.Tensor | float:
     """Returns the squared error of the streams, relative to each position's variance. A few are far larger than all."""
     errors = [
         ((own[name] - target).square().mean(1) / _spread(target)).mean()
@@ -247,15 +261,15 @@ def _stream_error(own: Mapping[str, Any], original: Mapping[str, Any]) -> Any:
     return sum(errors) / len(errors) if errors else 0
 
 
-def _spread(stream: Any) -> Any:
+def _spread(stream: torch.Tensor) -> torch.Tensor:
     spread = (
         (stream - stream[:: len(stream) // 32 + 1].median(0).values if len(stream) > 1 else stream).square().mean(1)
     )
     return torch.maximum(spread, spread.median()) + 1e-12
 
 
-def _keys(inputs: list[Any]) -> list[bytes]:
-    digests = [hashlib.sha1(repr([one.shape[1:] for one in inputs]).encode(), usedforsecurity=False)]
+def _keys(inputs: list[torch.Tensor]) -> list[bytes]:
+    digests = [hashlib.sha1(repr([tensor.shape[1:] for tensor in inputs]).encode(), usedforsecurity=False)]
     digests += [digests[0].copy() for _ in range(len(inputs[0]) - 1)]
     for tensor in inputs:
         data = bytes_of(tensor)
@@ -268,12 +282,12 @@ def _keys(inputs: list[Any]) -> list[bytes]:
 class Judge(Scorer):
     """Adds to the user's numbers how close a Part is to the original. Without a loss, the distance is the loss."""
 
-    def __init__(self, teacher: Teacher, progress: Callable[[], Any] = lambda: None) -> None:
+    def __init__(self, teacher: Teacher, progress: Callable[[], object] = lambda: None) -> None:
         super().__init__(dataclasses.replace(teacher.goal.task, loss=self._loss), progress)
         self._teacher = teacher
         self._batches: list[dict[str, tuple[float, int]]] | None = None
 
-    def _loss(self, student: Part, batch: Any) -> Any:
+    def _loss(self, student: Part, batch: Batch) -> torch.Tensor | float:
         teacher, goal = self._teacher, self._teacher.goal
         loss = goal.task.loss(student, batch)
         if self._batches is not None and goal.comparison.outputs:  # or else the batch only gives statistics
@@ -283,7 +297,7 @@ class Judge(Scorer):
         return loss if goal.has_loss else 0.0
 
     def numbers(
-        self, score: Callable[[Any], Any], data: split.Split, jobs: list[split.Job], only_loss: bool = False
+        self, score: Callable[[Batch], Any], data: split.Split, jobs: list[split.Job], only_loss: bool = False
     ) -> Numbers:
         batches: list[dict[str, tuple[float, int]]] = []
         self._batches = batches

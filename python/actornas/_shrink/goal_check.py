@@ -15,6 +15,7 @@ from .._job import checks, training_check
 from .._job.outputs import agree
 from .._job.scoring import silent_metrics
 from .._supernet.recipe import as_number
+from .._supernet.split import Batch
 from .._supernet.totals import Numbers, Totals, differ
 from . import (
     padding,
@@ -37,7 +38,7 @@ def checked_goal(original: Original, elastic: Elastic) -> Goal:
     turned = _turned_steps(original, teacher.network, goal.padding)
     goal = dataclasses.replace(goal, padding=dataclasses.replace(goal.padding, turned=turned))
 
-    def measured(batch: Any, skips: bool) -> tuple[Any, list[Any]]:
+    def measured(batch: Batch, skips: bool) -> tuple[Numbers, list[torch.Tensor]]:
         part = Part(teacher.network, dataclasses.replace(goal.padding, is_skipped=skips), batch)
         numbers = _numbers(goal, part, batch)
         [first, *_] = part.passes
@@ -91,7 +92,7 @@ def _turned_steps(original: Original, network: Network, rule: padding.Padding) -
         call = original.call(batch := original.rows(count))
         if (shape := rule.masks(call, batch).shape) and shape[0] != shape[1]:
 
-            def watch(step: Step, values: Mapping[str, Any], turned: Any = shape[::-1]) -> None:
+            def watch(step: Step, values: Mapping[str, Any], turned: torch.Size = shape[::-1]) -> None:
                 if getattr(values[step.name], "shape", ())[:-1] == turned:
                     found.add(step.name)
 
@@ -100,7 +101,7 @@ def _turned_steps(original: Original, network: Network, rule: padding.Padding) -
     return frozenset(found)
 
 
-def _numbers(goal: Goal, model: Any, batch: Any) -> Numbers:
+def _numbers(goal: Goal, model: torch.nn.Module, batch: Batch) -> Numbers:
     """Returns the numbers of the user's functions on a few rows, which may lack a class that `evaluate` needs."""
     loss, others = goal.task.loss(model, batch), {}
     if goal.task.evaluate:

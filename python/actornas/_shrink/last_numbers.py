@@ -4,17 +4,22 @@ from __future__ import annotations
 
 import dataclasses
 from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING
 
 from .._job.calls import Call
 from .._job.copies import copy_of, unwrapped
 from .._job.measuring import Measurement
 from .._job.scoring import Scorer
+from .._supernet.split import Batch
 from .data import widened
 from .distance import DISTANCE
 from .distillation import Judge, Teacher
 from .mappings import plain_call
 from .preparation import Prepared
+from .user_types import Result
+
+if TYPE_CHECKING:
+    import torch
 
 
 class LastNumbers:
@@ -34,7 +39,7 @@ class LastNumbers:
         is_due = original.types and not original.training
         return self._measured("original", copy_of(unwrapped(original.request.model)), seen, True) if is_due else seen
 
-    def of(self, bound: float, module: Any, is_graph: bool, seen: Mapping[str, float]) -> dict[str, float]:
+    def of(self, bound: float, module: torch.nn.Module, is_graph: bool, seen: Mapping[str, float]) -> dict[str, float]:
         original = self._original
         if original.training and not is_graph:
             module = original.as_traced(module, original.device)
@@ -42,7 +47,12 @@ class LastNumbers:
         return self._measured(f"model within {bound:g}", module, seen, not (is_graph or original.training), compares)
 
     def _measured(
-        self, title: str, module: Any, seen: Mapping[str, float], has_own_types: bool, compares: bool = False
+        self,
+        title: str,
+        module: torch.nn.Module,
+        seen: Mapping[str, float],
+        has_own_types: bool,
+        compares: bool = False,
     ) -> dict[str, float]:
         original, task, job = self._original, self._original.task, self._prepared.job
         if not (compares or original.has_loss or task.evaluate):
@@ -67,8 +77,8 @@ class LastNumbers:
 class _ModuleJudge(Judge):
     """Compares a module, and not its trace."""
 
-    def _loss(self, student: Any, batch: Any) -> Any:
-        teacher, goal, calls, results = self._teacher, self._teacher.goal, list[Call](), list[Any]()
+    def _loss(self, student: torch.nn.Module, batch: Batch) -> torch.Tensor | float:
+        teacher, goal, calls, results = self._teacher, self._teacher.goal, list[Call](), list[Result]()
         with (
             student.register_forward_pre_hook(lambda _, *both: calls.append(plain_call(*both)), with_kwargs=True),
             student.register_forward_hook(lambda _, args, result: results.append(result)),

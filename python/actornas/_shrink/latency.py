@@ -9,7 +9,6 @@ import tempfile
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 from time import monotonic, perf_counter
-from typing import Any
 
 import torch
 
@@ -50,13 +49,13 @@ class Timer:
         self.is_onnx = original.request.latency_runtime == ONNX_RUNTIME
         self._original, self._job, self._call = original, job, call
 
-    def seconds(self, models: Iterable[tuple[Any, Network]]) -> list[float]:
+    def seconds(self, models: Iterable[tuple[torch.nn.Module, Network]]) -> list[float]:
         """Returns the time of the original, and of some models. Each is given as a module and as a network."""
         whole = self._whole_session if self.is_onnx else self._original.usual()
         runnable = [self._session(network) if self.is_onnx else module for module, network in models]
         return self.in_turns([whole, *runnable], self._call)
 
-    def in_turns(self, models: list[Any], call: Call) -> list[float]:
+    def in_turns(self, models: list[Callable[..., object]], call: Call) -> list[float]:
         """Returns the time of each model. A quick one first fills the caches again, as it does in the user's loop."""
         calls = _WARM_CALLS if self._original.row_seconds * len(call.tensors()[0]) < _QUICK_SECONDS else 1
         return export.latencies([model for model in models for _ in range(calls)], call, _ROUNDS)[calls - 1 :: calls]
@@ -71,14 +70,14 @@ class Timer:
         return Network.sharing(self._whole)
 
     @functools.cached_property
-    def _whole_session(self) -> Callable[..., Any]:
+    def _whole_session(self) -> Callable[..., object]:
         return self._session(self.unchanged())
 
     def _shares(self, shapes: Iterable[Shape]) -> list[float]:
         whole, *others = self.seconds(map(self._sliced, shapes))
         return [seconds / whole for seconds in others]
 
-    def _sliced(self, shape: Shape) -> tuple[Any, Network]:
+    def _sliced(self, shape: Shape) -> tuple[torch.nn.Module, Network]:
         original, job = self._original, self._job
         elastic = job.space.elastic
         network = Network.sharing(elastic.program, original.device).extract(elastic.variant(shape))
@@ -88,7 +87,7 @@ class Timer:
         module = rebuild(original.pristine, tensors, blueprints.recipe(job.blueprint, shape))
         return original.as_traced(module, original.device), network
 
-    def _session(self, network: Network) -> Callable[..., Any]:
+    def _session(self, network: Network) -> Callable[..., object]:
         began = monotonic()
         try:
             with tempfile.TemporaryDirectory() as folder:
@@ -105,7 +104,10 @@ class Timer:
     # ---- estimates
 
     def fit_times(self) -> None:
-        """Gives the space the time of each layer. The trace shows how the time divides, and the runtime how long it is."""
+        """Gives the space the time of each layer.
+
+        The trace shows how the time divides, and the runtime how long it is.
+        """
         space = self._job.space
         flops = functools.partial(space.elastic.costs, "flops")
         ends = space.elastic.full(), space.narrowest(())
@@ -142,7 +144,7 @@ class Timer:
         network = Network.sharing(elastic.program, device).extract(elastic.variant(shape))
         ends: list[tuple[str, float]] = []
 
-        def watch(step: Step, _: Any) -> None:
+        def watch(step: Step, _: object) -> None:
             wait_for(device)
             ends.append((step.name if step.name in costly else ends[-1][0], perf_counter()))
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import contextlib
-from typing import Any
+from collections.abc import Iterable
 
 import torch
 
@@ -27,7 +27,7 @@ def free_space(original: Original, elastic: Elastic) -> Space:
     request = original.request
     counted = "flops" if request.measure == "latency" else request.measure
     traced = elastic.cost(counted, elastic.full())
-    total = sum(one.numel() for one in original.given.parameters()) if counted == "parameters" else traced
+    total = sum(parameter.numel() for parameter in original.given.parameters()) if counted == "parameters" else traced
     if not total:
         raise ConfigurationError("The model has no matrix products or convolutions. Bound its parameters instead.")
     space = Space(elastic, counted, total, [], multiple_of=request.multiple_of)
@@ -90,9 +90,12 @@ class ModuleSpace:
             self._prefer_usable(subject, request.measure)
         return None
 
-    def _least(self, space: Space, skipped: Any = None) -> float:
+    def _least(self, space: Space, skipped: Iterable[str] | None = None) -> float:
         if space.measure == "parameters":  # a module keeps the layers that are not traced
-            elastic, stored = self._free.elastic, sum(one.numel() for one in self._original.pristine.parameters())
+            elastic, stored = (
+                self._free.elastic,
+                sum(parameter.numel() for parameter in self._original.pristine.parameters()),
+            )
             space.fixed = stored - elastic.cost("parameters", elastic.full())
         return space.share(space.narrowest(space.elastic.blocks if skipped is None else skipped))
 
@@ -122,23 +125,25 @@ def _starts(original: Original) -> list[Blueprint]:
 def _shortened(original: Original, call: Call) -> Call:
     """Returns a call on the CPU for the many experiments. That of a costly model has few tokens, or one row."""
     if not original.is_cheap:
-        has_tokens = all(one.dim() == 2 and not one.is_floating_point() for one in call.tensors())
-        shorter = call.each(lambda one: (one[:, :_TOKENS_OF_AN_EXPERIMENT] if has_tokens else one[:1]).contiguous())
+        has_tokens = all(tensor.dim() == 2 and not tensor.is_floating_point() for tensor in call.tensors())
+        shorter = call.each(
+            lambda tensor: (tensor[:, :_TOKENS_OF_AN_EXPERIMENT] if has_tokens else tensor[:1]).contiguous()
+        )
         with contextlib.suppress(Exception):
-            if all(one.isfinite().all() for one in outputs(original.module, shorter)):
+            if all(output.isfinite().all() for output in outputs(original.module, shorter)):
                 call = shorter
     return call.each(torch.Tensor.cpu)
 
 
-def whole_layers(model: Any, elastic: Elastic) -> dict[str, list[str]]:
+def whole_layers(model: torch.nn.Module, elastic: Elastic) -> dict[str, list[str]]:
     """Returns the layers whose width cannot shrink, by the reason. It omits those that only keep their inputs."""
     widths = layers.widths(model, elastic.program.tensors)
     free = {layer for layer, (tensor, dim) in widths if elastic.can_narrow(tensor, dim)}
-    found = {reason: [one for one in listed if one not in free] for reason, listed in elastic.whole.items()}
+    found = {reason: [layer for layer in listed if layer not in free] for reason, listed in elastic.whole.items()}
     return {reason: listed for reason, listed in found.items() if listed}
 
 
-def whole_text(model: Any, elastic: Elastic) -> str:
+def whole_text(model: torch.nn.Module, elastic: Elastic) -> str:
     """Lists the layers that have channels which cannot shrink."""
     fixed = whole_layers(model, elastic)
     return " ".join(

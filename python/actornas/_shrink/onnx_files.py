@@ -23,6 +23,7 @@ from .network import Network
 from .padding import named
 from .setup import Setup
 from .tracing import Ref, needed
+from .user_types import Leaf
 
 # The format allows 2 GB in one file.
 _LARGEST_FILE = 1_900_000_000
@@ -36,7 +37,7 @@ class Format:
         outputs: the name of each leaf of the result that a file has, by its place. A loss is left out.
     """
 
-    def __init__(self, job: Setup, leaves: list[Any]) -> None:
+    def __init__(self, job: Setup, leaves: list[Leaf]) -> None:
         """The leaves are those of any result of the model."""
         self._job, program = job, job.space.elastic.program
         given = job.padding.arguments
@@ -44,9 +45,11 @@ class Format:
             name if name.isidentifier() and given.count(name) == 1 else f"input_{place}"
             for place, name in enumerate(given)
         ]
-        paths = {id(one): path for path, one in named(pytree.tree_unflatten(leaves, program.output_form))}
+        paths = {id(tensor): path for path, tensor in named(pytree.tree_unflatten(leaves, program.output_form))}
         computed = [
-            n for n, one in enumerate(program.outputs) if isinstance(one, Ref) and one.name not in program.inputs
+            n
+            for n, output in enumerate(program.outputs)
+            if isinstance(output, Ref) and output.name not in program.inputs
         ]
         self.outputs: dict[int, str] = {}
         for place in [place for place in computed if leaves[place].dim()] or computed:
@@ -64,9 +67,9 @@ class Format:
             names = {"input_names": self.inputs, "output_names": [*self.outputs.values()]}
             exporter: Any = torch.onnx.export
             made = exporter(traced, dynamo=True, verbose=False, **names)
-            for unused in [one for one in made.model.graph.inputs if not one.uses()]:
+            for unused in [entry for entry in made.model.graph.inputs if not entry.uses()]:
                 made.model.graph.inputs.remove(unused)
-            made.save(file, external_data=sum(one.nbytes for one in part.tensors.values()) > _LARGEST_FILE)
+            made.save(file, external_data=sum(tensor.nbytes for tensor in part.tensors.values()) > _LARGEST_FILE)
 
     def quantize(self, file: Path, target: Path, calls: Iterable[Call]) -> None:
         """Convolutions gain only with fixed ranges, which the calls give. Other layers find theirs as they run."""
@@ -79,14 +82,17 @@ class Format:
         convolved = sum(costs.get(step.name, 0) for step in elastic.program.steps if step.kind.startswith("conv"))
         with _silenced():
             if convolved > sum(costs.values()) / 2:
-                reader = _Reader(self.fed([one.name for one in model.graph.input], call) for call in calls)
+                reader = _Reader(self.fed([entry.name for entry in model.graph.input], call) for call in calls)
                 tools.quantize_static(model, target, reader, activation_type=tools.QuantType.QUInt8, **options)
             else:
                 tools.quantize_dynamic(model, target, ["MatMul", "Gather", "LSTM"], **options)
 
     def fed(self, names: Iterable[str], call: Call) -> dict[str, Any]:
         tensors = dict(zip(self.inputs, call.tensors()))
-        return {name: (one.float() if (one := tensors[name]).dtype in COARSE else one).cpu().numpy() for name in names}
+        return {
+            name: (tensor.float() if (tensor := tensors[name]).dtype in COARSE else tensor).cpu().numpy()
+            for name in names
+        }
 
 
 class _Reader:
@@ -108,16 +114,16 @@ class Session:
         options.add_session_config_entry("session.force_spinning_stop", "1")
         self._session = runtime.InferenceSession(str(file), options, providers=["CPUExecutionProvider"])
         self._form, self.bytes = form, _size(file)
-        self.inputs = [one.name for one in self._session.get_inputs()]
+        self.inputs = [entry.name for entry in self._session.get_inputs()]
 
-    def __call__(self, *args: Any, **kwargs: Any) -> dict[int, Any]:
+    def __call__(self, *args: Any, **kwargs: Any) -> dict[int, torch.Tensor]:
         results = self._session.run(None, self._form.fed(self.inputs, plain_call(args, kwargs)))
         return dict(zip(self._form.outputs, map(torch.from_numpy, results)))
 
 
 def _size(file: Path) -> int:
     """Counts the weights that lie beside a large file too."""
-    return sum(one.stat().st_size for one in (file, file.with_name(f"{file.name}.data")) if one.exists())
+    return sum(path.stat().st_size for path in (file, file.with_name(f"{file.name}.data")) if path.exists())
 
 
 @contextlib.contextmanager

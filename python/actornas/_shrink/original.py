@@ -22,6 +22,7 @@ from .._job.scoring import Scorer
 from .._job.task import Task
 from .._job.timing import wait_for
 from .._supernet.flop_counter import counted
+from .._supernet.split import Batch
 from .._supernet.torch_tensors import COARSE, tensors_of, to_device
 from . import distance, layers, modes, padding, word_tables
 from .data import Rows, widened
@@ -30,6 +31,7 @@ from .distillation import Goal
 from .mappings import own_mappings
 from .request import Request
 from .tracing import call_of
+from .user_types import Result
 
 # A batch of fewer FLOPs takes no time worth saving. The checks of other models read only a few rows.
 _CHEAP_FLOPS = 2e9
@@ -44,7 +46,7 @@ _SAMPLES, _TYPICAL = 4, 9
 _BATCHES_OF_WORDS = 200
 
 
-def call_with(model: Any, batch: Any) -> Any:
+def call_with(model: torch.nn.Module, batch: Batch) -> Result:
     """Calls a model for which the user has given no function."""
     if isinstance(batch, Mapping):
         return model(**batch)
@@ -69,10 +71,12 @@ class Original:
         self.request, self.seed = request, request.seed
         model = unwrapped(request.model)
         tensors = (*model.named_parameters(remove_duplicate=False), *model.named_buffers(remove_duplicate=False))
-        self.types = {name: str(one.dtype).removeprefix("torch.") for name, one in tensors if one.dtype in COARSE}
-        changes_itself = any(getattr(one, "max_norm", None) for one in model.modules())
+        self.types = {
+            name: str(tensor.dtype).removeprefix("torch.") for name, tensor in tensors if tensor.dtype in COARSE
+        }
+        changes_itself = any(getattr(layer, "max_norm", None) for layer in model.modules())
         self.given = self.pristine = copy_of(
-            model, lambda one: widened(one.to("cpu", copy=changes_itself or one.numel() < _SHARED_ELEMENTS))
+            model, lambda tensor: widened(tensor.to("cpu", copy=changes_itself or tensor.numel() < _SHARED_ELEMENTS))
         )
         self.tables: list[str] = []
         self._protect = own_mappings()
@@ -100,49 +104,49 @@ class Original:
         vars(self).pop("module", None)
 
     @functools.cached_property
-    def module(self) -> Any:
+    def module(self) -> torch.nn.Module:
         """A copy on the model's device that runs as the traced model does."""
         return self.as_traced(self.pristine, self.device)
 
-    def usual(self) -> Any:
+    def usual(self) -> torch.nn.Module:
         """Returns such a copy with the tables that the user's model has."""
         return self.as_traced(self.given, self.device) if self.tables else self.module
 
-    def as_traced(self, module: Any, device: Any = None) -> Any:
+    def as_traced(self, module: torch.nn.Module, device: torch.device | None = None) -> torch.nn.Module:
         """Returns a copy of a module that runs as the traced model does. Without a device, it is on the CPU."""
         copy = working_copy(copy_of(module, widened) if self.types else module, self.training, device or "cpu")
         return self._adapted(copy if device or self.device.type == "cpu" else on_cpu(copy))
 
-    def _adapted(self, copy: Any) -> Any:
+    def _adapted(self, copy: torch.nn.Module) -> torch.nn.Module:
         """The user's functions may give the inputs the 16 bits that the model has had."""
         if self.types:
             copy.register_forward_pre_hook(_widen, with_kwargs=True)
         return self._protect(copy)
 
-    def as_used(self, module: Any) -> Any:
+    def as_used(self, module: torch.nn.Module) -> torch.nn.Module:
         return self._protect(copy_of(module) if self.device.type == "cpu" else on_cpu(copy_of(module)))
 
     # ---- batches
 
-    def batches(self, name: str, steps: Iterable[int], most: int | None = None) -> Iterator[Any]:
+    def batches(self, name: str, steps: Iterable[int], most: int | None = None) -> Iterator[Batch]:
         """Yields some minibatches, or their first rows."""
         split = self.splits[name]
         for step in steps:
             [(seed, _, rows)] = split.jobs(self.seed, self.data.batch_size, [step])
             yield from (to_device(batch, self.device) for batch, _ in split.counted([(seed, step, rows[:most])]))
 
-    def rows(self, count: int, start: int = 0) -> Any:
+    def rows(self, count: int, start: int = 0) -> Batch:
         numbers = self.splits["train"].numbers()
         taken = [numbers[row % len(numbers)] for row in range(start, start + count)]
         return to_device(self.splits["train"].take(taken), self.device)
 
-    def typical_rows(self, count: int) -> Any:
+    def typical_rows(self, count: int) -> Batch:
         """Returns a batch of the median size. The first rows may be the shortest ones."""
         batches = [self.rows(count, self.splits["train"].size * part // _TYPICAL) for part in range(_TYPICAL)]
         sizes = [sum(tensor.numel() for _, tensor in padding.named(batch)) for batch in batches]
         return batches[sizes.index(statistics.median_low(sizes))]
 
-    def call(self, batch: Any) -> Call:
+    def call(self, batch: Batch) -> Call:
         return call_of(self.module, self.task.loss, batch)
 
     def timed_call(self) -> tuple[Call, int]:
@@ -217,13 +221,13 @@ class Original:
         wait_for(self.device)
         self.row_seconds = (monotonic() - began) / taken
 
-    def _accepts(self, rows: Any, trains: bool) -> bool:
+    def _accepts(self, rows: Batch, trains: bool) -> bool:
         """Without a loss, only the inputs can spoil a batch."""
         batch = to_device(rows, self.device)
         if self.has_loss:
             return math.isfinite(self.task.loss(self.module, batch))
         with contextlib.suppress(ConfigurationError):
-            if not all(one.isfinite().all() for one in tensors_of(batch)):
+            if not all(tensor.isfinite().all() for tensor in tensors_of(batch)):
                 self._require_finite("", batch, self._result(batch))
             return True
         return False
@@ -231,7 +235,7 @@ class Original:
     def _accept_list_of_batches(self) -> None:
         """A list has rows, unless the model rejects a batch of them, and accepts each as a batch."""
 
-        def works(batch: Callable[[], Any]) -> bool:
+        def works(batch: Callable[[], Batch]) -> bool:
             with contextlib.suppress(Exception):
                 self._result(to_device(batch(), self.device))
                 return True
@@ -261,17 +265,17 @@ class Original:
             raise
         except Exception as error:
             usual = (
-                'Texts need a collate that tokenizes them, with padding=True and return_tensors="pt". A dict is passed as '
-                "keyword arguments, and a tuple as positional ones. For another call, pass a function, as in "
-                "outputs=lambda model, batch: model(batch[0])."
+                'Texts need a collate that tokenizes them, with padding=True and return_tensors="pt". '
+                "A dict is passed as keyword arguments, and a tuple as positional ones. "
+                "For another call, pass a function, as in outputs=lambda model, batch: model(batch[0])."
             )
             advice = checks.hint(error) or usual * (self.task.loss is call_with)
             text = f"A batch of {name} cannot be built, or the model rejects it: {error!r:.300}. {advice}"
             raise ConfigurationError(text.strip()) from error
 
-    def _result(self, batch: Any) -> Any:
+    def _result(self, batch: Batch) -> Result:
         """Returns what the comparison reads: the result of the model's first call, or that of the user's function."""
-        results: list[Any] = []
+        results: list[Result] = []
         with self.module.register_forward_hook(lambda _, args, result: results.append(result)):
             read = (self._read or self.task.loss)(self.module, batch)
         if self._read and len(results) > 1:
@@ -281,7 +285,7 @@ class Original:
             )
         return read if self._read else next(iter(results), None)
 
-    def _goal(self, batch: Any, result: Any) -> Goal:
+    def _goal(self, batch: Batch, result: Result) -> Goal:
         request, call = self.request, self.call(batch)
         rule = padding.rule_for(self.module, call, request.mask)
         if request.distill is None:
@@ -305,22 +309,25 @@ class Original:
             variance = max(float(rows.var(0, correction=0).mean()), 0.01 * float(rows.square().mean())) or 1.0
             described.append(dataclasses.replace(output, scale=variance, channels=rows.shape[1]))
         # The first output keeps the scale of the user's loss.
-        unit = next((one.scale for one in described if one.kind == VALUES), 1) if self.has_loss else 1
-        described = [dataclasses.replace(one, scale=one.scale / unit) for one in described]
+        unit = next((output.scale for output in described if output.kind == VALUES), 1) if self.has_loss else 1
+        described = [dataclasses.replace(output, scale=output.scale / unit) for output in described]
         return Goal(self.task, Comparison(described, self._read), rule, self.has_loss)
 
-    def _follows_tokens(self, output: Output, batch: Any, tensor: Any) -> bool:
-        """Whether an output in the shape of the mask has a number for each token. It may have as many classes by chance."""
+    def _follows_tokens(self, output: Output, batch: Batch, tensor: torch.Tensor) -> bool:
+        """Whether an output in the shape of the mask has a number for each token.
+
+        It may have as many classes by chance.
+        """
         with contextlib.suppress(Exception):
             shorter = torch.utils._pytree.tree_map_only(
                 torch.Tensor,
-                lambda one: one[:, :-1] if one.shape[:2] == tensor.shape else one,
+                lambda part: part[:, :-1] if part.shape[:2] == tensor.shape else part,
                 dict(batch) if isinstance(batch, Mapping) else batch,
             )
             return bool(distance.floats_in(self._result(shorter))[output.name or ""].shape != tensor.shape)
         return False
 
-    def _require_finite(self, name: str, batch: Any, result: Any) -> int:
+    def _require_finite(self, name: str, batch: Batch, result: Result) -> int:
         """Returns the real positions of the first output if it has words, whose logits take much memory."""
         masks = self.goal.padding.masks(self.call(batch), batch)
         pairs = list(self.goal.comparison.pairs(result, result, masks))
@@ -358,9 +365,9 @@ class Original:
             with self._explained(name):
                 for place, (given, _) in enumerate(split.counted(jobs)):
                     call = self.call(batch := to_device(given, self.device))
-                    if not place or not all(one.isfinite().all() for one in call.tensors()):
+                    if not place or not all(tensor.isfinite().all() for tensor in call.tensors()):
                         self._require_finite(name, batch, self._result(batch))
-                    own[f"{name} with the sizes {[list(one.shape) for one in call.tensors()]}"] = call
+                    own[f"{name} with the sizes {[list(tensor.shape) for tensor in call.tensors()]}"] = call
                     if len(own) > most:
                         del own[list(own)[-2]]  # the last batch stays, because it may have a single row
             found |= own
@@ -381,20 +388,20 @@ class Original:
                     lambda rows: scorer.of_batch(self.module, to_device(rows, self.device)), split, jobs
                 )
             for key, value in (
-                found | {key: one for key, one in self.goal.comparison.ideal().items() if key not in found}
+                found | {key: ideal for key, ideal in self.goal.comparison.ideal().items() if key not in found}
             ).items():
                 numbers[key if name == "valid" else f"test_{key}"] = math.nan if value is None else value
         return numbers
 
 
-def _widen(_: Any, *arguments: Any) -> Any:
+def _widen(_: torch.nn.Module, *arguments: Any) -> Any:
     return widened(arguments)
 
 
-def _as_batches(name: str, data: Any) -> Any:
+def _as_batches(name: str, data: object) -> object:
     loader: Any = DataLoader
     return loader(data, None, shuffle=name == "train", collate_fn=_unchanged) if isinstance(data, list) else data
 
 
-def _unchanged(batch: Any) -> Any:
+def _unchanged(batch: Batch) -> Batch:
     return batch

@@ -6,13 +6,13 @@ import contextlib
 import dataclasses
 import inspect
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import Any
 
 import torch
 from torch.utils import _pytree as pytree
 
 from .._client.launcher import ConfigurationError
 from .._job.calls import Call
+from .._supernet.split import Batch
 from .tracing import Program, names_in
 
 _IGNORED = -100
@@ -20,7 +20,7 @@ _IGNORED = -100
 _OF_A_DECODER = ("decoder_input_ids", "decoder_inputs_embeds", "labels")
 
 
-def named(value: Any, path: str = "") -> Iterator[tuple[str, Any]]:
+def named(value: object, path: str = "") -> Iterator[tuple[str, torch.Tensor]]:
     """Yields the tensors in a batch or a result, each with a path such as `logits` or `1.boxes`."""
     if torch.is_tensor(value):
         yield path, value
@@ -39,18 +39,18 @@ def named(value: Any, path: str = "") -> Iterator[tuple[str, Any]]:
 class Masks:
     """The real positions of one batch. A mask has the shape [rows, tokens], or is None without any padding."""
 
-    def __init__(self, rule: Padding, of_input: Any, of_decoder: Any) -> None:
+    def __init__(self, rule: Padding, of_input: torch.Tensor | None, of_decoder: torch.Tensor | None) -> None:
         self.are_skipped = rule.is_skipped
         self._decoder, self._turned = rule.decoder, rule.turned
         self._masks = [None if mask is None or bool(mask.all()) else mask for mask in (of_input, of_decoder)]
         self.have_padding = any(mask is not None for mask in self._masks)
         self.shape = None if of_input is None else of_input.shape
-        self._places: dict[tuple[bool, bool], Any] = {}
+        self._places: dict[tuple[bool, bool], torch.Tensor] = {}
 
-    def of_output(self, name: str) -> Any:
+    def of_output(self, name: str) -> torch.Tensor | None:
         return self._masks[bool(self._decoder) and not name.startswith("encoder_")]
 
-    def positions(self, step: str, stream: Any) -> Any:
+    def positions(self, step: str, stream: torch.Tensor) -> torch.Tensor:
         """Returns a value of a step as [positions, channels], without the padding. Images have their channels first."""
         rows = stream.movedim(1 if stream.dim() > 3 else -1, -1).reshape(
             -1, stream.shape[1 if stream.dim() > 3 else -1]
@@ -58,7 +58,7 @@ class Masks:
         real = self.real(step, stream)
         return rows if real is None else rows.index_select(0, real)
 
-    def real(self, step: str, tensor: Any) -> Any:
+    def real(self, step: str, tensor: torch.Tensor) -> torch.Tensor | None:
         """Returns the real rows of `tensor.flatten(0, -2)` in a step, or None if it has no padding."""
         side = step in self._decoder
         if (mask := self._masks[side]) is None:
@@ -84,13 +84,13 @@ class Padding:
         is_skipped: whether a check has shown that linear layers may leave out the padding.
     """
 
-    given: Callable[[Any], Any] | None = None
+    given: Callable[[Batch], torch.Tensor] | None = None
     arguments: Sequence[str] = ()
     decoder: frozenset[str] = frozenset()
     turned: frozenset[str] = frozenset()
     is_skipped: bool = False
 
-    def masks(self, call: Call, batch: Any) -> Masks:
+    def masks(self, call: Call, batch: Batch) -> Masks:
         if self.given:
             mask = self.given(batch)
             if not torch.is_tensor(mask) or mask.dim() != 2:
@@ -100,9 +100,11 @@ class Padding:
                 )
         pairs = (*named(batch), *zip(self.arguments, call.tensors()))
         tables = {_last(path): tensor for path, tensor in pairs if tensor.dim() == 2}
-        marked = (one != _IGNORED for one in tables.values() if one.dtype == torch.int64 and (one == _IGNORED).any())
+        marked = (
+            table != _IGNORED for table in tables.values() if table.dtype == torch.int64 and (table == _IGNORED).any()
+        )
 
-        def mask_in(name: str, may_use_labels: bool) -> Any:
+        def mask_in(name: str, may_use_labels: bool) -> torch.Tensor | None:
             return tables[name] != 0 if name in tables else next(marked, None) if may_use_labels else None
 
         has_decoder = bool(self.decoder)
@@ -110,9 +112,9 @@ class Padding:
         return Masks(self, of_input, mask_in("decoder_attention_mask", has_decoder))
 
 
-def rule_for(model: Any, call: Call, given: Callable[[Any], Any] | None) -> Padding:
+def rule_for(model: torch.nn.Module, call: Call, given: Callable[[Batch], torch.Tensor] | None) -> Padding:
     """Names the arguments of a call, also those that are given by position."""
-    bound: Mapping[str, Any] = call.kwargs
+    bound: Mapping[str, object] = call.kwargs
     with contextlib.suppress(TypeError, ValueError):
         bound = inspect.signature(model.forward).bind(*call.args, **call.kwargs).arguments
     names = {id(tensor): _last(path) for path, tensor in named(bound)}

@@ -5,19 +5,19 @@ from __future__ import annotations
 import io
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
 from PIL import Image, ImageFile, ImageOps
 
 from .._client.diagnostics import warn
 from .._client.wording import counted
+from .._supernet.split import Batch
 
 _MOST_SENT_BYTES = 1 << 30
 
 
-def rows(files: list[str], travels: bool) -> list[Any]:
+def rows(files: list[str], travels: bool) -> list[str | bytes]:
     """Returns the files that are pictures. For a cluster, it returns the contents of as many as a job can take."""
-    found: list[Any] = []
+    found: list[str | bytes] = []
     faults, size = [], 0
     for file in files:
         try:
@@ -34,12 +34,12 @@ def rows(files: list[str], travels: bool) -> list[Any]:
     return found
 
 
-def collate(prepare: Callable[[list[Any]], Any], chosen: list[Any]) -> Any:
+def collate(prepare: Callable[[list[Image.Image]], Batch], chosen: list[str | bytes]) -> Batch:
     ImageFile.LOAD_TRUNCATED_IMAGES = True  # one such file must not end a training
     return prepare([*map(_picture, chosen)])
 
 
-def _picture(row: str | bytes) -> Any:
+def _picture(row: str | bytes) -> Image.Image:
     with Image.open(io.BytesIO(row) if isinstance(row, bytes) else row) as file:
         picture = ImageOps.exif_transpose(file)
     if picture.mode.startswith("I;16"):  # a conversion would clip all but the darkest values

@@ -7,10 +7,10 @@ import itertools
 import math
 from collections.abc import Callable, Iterator
 from time import monotonic
-from typing import Any
 
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
+from .._supernet.split import Batch
 from .original import Original
 from .preparation import Prepared
 from .request import Request
@@ -83,7 +83,7 @@ class Plan:
         """Returns the time for exporting and delivering the models, which nas does not foresee."""
         original, count = self._original, len(self._request.bounds)
         tested = original.splits["test"].size if "test" in original.splits else 0
-        weights: int = sum(one.numel() for one in original.pristine.parameters())
+        weights: int = sum(parameter.numel() for parameter in original.pristine.parameters())
         rows = (2 + 2 * count) * prepared.timed_rows + 2 * count * tested
         if original.has_loss or original.task.evaluate or original.types:  # the last measurement
             rows += (count + 2 * bool(original.types)) * (original.splits["valid"].size + tested)
@@ -101,10 +101,10 @@ class Plan:
 
     def _model_seconds(self) -> float:
         model = self._original.pristine
-        weights: int = sum(one.numel() for one in model.parameters())
+        weights: int = sum(parameter.numel() for parameter in model.parameters())
         return _SECONDS_PER_MODULE * len([*model.modules()]) + _SECONDS_PER_WEIGHT * weights
 
-    def calibration(self, prepared: Prepared) -> Iterator[tuple[Any, int]]:
+    def calibration(self, prepared: Prepared) -> Iterator[tuple[Batch, int]]:
         """Yields the batches for which there is time, at most one pass. Each comes with its rows."""
         original = self._original
         split, size = original.splits["train"], original.data.batch_size

@@ -8,9 +8,8 @@ import functools
 import math
 import os
 import tempfile
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from time import monotonic
-from typing import Any
 
 import torch
 
@@ -70,7 +69,7 @@ class Prepared:
     timer: Timer
     small: Call
     tracing_seconds: float
-    distinctions: list[Any]
+    distinctions: Sequence[object]
     obstacle: str | None
     fault_in_use: str | None
 
@@ -163,12 +162,14 @@ def _traced(original: Original, example: Call, samples: Mapping[str, Call]) -> t
     equivalence.require_same(elastic, examples)
     equivalence.require_same_sizes(elastic, module, samples)
     kept = [
-        one
+        tensor
         for path in layers.paths_of(unwrapped(original.request.model), original.request.keep)
-        for one in tensors_in(member(original.pristine, path))
+        for tensor in tensors_in(member(original.pristine, path))
     ]
     # A tied tensor has only one name in the trace.
-    elastic.keep([name for name in program.tensors if any(member(original.pristine, name) is one for one in kept)])
+    elastic.keep(
+        [name for name in program.tensors if any(member(original.pristine, name) is tensor for tensor in kept)]
+    )
     equivalence.drop_fragile_groups(elastic, *examples[1])
     return elastic, calls[3]
 
@@ -189,14 +190,14 @@ def _describe(prepared: Prepared) -> None:
     elastic, program = job.space.elastic, job.space.elastic.program
     costs = {
         "flops": elastic.cost("flops", elastic.full()) / job.rows,
-        "parameters": sum(one.numel() for one in given.parameters()),
+        "parameters": sum(parameter.numel() for parameter in given.parameters()),
     }
     traced = {*program.tensors, *(f"{path}.weight" for path in prepared.original.tables)}
-    shapes = {name: list(one.shape) for name, one in given.named_parameters() if name in traced}
+    shapes = {name: list(parameter.shape) for name, parameter in given.named_parameters() if name in traced}
     finite = {name: value for name, value in prepared.quality.items() if math.isfinite(value)}
-    unused = {name: layers.digest(one) for name, one in layers.untraced(model, program.tensors).items()}
+    unused = {name: layers.digest(tensor) for name, tensor in layers.untraced(model, program.tensors).items()}
     job.original = {"numbers": finite | costs, "shapes": shapes, "unused": unused}
-    job.added = sum(one.numel() for one in model.parameters()) - round(costs["parameters"])
+    job.added = sum(parameter.numel() for parameter in model.parameters()) - round(costs["parameters"])
     job.layers = dict(layers.widths(model, program.tensors))
 
 

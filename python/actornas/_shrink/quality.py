@@ -24,8 +24,8 @@ def least_values(given: Mapping[str, float], original: Mapping[str, float]) -> d
     names = {name: "similarity" if name == "agreement" and name not in known else name for name in given}
     if unknown := [name for name in given if names[name] not in known]:
         raise ConfigurationError(
-            f"shrink() cannot require {unknown[0]}, because this call has only the numbers {known} that should be high. "
-            "Return such a number from evaluate, and name it in at_least."
+            f"shrink() cannot require {unknown[0]}, because this call has only the numbers {known} "
+            "that should be high. Return such a number from evaluate, and name it in at_least."
         )
     wanted = {names[name]: value for name, value in given.items()}
     for name in (name for name, least in wanted.items() if shortfall(original, {name: least})):

@@ -99,13 +99,11 @@ def method(prepared: Prepared, calibrated_rows: int) -> Iterator[str]:
     """Says what was read and measured."""
     job, original = prepared.job, prepared.original
     if job.goal.comparison.outputs:
-        held = (
-            f", on {counted(original.splits['valid'].size, 'batch' if original.has_batches else 'row')} held out of train"
-            * bool(original.data.held_out)
-        )
+        rows = counted(original.splits["valid"].size, "batch" if original.has_batches else "row")
+        held = f", on {rows} held out of train" * bool(original.data.held_out)
         yield f"The distance compares {job.goal.comparison.text()}{held}. The repair has read {calibrated_rows:,} rows."
     if original.request.distill == "auto" and any(
-        one.kind == LOGITS and one.channels == 1 for one in job.goal.comparison.outputs
+        output.kind == LOGITS and output.channels == 1 for output in job.goal.comparison.outputs
     ):
         yield 'The agreement counts only the sign of a single output. For a regression, pass distill="values".'
     where = "in ONNX Runtime on cpu" if prepared.timer.is_onnx else f"on {original.device}"
@@ -122,11 +120,11 @@ def gain(prepared: Prepared, model: SmallerModel) -> Iterator[str]:
         )
 
 
-def _listed(numbers: Mapping[str, Any], names: Iterable[str]) -> str:
+def _listed(numbers: Mapping[str, float | None], names: Iterable[str]) -> str:
     return " and ".join(f"{name} {math.nan if numbers.get(name) is None else numbers[name]:.4g}" for name in names)
 
 
-def trained_sizes(winners: Mapping[float, Any], at_least: Mapping[str, float]) -> str:
+def trained_sizes(winners: Mapping[float, Mapping[str, Any]], at_least: Mapping[str, float]) -> str:
     sizes = "; ".join(
         f"{bound:g} of the FLOPs has {_listed(winner['numbers'], at_least)}" for bound, winner in winners.items()
     )
@@ -141,14 +139,20 @@ def missed(model: SmallerModel, usual: Mapping[str, float], at_least: Mapping[st
     return f"{closest} Ask for less, or give the call more time or more rows."
 
 
-def changes(model: SmallerModel, layers: Any, kept: int | None, minibatches: int) -> Iterator[str]:
+def changes(
+    model: SmallerModel, layers: Mapping[str, list[int]] | None, kept: int | None, minibatches: int
+) -> Iterator[str]:
     """Says what a model has lost, if its files list the layers, and which weights it has."""
     if layers:
         narrowed = sum(0 < after < before for before, after in layers.values())
         skipped = f", and skips {counted(len(model.skipped), 'block')}" * bool(model.skipped)
-        yield f"Within {model.bound:g}, the chosen model narrows {narrowed} of {counted(len(layers), 'layer')}{skipped}."
+        yield (
+            f"Within {model.bound:g}, the chosen model narrows {narrowed} of {counted(len(layers), 'layer')}{skipped}."
+        )
     if kept == 0:
-        yield f"It has the repaired weights, because {counted(minibatches, 'minibatch')} of training gave no better ones."
+        yield (
+            f"It has the repaired weights, because {counted(minibatches, 'minibatch')} of training gave no better ones."
+        )
     elif minibatches < _FEW_MINIBATCHES:
         yield f"It has trained for only {counted(minibatches, 'minibatch')}. More time would give a better model."
     elif kept and kept < minibatches:
@@ -160,7 +164,7 @@ def ruin(prepared: Prepared, numbers: dict[str, float], usual: dict[str, float],
     job = prepared.job
     if job.has_loss and numbers["loss"] <= usual["loss"] + 0.1 * abs(usual["loss"]):
         return
-    chance = 1 / max([2, *(one.channels for one in job.goal.comparison.outputs if one.kind == LOGITS)])
+    chance = 1 / max([2, *(output.channels for output in job.goal.comparison.outputs if output.kind == LOGITS)])
     if (numbers.get(AGREEMENT, 1) - chance) / (1 - chance) < _LEAST_AGREEMENT:
         lost = f"it agrees with the original in only {numbers[AGREEMENT]:.0%} of its answers"
     elif numbers.get(SIMILARITY, 1) < _LEAST_SIMILARITY:

@@ -15,10 +15,10 @@ import dataclasses
 import functools
 import math
 from collections.abc import Callable, Hashable, Iterable, Mapping
-from typing import Any
 
 import torch
 
+from .._supernet.split import Batch
 from .calibration import Moments, Reader
 from .elastic import Elastic, Layout, Shape
 from .network import Network
@@ -43,8 +43,8 @@ class _Fit:
     """
 
     reader: Reader
-    mean: Any
-    products: Any
+    mean: torch.Tensor
+    products: torch.Tensor
 
     @staticmethod
     def of(reader: Reader, moments: Moments) -> _Fit:
@@ -59,7 +59,9 @@ class _Fit:
         products.diagonal().add_(added)
         return _Fit(reader, mean, products)
 
-    def weights(self, weight: Any, cuts: Mapping[int, int | list[int]], known: Known) -> tuple[Any, Any]:
+    def weights(
+        self, weight: torch.Tensor, cuts: Mapping[int, int | list[int]], known: Known
+    ) -> tuple[torch.Tensor, torch.Tensor]:
         """Returns the weights for the channels that remain, and the mean that the outputs then lack."""
         reader, device = self.reader, weight.device
         matrix, products, mean = reader.matrix(weight), self.products.to(device), self.mean.to(device)
@@ -80,9 +82,9 @@ class Known:
     def __init__(self, most_bytes: int = 0) -> None:
         self.has_room = most_bytes > 0
         self._free = most_bytes
-        self._results: dict[Hashable, tuple[Any, ...]] = {}
+        self._results: dict[Hashable, tuple[torch.Tensor, ...]] = {}
 
-    def get(self, key: Hashable, compute: Callable[[], tuple[Any, ...]]) -> tuple[Any, ...]:
+    def get(self, key: Hashable, compute: Callable[[], tuple[torch.Tensor, ...]]) -> tuple[torch.Tensor, ...]:
         if (result := self._results.pop(key, None)) is None:
             result = compute()
             self._free -= sum(tensor.nbytes for tensor in result)
@@ -92,14 +94,16 @@ class Known:
         return result
 
 
-def _root(products: Any) -> Any:
+def _root(products: torch.Tensor) -> torch.Tensor:
     """Returns the Cholesky factor. Rounding may have made the matrix indefinite, which a larger ridge undoes."""
+    root: torch.Tensor
     for ridge in 1e-3, 1e-2, 1e-1:
         root, failure = torch.linalg.cholesky_ex(products)
         if not failure:
             return root
         products = products + torch.diag(ridge * products.diagonal())
-    return torch.linalg.cholesky(products)
+    root = torch.linalg.cholesky(products)
+    return root
 
 
 @dataclasses.dataclass(frozen=True, eq=False)
@@ -137,11 +141,11 @@ class Repair:
         return part
 
 
-def _indices(kept: int | list[int], device: Any) -> Any:
+def _indices(kept: int | list[int], device: torch.device) -> torch.Tensor:
     return torch.arange(kept, device=device) if isinstance(kept, int) else torch.tensor(kept, device=device)
 
 
-def _columns(elements: Any, taps: int) -> Any:
+def _columns(elements: torch.Tensor, taps: int) -> torch.Tensor:
     return (elements[..., None] * taps + torch.arange(taps, device=elements.device)).flatten(-2)
 
 
@@ -160,10 +164,10 @@ def repair_of(elastic: Elastic, moments: Mapping[Reader, Moments], groups: Itera
                 readers.append(_Surgery(reader.matrix(weight).T[columns], products, moments[reader].gradients))
         if readers:
             orders[group], harms[group] = _order(readers, elastic.groups[group])
-    return Repair(orders, harms, [_Fit(one.reader, one.mean.cpu(), one.products.cpu()) for one in fits])
+    return Repair(orders, harms, [_Fit(fit.reader, fit.mean.cpu(), fit.products.cpu()) for fit in fits])
 
 
-def _elements(layout: Layout, group: str) -> Any:
+def _elements(layout: Layout, group: str) -> torch.Tensor | None:
     """Returns the places that each channel of a group has in a dimension, as [channels, places]."""
     parts, start = [], 0
     for name, size, each in layout:
@@ -174,9 +178,12 @@ def _elements(layout: Layout, group: str) -> Any:
 
 
 class _Surgery:
-    """A reader while it loses the channels of one group. Its inputs get the variance 1, and its outputs their effect."""
+    """A reader while it loses the channels of one group.
 
-    def __init__(self, weights: Any, products: Any, gradients: Any) -> None:
+    Its inputs get the variance 1, and its outputs their effect.
+    """
+
+    def __init__(self, weights: torch.Tensor, products: torch.Tensor, gradients: torch.Tensor) -> None:
         """The weights are [inputs, outputs]."""
         spread = products.diagonal().sqrt()
         self._inverse = torch.cholesky_inverse(_root(products.div_(spread).div_(spread[:, None]))).mT
@@ -187,22 +194,23 @@ class _Surgery:
         else:
             self._weights = weights * (variances + ridge).sqrt()
 
-    def errors(self, channels: int) -> Any:
+    def errors(self, channels: int) -> torch.Tensor:
         """Returns the squared error that the removal of each channel would add."""
         size = len(self._inverse) // channels
         own = self._inverse.reshape(channels, size, channels, size).diagonal(dim1=0, dim2=2).permute(2, 0, 1)
         weights = self._weights.reshape(channels, size, -1)
         if size == 1:
             return weights.square().sum((1, 2)) / own.flatten()
-        return (torch.linalg.inv(own) * (weights @ weights.mT)).sum((1, 2))
+        inverse: torch.Tensor = torch.linalg.inv(own)
+        return (inverse * (weights @ weights.mT)).sum((1, 2))
 
-    def remove(self, gone: Any, staying: Any) -> float:
+    def remove(self, gone: torch.Tensor, staying: torch.Tensor) -> float:
         """Returns the squared error that it has added."""
         size = len(self._inverse) // (len(gone) + len(staying))
         gone, staying = _columns(gone, size), _columns(staying, size)
         rows, lost = self._inverse.index_select(0, gone), self._weights.index_select(0, gone)
         root, across = _root(rows.index_select(1, gone)), rows.index_select(1, staying)
-        across, lost = (torch.linalg.solve_triangular(root, one, upper=False) for one in (across, lost))
+        across, lost = (torch.linalg.solve_triangular(root, matrix, upper=False) for matrix in (across, lost))
         self._weights = self._weights.index_select(0, staying).addmm_(across.T, lost, alpha=-1)
         self._inverse = (
             self._inverse.index_select(0, staying).index_select(1, staying).addmm_(across.T, across, alpha=-1)
@@ -225,7 +233,11 @@ def _order(readers: list[_Surgery], channels: int) -> tuple[list[int], list[floa
 
 
 def orders_by_gradient(
-    elastic: Elastic, groups: list[str], loss: Callable[[Network, Any], Any], batches: Iterable[Any], device: Any
+    elastic: Elastic,
+    groups: list[str],
+    loss: Callable[[Network, Batch], torch.Tensor],
+    batches: Iterable[Batch],
+    device: torch.device,
 ) -> dict[str, list[int]]:
     """Orders groups that cannot be repaired by how a loss changes without each channel (Molchanov et al., 2019)."""
     program, network = elastic.program, Network.sharing(elastic.program, device)

@@ -6,6 +6,9 @@ import dataclasses
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
+from .._supernet.split import Batch
+from .user_types import Model, Result, Row
+
 PYTORCH, ONNX_RUNTIME = "pytorch", "onnxruntime"
 
 
@@ -27,23 +30,23 @@ class Request:
         wording: changes what the call says, for the users of that command.
     """
 
-    model: Any
+    model: Model
     data: dict[str, Any]
     measure: str
     bounds: Sequence[float]
-    loss: Callable[[Any, Any], Any] | None = None
-    evaluate: Callable[[Any, Any], Mapping[str, Any]] | None = None
-    outputs: str | int | Sequence[str | int] | Callable[[Any, Any], Any] | None = None
+    loss: Callable[[Model, Batch], Result] | None = None
+    evaluate: Callable[[Model, Batch], Mapping[str, Any]] | None = None
+    outputs: str | int | Sequence[str | int] | Callable[[Model, Batch], Result] | None = None
     distill: str | Mapping[str, str] | None = "auto"
-    mask: Callable[[Any], Any] | None = None
+    mask: Callable[[Batch], Result] | None = None
     equal_layers: bool | None = None
     batch_size: int = 64
-    collate: Callable[[list[Any]], Any] | None = None
+    collate: Callable[[list[Row]], Batch] | None = None
     latency_batch_size: int | None = None
     latency_runtime: str = PYTORCH
     at_least: Mapping[str, float] = dataclasses.field(default_factory=dict)
     amounts: Sequence[float] = ()
-    keep: Sequence[Any] = ()
+    keep: Sequence[object] = ()
     multiple_of: int | None = None
     mode: str | None = None
     learning_rate: float | None = None
@@ -61,7 +64,7 @@ class Request:
     def output_names(self) -> list[str] | None:
         if self.outputs is None or callable(self.outputs):
             return None
-        return [str(one) for one in ([self.outputs] if isinstance(self.outputs, (str, int)) else self.outputs)]
+        return [str(output) for output in ([self.outputs] if isinstance(self.outputs, (str, int)) else self.outputs)]
 
     @property
     def distill_name(self) -> str | None:

@@ -74,7 +74,7 @@ def restore(run: Path, model: Any, bound: float | None, device: Any) -> Any:
         name for name, own, given in unused if own is None or not math.isclose(digest(own), given, rel_tol=1e-4)
     ]:
         warn(
-            f"The traced call did not use {', '.join(others[:4])}, so the run lacks these weights, and model has other values. "
-            "If you need them, pass the trained original."
+            f"The traced call did not use {', '.join(others[:4])}, so the run lacks these weights, "
+            "and model has other values. If you need them, pass the trained original."
         )
     return read_module(folder, original, layers["module"], device)

@@ -87,7 +87,9 @@ class SmallerModel:
 
 
 class SmallerModels(list[SmallerModel]):
-    """A model for each bound, in the order of the bounds, or the one model that has a quality. Printing it shows the table.
+    """A model for each bound, in the order of the bounds, or the one model that has a quality.
+
+    Printing it shows the table.
 
     Attributes:
         original: the numbers of the original.

@@ -63,7 +63,7 @@ class Saver:
         with own_generators(), torch.no_grad(), destination.staging(folder) as staged:
             lines, smaller = self._write(model, staged, processor)
             given = self._original.request.model
-            size = sum(one.nbytes for one in given.parameters())
+            size = sum(parameter.nbytes for parameter in given.parameters())
             files = [_File(_ORIGINAL, "PyTorch", None, size, self._original.usual(), self._usual), smaller]
             record = self._record(model, staged)
 
@@ -96,7 +96,7 @@ class Saver:
         """Returns the lines that load the folder at any path, and what they have loaded."""
         module, place = model.load(), "<folder>"
 
-        def checked(lines: list[str]) -> tuple[Callable[[str], list[str]], Any]:
+        def checked(lines: list[str]) -> tuple[Callable[[str], list[str]], torch.nn.Module]:
             names: dict[str, Any] = {}
 
             def lines_of(at: str) -> list[str]:
@@ -111,7 +111,9 @@ class Saver:
                     self._library.save(module, staged)
                     _save_processor(processor, staged)
                     lines, loaded = checked(self._library.lines(module, staged, f'"{place}"'))
-                found, expected = (self._original.as_traced(one, self._original.device) for one in (loaded, module))
+                found, expected = (
+                    self._original.as_traced(version, self._original.device) for version in (loaded, module)
+                )
                 if not agree(outputs(found, self._prepared.small), outputs(expected, self._prepared.small)):
                     raise ValueError("The loaded model computes something else.")
                 size = sum(file.stat().st_size for file in staged.rglob("*.safetensors"))
@@ -153,31 +155,40 @@ class Saver:
             "library": self._library.name if self._library and not (staged / GRAPH).exists() else None,
             "bound": model.bound,
             "numbers": self._shown(model.numbers),
-            "method": f"The numbers are those of {rows}, which have also chosen the model.{compared} Times are on {where}.",
+            "method": (
+                f"The numbers are those of {rows}, which have also chosen the model.{compared} Times are on {where}."
+            ),
             "contents": [],
         }
 
-    def _shown(self, numbers: dict[str, Any]) -> dict[str, Any]:
+    def _shown(self, numbers: dict[str, Any]) -> dict[str, float | None]:
         """Without a loss of the user's, `loss` only repeats the distance."""
         hidden = () if self._original.has_loss else ("loss", "test_loss")
-        found = {name: one for name, one in numbers.items() if name not in hidden}
-        return {name: None if one is None or not math.isfinite(one) else one for name, one in found.items()}
+        found = {name: value for name, value in numbers.items() if name not in hidden}
+        return {name: None if value is None or not math.isfinite(value) else value for name, value in found.items()}
 
     # ---- ONNX
 
     def _write_onnx(self, model: SmallerModel, staged: Path) -> list[_File]:
         """The original with 8 bits is what a user would have without a smaller model."""
         original, form = self._original, self._prepared.timer.format
-        calls = [original.call(one) for one in original.batches("train", range(_BATCHES_OF_RANGES), original.most_rows)]
+        calls = [
+            original.call(batch) for batch in original.batches("train", range(_BATCHES_OF_RANGES), original.most_rows)
+        ]
         (staged / _ONNX).parent.mkdir()
         form.write(self._traced(model.path.parent), staged / _ONNX)
         form.quantize(staged / _ONNX, staged / _ONNX_8, calls)
         with tempfile.TemporaryDirectory(dir=staged.parent) as scratch:
             form.write(self._prepared.timer.unchanged(), Path(scratch, "whole.onnx"))
             form.quantize(Path(scratch, "whole.onnx"), Path(scratch, "coarse.onnx"), calls)
-            sessions = [Session(form, one) for one in (Path(scratch, "coarse.onnx"), staged / _ONNX, staged / _ONNX_8)]
+            sessions = [
+                Session(form, file) for file in (Path(scratch, "coarse.onnx"), staged / _ONNX, staged / _ONNX_8)
+            ]
         kinds = (_ORIGINAL, "ONNX, 8 bits", None), (_SMALLER, "ONNX", _ONNX), (_SMALLER, "ONNX, 8 bits", _ONNX_8)
-        return [_File(*kind, one.bytes, one, own) for kind, one, own in zip(kinds, sessions, self._numbers(sessions))]
+        return [
+            _File(*kind, session.bytes, session, own)
+            for kind, session, own in zip(kinds, sessions, self._numbers(sessions))
+        ]
 
     def _numbers(self, sessions: list[Session]) -> list[dict[str, Any]]:
         """Compares the outputs of each file with the original's, on all of valid."""
@@ -208,7 +219,7 @@ class Saver:
             {"model": file.model, "format": file.format, "file": file.file, "bytes": file.bytes}
             | {
                 "numbers": {
-                    name: one for name, one in self._shown(file.numbers).items() if not name.startswith("latency")
+                    name: value for name, value in self._shown(file.numbers).items() if not name.startswith("latency")
                 }
             }
             | {"latency_ms": {str(rows): 1000 * seconds[place] for rows, seconds in times.items()}}

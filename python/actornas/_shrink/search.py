@@ -140,7 +140,7 @@ class Search:
         steps = designs + epochs * _TRIALS_PER_EPOCH
         return keys | {"search.epochs": 1, "search.controller-steps": steps, "budget.patience": patience}
 
-    def _stem(self, keys: Mapping[str, Any]) -> str:
+    def _stem(self, keys: Mapping[str, object]) -> str:
         """Returns the beginning that the names of all runs of the same call share."""
         job, request, original = self._job, self._request, self._prepared.original
         fixed = {
@@ -154,7 +154,9 @@ class Search:
             request.cluster,
         )
         given = (request.outputs, request.mask, request.equal_layers)
-        further = [fingerprint(one) if callable(one) else one for one in given] * any(one is not None for one in given)
+        further = [fingerprint(argument) if callable(argument) else argument for argument in given] * any(
+            argument is not None for argument in given
+        )
         digest = hashlib.sha256(repr((call, job.data.batch_size, *self._prepared.distinctions, *further)).encode())
         for split in original.splits.values():
             digest.update(split.fingerprint().encode())
@@ -173,16 +175,16 @@ class Search:
         whole = Network.sharing(job.space.elastic.program)
         for place, bound in enumerate(sorted(starts, reverse=True)):
             designs = starts[bound]
-            fitting = [one for one in tried if one["numbers"][BOUND] <= bound]
-            best = min(fitting, key=lambda one: one["numbers"]["loss"], default=None)
+            fitting = [trial for trial in tried if trial["numbers"][BOUND] <= bound]
+            best = min(fitting, key=lambda trial: trial["numbers"]["loss"], default=None)
             choices = best["choices"] if best else designs.get(BY_HARM) or next(iter(designs.values()))
             folder = unfinished.untrained_folder(run, place)
             job.write(job.repair.program(job.space.elastic, whole, job.space.shape(choices)), choices, str(folder))
             unfinished.mark_untrained(folder, place)
 
 
-def _tried(run: Path) -> list[Any]:
+def _tried(run: Path) -> list[dict[str, Any]]:
     """Returns the trials of a run that have succeeded."""
     history = run / "history.jsonl"
     lines = history.read_text(encoding="utf-8").split("\n")[:-1] if history.exists() else []
-    return [one for one in map(json.loads, lines) if one["stage"] == "controller" and not one.get("failure")]
+    return [trial for trial in map(json.loads, lines) if trial["stage"] == "controller" and not trial.get("failure")]

@@ -88,7 +88,7 @@ class Space:
         if self.multiple_of is None:
             return count, _step(count)
         pieces = (sizes[group] // count * self.elastic.elements(group) for group in unit)
-        return count, min(count, math.lcm(*(self.multiple_of // math.gcd(self.multiple_of, one) for one in pieces)))
+        return count, min(count, math.lcm(*(self.multiple_of // math.gcd(self.multiple_of, piece) for piece in pieces)))
 
     def widths(self, unit: Sequence[str], pieces: int) -> dict[str, int]:
         sizes = self.elastic.groups
@@ -150,7 +150,8 @@ class Space:
 
         def counts_at(price: float) -> dict[str, int]:
             return {
-                first: min(own, key=lambda one: one[1] + math.exp(price) * one[2])[0] for first, own in options.items()
+                first: min(own, key=lambda option: option[1] + math.exp(price) * option[2])[0]
+                for first, own in options.items()
             }
 
         def fits(price: float) -> bool:
@@ -246,7 +247,7 @@ class Space:
         # What rounding has left over goes to the groups that have lost most by it.
         present = set(self.elastic.groups_in(skipped))
         firsts = (first for first, unit in units.items() if present.intersection(unit))
-        for first in sorted(firsts, key=lambda one: counts[one] / max(1e-9, exact(one, low))):
+        for first in sorted(firsts, key=lambda first: counts[first] / max(1e-9, exact(first, low))):
             count, step = grids[first]
             if self.share(shape(wider := {**counts, first: min(count, counts[first] + step)})) <= size:
                 counts = wider

@@ -5,7 +5,7 @@ from __future__ import annotations
 import dataclasses
 import functools
 import os
-from collections.abc import Callable
+from collections.abc import Callable, Collection, Iterable
 from typing import Any
 
 import torch
@@ -14,6 +14,7 @@ from .._job.folder import GRAPH
 from .._job.server import JobServer
 from .._runtime.channel import Channel
 from .._supernet.recipe import Choices, Recipe
+from .._supernet.split import Batch
 from .._supernet.torch_tensors import to_device, worker_device
 from .._supernet.totals import Numbers
 from . import distillation, export
@@ -25,6 +26,7 @@ from .repair import Known
 from .search_space import SIZE
 from .setup import BOUND, Setup, latency_share
 from .tracing import call_of
+from .user_types import Result
 
 # Batches for the statistics of batch normalization: few in a trial, and more where the numbers are reported.
 _IN_TRIALS, _IN_RESULTS = 1, 16
@@ -78,7 +80,7 @@ class ShrinkServer(JobServer):
         answer = super()._reset(seed)
         return answer if self._slices else {**answer, "facts": {**self._facts, "original": self._job.layout}}
 
-    def _model(self) -> Any:
+    def _model(self) -> torch.nn.Module:
         self._is_untrained = not self._slices
         if self._slices:
             return Network(self._elastic.reordered(self._job.repair.orders))
@@ -88,7 +90,7 @@ class ShrinkServer(JobServer):
             else torch.nn.Linear(1, 1)
         )
 
-    def _optimizer(self, parameters: Any) -> Any:
+    def _optimizer(self, parameters: Iterable[torch.nn.Parameter]) -> Any:
         job = self._job
         if self._slices and job.is_rate_relative:  # the stored state is that of AdamW
             return distillation.optimizer(
@@ -106,12 +108,12 @@ class ShrinkServer(JobServer):
             self._latest = choices, shape, self._elastic.variant(shape) if self._slices else None
         return self._latest[1:]
 
-    def _part(self, network: Network, choices: Choices, batch: Any, sums: Any = ()) -> Part:
+    def _part(self, network: Network, choices: Choices, batch: Batch, sums: Collection[str] = ()) -> Part:
         return Part(network, self._job.padding, batch, self._meaning(choices)[1], sums)
 
     # ---- training
 
-    def _step(self, network: Network, choices: Choices, batch: Any, optimizer: Any) -> Any:
+    def _step(self, network: Network, choices: Choices, batch: Batch, optimizer: torch.optim.Optimizer) -> Result:
         self._is_untrained = False
         optimizer.param_groups[0]["lr"] *= self._job.rate_factor(choices[SIZE])
         # The streams of slices have another order than the teacher's.
@@ -134,8 +136,8 @@ class ShrinkServer(JobServer):
         key = repr((shape.widths, sorted(shape.skipped), batch is None or self._trial_reads_all))
         is_known = self._is_untrained and key in self._untrained
         if is_original and job.original and batch is None:
-            numbers = {name: one for name, one in job.original["numbers"].items() if not name.startswith("test_")}
-            numbers = {name: one for name, one in numbers.items() if name not in ("flops", "parameters")}
+            numbers = {name: value for name, value in job.original["numbers"].items() if not name.startswith("test_")}
+            numbers = {name: value for name, value in numbers.items() if name not in ("flops", "parameters")}
         elif is_known and "folder" not in self._request:
             numbers = self._untrained[key]
         else:
@@ -149,7 +151,7 @@ class ShrinkServer(JobServer):
                 self._untrained[key] = numbers
         share = 1.0 if is_original else self._share(shape, choices[SIZE])
         # Models within one bound count as equally large, so that only their loss ranks them.
-        bound = min((one for one in job.bounds if share <= one), default=1.0)
+        bound = min((limit for limit in job.bounds if share <= limit), default=1.0)
         return {"numbers": {**numbers, BOUND: bound, job.share_name: share}}
 
     @functools.cached_property
@@ -158,7 +160,7 @@ class ShrinkServer(JobServer):
             self._splits["valid"].jobs(0, self._recipe.eval_batch_size)
         )
 
-    def _measure(self, evaluate: Callable[[Any], Any], data: str, batch: int | None) -> Numbers:
+    def _measure(self, evaluate: Callable[[Batch], Any], data: str, batch: int | None) -> Numbers:
         jobs = self._splits[data].jobs(self._seed, self._recipe.eval_batch_size)
         return self._numbers(evaluate, data, jobs if batch is None else spread(jobs, self._job.trial_batches))
 
@@ -173,14 +175,14 @@ class ShrinkServer(JobServer):
             return self._own_space.share(shape)
         key = repr((shape.widths, sorted(shape.skipped)))
         if key not in self._shares:
-            call = dataclasses.replace(job.timed.each(lambda one: one.to(self._device)), autocast=self._autocast)
+            call = dataclasses.replace(job.timed.each(lambda tensor: tensor.to(self._device)), autocast=self._autocast)
             self._shares[key] = latency_share(
                 self._teacher.network, self._elastic.variant(shape), call, job.latency_offset
             )
         return self._shares[key]
 
     @functools.cached_property
-    def _autocast(self) -> tuple[tuple[str, Any], ...]:
+    def _autocast(self) -> tuple[tuple[str, torch.dtype], ...]:
         """The loss may choose its precision by the device, and the caller's may be of another kind."""
         [batch] = self._splits["train"].minibatches(0, [0], self._job.data.batch_size)
         return call_of(self._teacher.network, self._job.task.loss, to_device(batch, self._device)).autocast
@@ -190,12 +192,12 @@ class ShrinkServer(JobServer):
     def _write(self, network: Network, choices: Choices, folder: str) -> Network:
         return self._job.write(network.part(self._meaning(choices)[1] or network.whole), choices, folder)
 
-    def _save(self, network: Network, choices: Choices, folder: str) -> Any:
+    def _save(self, network: Network, choices: Choices, folder: str) -> Network:
         """Returns a network with the written tensors. The preparation has shown that a graph computes the same."""
         small = self._write(network, choices, folder)
         export.save(small.extract(small.whole), self._elastic.program, self._job.example, os.path.join(folder, GRAPH))
         return small
 
-    def _saved(self, choices: Choices, folder: str, batch: int | None) -> tuple[Callable[[Any], Any], Numbers]:
+    def _saved(self, choices: Choices, folder: str, batch: int | None) -> tuple[Callable[[Batch], Any], Numbers]:
         evaluate = self._learner.export(choices, folder)
         return evaluate, self._measure(evaluate, "valid", batch)

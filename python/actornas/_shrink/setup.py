@@ -7,7 +7,7 @@ import dataclasses
 import hashlib
 import json
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -69,7 +69,7 @@ class Setup:
     data: Data
     example: Call
     timed: Call | None
-    device: Any
+    device: torch.device | None
     bounds: Sequence[float] = ()
     learning_rate: float = 0.0
     rate_size: float | None = None
@@ -108,7 +108,7 @@ class Setup:
     @property
     def layout(self) -> str:
         """Describes the original, so that a run does not continue with another one."""
-        shapes = sorted((name, list(one.shape)) for name, one in self.space.elastic.program.tensors.items())
+        shapes = sorted((name, list(tensor.shape)) for name, tensor in self.space.elastic.program.tensors.items())
         return f"{len(shapes)} tensors, shapes {hashlib.sha256(repr(shapes).encode()).hexdigest()[:12]}"
 
     @property
@@ -131,8 +131,8 @@ class Setup:
         # A continued run may order the channels differently, so a saved state needs all tensors that are cut.
         own = {
             name
-            for name, one in program.tensors.items()
-            if one.untyped_storage().data_ptr() != whole.tensor(name).untyped_storage().data_ptr()
+            for name, tensor in program.tensors.items()
+            if tensor.untyped_storage().data_ptr() != whole.tensor(name).untyped_storage().data_ptr()
         }
         student = Network(
             dataclasses.replace(program, parameters=program.parameters - tables), tables | own, own
@@ -140,7 +140,7 @@ class Setup:
         student.has_fixed_statistics = self.fixes_statistics(shape)
         return student
 
-    def optimizer(self, parameters: Any, rate: float) -> Any:
+    def optimizer(self, parameters: Iterable[torch.nn.Parameter], rate: float) -> torch.optim.Optimizer:
         return (
             torch.optim.Adafactor(parameters, rate)
             if self.is_rate_relative
@@ -165,7 +165,8 @@ class Setup:
         whole, shape = self.space.elastic.program, self.space.shape(choices)
         types = whole.types or {}
         tensors = {
-            name: one.to(getattr(torch, types[name])) if name in types else one for name, one in part.tensors.items()
+            name: tensor.to(getattr(torch, types[name])) if name in types else tensor
+            for name, tensor in part.tensors.items()
         }
         stored = Network(dataclasses.replace(part, tensors=tensors, parameters=whole.parameters), tensors).state_dict()
         write_weights(os.path.join(folder, FILE), stored, bytes_of)
@@ -173,10 +174,10 @@ class Setup:
             write_weights(os.path.join(folder, CONSTANTS), constants, bytes_of)
         layers = {SIZE: choices[SIZE], **self._description(shape, tensors)} | ({"types": types} if types else {})
         Path(folder, LAYERS).write_text(json.dumps(layers, indent=2) + "\n", encoding="utf-8")
-        rounded = {name: one.to(part.tensors[name].dtype) for name, one in tensors.items()}
+        rounded = {name: tensor.to(part.tensors[name].dtype) for name, tensor in tensors.items()}
         return Network(dataclasses.replace(part, tensors=rounded, parameters=whole.parameters), rounded).eval()
 
-    def _description(self, shape: Shape, tensors: Mapping[str, Any]) -> dict[str, Any]:
+    def _description(self, shape: Shape, tensors: Mapping[str, torch.Tensor]) -> dict[str, Any]:
         elastic = self.space.elastic
         widths = {group: shape.widths[group] for group in elastic.groups_in(shape.skipped)}
         described: dict[str, Any] = {"widths": widths, "skipped": sorted(shape.skipped)}

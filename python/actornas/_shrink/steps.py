@@ -6,11 +6,11 @@ import functools
 import math
 import statistics
 from collections.abc import Iterable
-from typing import Any
 
 from .._client.status_line import step
 from .._job.copies import return_memory
 from .._supernet.recipe import Choices
+from .._supernet.split import Batch
 from . import amounts, delivery, libraries, quality, remarks, repair
 from .calibration import Calibration
 from .designs import Designs
@@ -24,6 +24,7 @@ from .request import Request
 from .results import SmallerModels
 from .search import Search
 from .search_space import Space
+from .user_types import Result
 
 _BATCHES_WITH_GRADIENTS = 12
 # For more weights, the moments of AdamW would fill the memory here and in nas. Adafactor has none.
@@ -100,7 +101,7 @@ def calibrate(prepared: Prepared, plan: Plan) -> int:
             break
     job.repair = repair.repair_of(prepared.free.elastic, calibration.moments, inner)
 
-    def loss(network: Network, batch: Any) -> Any:
+    def loss(network: Network, batch: Batch) -> Result:
         value = job.task.loss(part := Part(network, job.padding, batch), batch)
         return value if job.has_loss else teacher.probe(batch, part.passes[0].masks, part.passes[0].leaves)
 
@@ -183,8 +184,8 @@ def _gain_of_unequal_layers(
     free = [inner.design(bound), inner.design(bound, by_harm=True)]
 
     def least(choices: Iterable[Choices], space: Space) -> float:
-        found = (designs.numbers(designs.student(space.shape(one), space), 1).get(name) for one in choices)
-        return min((one for one in found if one is not None), default=math.inf)
+        found = (designs.numbers(designs.student(space.shape(design), space), 1).get(name) for design in choices)
+        return min((value for value in found if value is not None), default=math.inf)
 
     best, unequal = least(starts.values(), prepared.job.space), least(free, inner)
     if math.inf in (best, unequal):

@@ -9,11 +9,11 @@ from __future__ import annotations
 import collections
 import contextlib
 from collections.abc import Iterable, Mapping
-from typing import Any
 
 import torch
 from torch import nn
 
+from .._job.calls import Call
 from .._job.copies import copy_of, identity_of, member
 from .libraries.resizing import resize
 
@@ -23,10 +23,12 @@ _LEAST_SHARE, _LEAST_WORDS_PER_CHANNEL = 0.1, 2
 _SHARE_OF_THE_DATA = 0.5
 
 
-def candidates(model: Any, free: Iterable[str]) -> list[str]:
+def candidates(model: nn.Module, free: Iterable[str]) -> list[str]:
     """Returns the paths of the large tables among some tensors. A table that is tied to another layer stays whole."""
-    uses = collections.Counter(identity_of(one) for _, one in model.named_parameters(remove_duplicate=False))
-    least, names = _LEAST_SHARE * sum(one.numel() for one in model.parameters()), set(free)
+    uses = collections.Counter(
+        identity_of(parameter) for _, parameter in model.named_parameters(remove_duplicate=False)
+    )
+    least, names = _LEAST_SHARE * sum(parameter.numel() for parameter in model.parameters()), set(free)
     return [
         path
         for path, table in model.named_modules()
@@ -41,12 +43,12 @@ class _Read(BaseException):
 
 
 @torch.no_grad()
-def counts(model: Any, path: str, calls: Iterable[Any]) -> Any:
+def counts(model: nn.Module, path: str, calls: Iterable[Call]) -> torch.Tensor:
     """Returns how often some calls read each row of a table."""
     table = member(model, path)
     found = torch.zeros(table.num_embeddings)
 
-    def count(_: Any, args: tuple[Any, ...]) -> None:
+    def count(_: nn.Module, args: tuple[torch.Tensor, ...]) -> None:
         found.add_(args[0].flatten().cpu().bincount(minlength=len(found)))
         raise _Read
 
@@ -57,7 +59,7 @@ def counts(model: Any, path: str, calls: Iterable[Any]) -> Any:
     return found
 
 
-def with_factors(model: Any, paths: Iterable[str]) -> Any:
+def with_factors(model: nn.Module, paths: Iterable[str]) -> nn.Module:
     """Returns a model in which some tables have two factors, whose values mean nothing yet."""
     tables = {path: table for path in paths if isinstance(table := member(model, path), nn.Embedding)}
     made = copy_of(model) if tables else model
@@ -68,7 +70,7 @@ def with_factors(model: Any, paths: Iterable[str]) -> Any:
 
 
 @torch.no_grad()
-def factorized(model: Any, read: Mapping[str, Any]) -> Any:
+def factorized(model: nn.Module, read: Mapping[str, torch.Tensor]) -> nn.Module:
     """Returns a copy whose tables hold their principal components. `read` has the counts of each table."""
     made = with_factors(model, read)
     for path, times in read.items():

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Callable, Iterator
-from typing import Any
+from typing import TYPE_CHECKING
 
 from ..._job import reloading
 from ..._job.calls import Call
@@ -15,14 +15,17 @@ from .sentence_transformers import SentenceTransformers
 from .timm import Timm
 from .transformers import Transformers
 
+if TYPE_CHECKING:
+    import torch
+
 ALL = SentenceTransformers(), Timm(), Transformers()
 
 
-def of(module: Any) -> Library | None:
+def of(module: torch.nn.Module) -> Library | None:
     return next((library for library in ALL if library.owns(module)), None)
 
 
-def models_in(module: Any) -> Iterator[tuple[str, Library]]:
+def models_in(module: torch.nn.Module) -> Iterator[tuple[str, Library]]:
     """Yields the path of each outermost model of each library."""
     found: list[tuple[str, Library]] = []
     for path, part in module.named_modules():
@@ -33,10 +36,10 @@ def models_in(module: Any) -> Iterator[tuple[str, Library]]:
 
 
 def fault(
-    module: Any,
-    original: Any,
+    module: torch.nn.Module,
+    original: torch.nn.Module,
     call: Call,
-    as_traced: Callable[[Any], Any],
+    as_traced: Callable[[torch.nn.Module], torch.nn.Module],
     reloads: bool,
     name: str = "a smaller model",
 ) -> str | None:

@@ -9,12 +9,16 @@ import torch
 
 from ..._job.copies import member
 from ..._job.reloading import is_pretrained
+from ..user_types import Model
 
 Depths = Mapping[str, tuple[int, list[int]]]
 """For each shortened list of layers, by its path: its former length, and the places that remain."""
 
+Config = Any
+"""A config of transformers. Each kind of model has its own fields."""
 
-def roots(model: Any) -> list[str]:
+
+def roots(model: torch.nn.Module) -> list[str]:
     """Returns the paths of the outermost models of transformers in a module."""
     found: list[str] = []
     for path, module in model.named_modules():
@@ -27,13 +31,13 @@ def is_within(path: str, root: str) -> bool:
     return not root or f"{path}.".startswith(f"{root}.")
 
 
-def parts(config: Any) -> dict[str, Any]:
+def parts(config: Config) -> dict[str, Config]:
     """Returns a config and those in it, such as the two of a model for texts and pictures, by their paths."""
     inner = ((name, getattr(config, name, None)) for name in getattr(config, "sub_configs", ()))
     return {"config": config} | {f"config.{name}": own for name, own in inner if own is not None}
 
 
-def make_explicit(config: Any) -> None:
+def make_explicit(config: Config) -> None:
     """Lets no size follow from `hidden_size`, as far as the config has fields for them."""
     if getattr(config, "n_inner", 0) is None:
         config.n_inner = 4 * config.hidden_size
@@ -41,21 +45,21 @@ def make_explicit(config: Any) -> None:
         config.head_dim = size
 
 
-def _head_size(config: Any) -> float | None:
+def _head_size(config: Config) -> float | None:
     hidden, heads = (getattr(config, name, None) for name in ("hidden_size", "num_attention_heads"))
     if not isinstance(hidden, int) or not isinstance(heads, int):
         return None
     return hidden / heads if hidden % heads else hidden // heads
 
 
-def set_depths(model: Any, depths: Depths) -> None:
+def set_depths(model: Model, depths: Depths) -> None:
     """Tells each config above a shortened list its length."""
     for path, (depth, remaining) in depths.items():
         if not remaining:
             raise ValueError("A cache needs at least one layer.")
         steps = path.split(".")
         above = (member(model, ".".join([*steps[:end], "config"])) for end in range(len(steps)))
-        for config in {id(one): one for one in above if hasattr(one, "to_dict")}.values():
+        for config in {id(candidate): candidate for candidate in above if hasattr(candidate, "to_dict")}.values():
             _set_depth(config, "decoder" if "decoder" in steps else "encoder", depth, remaining)
     config = model.config
     # transformers sizes the cache of a decoder by this field, or else by the depth of the encoder.
@@ -63,11 +67,11 @@ def set_depths(model: Any, depths: Depths) -> None:
         config.decoder_layers = config.num_decoder_layers
 
 
-def _has_two_sides(config: Any) -> bool:
+def _has_two_sides(config: Config) -> bool:
     return bool(getattr(config, "is_encoder_decoder", False))
 
 
-def _set_depth(config: Any, side: str, depth: int, remaining: list[int]) -> None:
+def _set_depth(config: Config, side: str, depth: int, remaining: list[int]) -> None:
     names = [f"{side}_layers", f"num_{side}_layers"]
     names += ["num_hidden_layers"] * (side == "encoder" or not _has_two_sides(config))
     for name in [name for name in names if getattr(config, name, None) == depth]:
@@ -81,12 +85,14 @@ def _set_depth(config: Any, side: str, depth: int, remaining: list[int]) -> None
         config.set_output_features_output_indices(out_features=None, out_indices=sorted(stages))
 
 
-def correct_alignment(model: Any, original: Any, depths: Depths) -> None:
+def correct_alignment(model: Model, original: Model, depths: Depths) -> None:
     """Renumbers the heads from which a transcriber takes its times. Of a narrowed layer, it takes all heads."""
     pairs = getattr(getattr(model, "generation_config", None), "alignment_heads", None)
     if not pairs:
         return
-    after, before = ([layer.encoder_attn.num_heads for layer in one.get_decoder().layers] for one in (model, original))
+    after, before = (
+        [layer.encoder_attn.num_heads for layer in version.get_decoder().layers] for version in (model, original)
+    )
     remaining = next((own for path, (_, own) in depths.items() if "decoder" in path), range(len(before)))
     heads = [(place, former, head) for place, former in enumerate(remaining) for head in range(after[place])]
     named = {(layer, head) for layer, head in pairs}
@@ -97,7 +103,7 @@ def correct_alignment(model: Any, original: Any, depths: Depths) -> None:
     ] or [[place, head] for place, _, head in heads if place >= len(after) // 2]
 
 
-def built_from_config(edited: Any, original: Any) -> Any:
+def built_from_config(edited: Model, original: Model) -> torch.nn.Module:
     """Builds a model as from_pretrained would, and gives it the tensors of the edited copy."""
     for config, before in zip(parts(edited.config).values(), parts(original.config).values()):
         if "head_dim" in vars(config) and config.head_dim == _head_size(config) and not hasattr(before, "head_dim"):
@@ -107,7 +113,7 @@ def built_from_config(edited: Any, original: Any) -> Any:
             for surplus in 0, 1:
                 type(config).from_dict({**config.to_dict(), "hidden_size": config.hidden_size + surplus})
     with torch.device("meta"):
-        made = type(edited)(edited.config)
+        made: torch.nn.Module = type(edited)(edited.config)
     for path, module in made.named_modules():
         for table in module._parameters, module._buffers, vars(module):
             for name, own in table.items():

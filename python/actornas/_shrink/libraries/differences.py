@@ -18,7 +18,7 @@ def code() -> str:
     return inspect.getsource(resizing)
 
 
-def between(built: Any, model: Any) -> dict[str, Any]:
+def between(built: nn.Module, model: nn.Module) -> dict[str, Any]:
     """Returns the changes that turn one module into another. It applies some to `built`, which needs no values.
 
     Raises:
@@ -49,13 +49,13 @@ def between(built: Any, model: Any) -> dict[str, Any]:
     return changes
 
 
-def _sizes(layer: Any) -> dict[str, Any]:
+def _sizes(layer: nn.Module) -> dict[str, Any]:
     found: dict[str, Any] = {}
     for name, value in (vars(layer) | layer._parameters | layer._buffers).items():
         if torch.is_tensor(value):
             found[name] = value.shape
         elif type(value) is int and not name.startswith("_"):
             found[name] = value
-        elif isinstance(value, (list, tuple)) and value and all(type(one) is int for one in value):
+        elif isinstance(value, (list, tuple)) and value and all(type(element) is int for element in value):
             found[name] = list(value)
     return found

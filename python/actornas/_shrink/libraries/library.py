@@ -5,11 +5,15 @@ from __future__ import annotations
 import dataclasses
 from collections.abc import Callable, Mapping
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from ..._job.calls import Call
 from ..request import Request
+from ..user_types import Row
 from .source import Source
+
+if TYPE_CHECKING:
+    import torch
 
 TEXTS, PAIRS, PICTURES = "texts", "pairs", "pictures"
 
@@ -25,11 +29,11 @@ class Published:
         arranged: turns the user's rows into those of `train`.
     """
 
-    model: Any
+    model: torch.nn.Module
     reads: tuple[str, ...]
     arguments: Mapping[str, Any]
-    processor: Any = None
-    arranged: Callable[[list[Any]], list[Any]] = list
+    processor: object = None
+    arranged: Callable[[list[Row]], list[Row]] = list
 
 
 class Library:
@@ -38,7 +42,7 @@ class Library:
     name: str
     """The name by which pip installs it."""
 
-    def owns(self, module: Any) -> bool:
+    def owns(self, module: torch.nn.Module) -> bool:
         raise NotImplementedError
 
     # ---- any call of shrink()
@@ -47,23 +51,23 @@ class Library:
         """Says how the model is called, if the user has not."""
         return request
 
-    def settle(self, smaller: Any, original: Any) -> None:
+    def settle(self, smaller: torch.nn.Module, original: torch.nn.Module) -> None:
         """Corrects the sizes that the model's other methods read."""
 
-    def uses(self, module: Any, call: Call) -> dict[str, Callable[[], object]]:
+    def uses(self, module: torch.nn.Module, call: Call) -> dict[str, Callable[[], object]]:
         """Returns what users do with a model besides calling it, by a verb. Each raises an error if it goes wrong."""
         return {}
 
     # ---- a folder
 
-    def origin(self, module: Any) -> str | None:
+    def origin(self, module: torch.nn.Module) -> str | None:
         """Returns the name or the folder from which a model was loaded."""
         raise NotImplementedError
 
-    def save(self, module: Any, folder: Path) -> None:
+    def save(self, module: torch.nn.Module, folder: Path) -> None:
         raise NotImplementedError
 
-    def lines(self, module: Any, folder: Path, shown: str) -> list[str]:
+    def lines(self, module: torch.nn.Module, folder: Path, shown: str) -> list[str]:
         """Returns the Python code that loads a saved folder as `model`. It names the folder as `shown`."""
         raise NotImplementedError
 
@@ -75,5 +79,5 @@ class Library:
         raise NotImplementedError
 
 
-def has_class_of(module: Any, package: str) -> bool:
+def has_class_of(module: object, package: str) -> bool:
     return any(kind.__module__.partition(".")[0] == package for kind in type(module).__mro__)

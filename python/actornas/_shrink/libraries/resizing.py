@@ -8,7 +8,7 @@ import torch
 from torch import nn
 
 
-def resize(model: Any, changes: Mapping[str, Any]) -> None:
+def resize(model: nn.Module, changes: Mapping[str, Any]) -> None:
     """Changes the modules, tensors and attributes at some paths. A dimension of None stays as it is."""
     for path, size in changes.items():
         owner, _, name = path.rpartition(".")

@@ -6,14 +6,19 @@ import dataclasses
 import functools
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from ..._job.calls import Call
 from ..._job.copies import copy_of, member
+from ..._supernet.split import Batch
 from ..request import Request
+from ..user_types import Model, Row
 from . import configs, transformers
 from .library import PAIRS, TEXTS, Library, Published, has_class_of
 from .source import Source
+
+if TYPE_CHECKING:
+    import torch
 
 _TEXTS = ["A short text.", "And one that is a little longer than the first."]
 
@@ -21,7 +26,7 @@ _TEXTS = ["A short text.", "And one that is a little longer than the first."]
 class SentenceTransformers(Library):
     name = "sentence-transformers"
 
-    def owns(self, module: Any) -> bool:
+    def owns(self, module: torch.nn.Module) -> bool:
         return has_class_of(module, "sentence_transformers") and (_embeds(module) or hasattr(module, "predict"))
 
     def with_defaults(self, request: Request) -> Request:
@@ -36,24 +41,26 @@ class SentenceTransformers(Library):
         kind = ("directions" if _embeds(model) else "values") if request.distill == "auto" else request.distill
         return dataclasses.replace(request, collate=collate, outputs=functools.partial(_outputs, names), distill=kind)
 
-    def settle(self, smaller: Any, original: Any) -> None:
+    def settle(self, smaller: Model, original: torch.nn.Module) -> None:
         for layer in smaller.children():
             if hasattr(layer, "linear") and hasattr(layer, "in_features"):
                 layer.out_features, layer.in_features = layer.linear.weight.shape
 
-    def uses(self, module: Any, call: Call) -> dict[str, Callable[[], object]]:
+    def uses(self, module: Model, call: Call) -> dict[str, Callable[[], object]]:
         if _embeds(module):
             return {"encode": lambda: module.encode(_TEXTS, show_progress_bar=False)}
         return {"predict": lambda: module.predict([_TEXTS], show_progress_bar=False)}
 
-    def origin(self, module: Any) -> str | None:
+    def origin(self, module: torch.nn.Module) -> str | None:
         return next((str(member(module, path).name_or_path) for path in configs.roots(module)), None)
 
-    def save(self, module: Any, folder: Path) -> None:
+    def save(self, module: Model, folder: Path) -> None:
         module.save(str(folder), create_model_card=False)
 
-    def lines(self, module: Any, folder: Path, shown: str) -> list[str]:
-        kind = next(one for one in type(module).__mro__ if one.__module__.startswith("sentence_transformers")).__name__
+    def lines(self, module: torch.nn.Module, folder: Path, shown: str) -> list[str]:
+        kind = next(
+            base for base in type(module).__mro__ if base.__module__.startswith("sentence_transformers")
+        ).__name__
         return [f"from sentence_transformers import {kind}", f"model = {kind}({shown}{transformers.trust(folder)})"]
 
     def publishes(self, source: Source) -> bool:
@@ -64,7 +71,7 @@ class SentenceTransformers(Library):
     def open(self, source: Source, tokens: int | None) -> Published:
         import sentence_transformers
 
-        if not all(one["type"].startswith("sentence_transformers.") for one in source.json("modules.json")):
+        if not all(part["type"].startswith("sentence_transformers.") for part in source.json("modules.json")):
             source.require_trust()
         transformers.require_known_code(source)
         if "vision_config" in source.config:
@@ -84,17 +91,17 @@ def _kind(source: Source) -> str:
     return str((source.json("config_sentence_transformers.json") or {}).get("model_type", "SentenceTransformer"))
 
 
-def _embeds(module: Any) -> bool:
+def _embeds(module: torch.nn.Module) -> bool:
     return hasattr(module, "encode")
 
 
-def _features(reader: Any, rows: list[Any]) -> dict[str, Any]:
+def _features(reader: Model, rows: list[Row]) -> dict[str, Any]:
     prompt = getattr(reader, "prompts", {}).get(getattr(reader, "default_prompt_name", None))
     if hasattr(reader, "preprocess"):
         return dict(reader.preprocess(rows, prompt=prompt))
     return dict(reader.tokenize([(prompt or "") + row for row in rows]))
 
 
-def _outputs(names: list[str], model: Any, batch: Any) -> dict[str, Any]:
+def _outputs(names: list[str], model: torch.nn.Module, batch: Batch) -> dict[str, torch.Tensor]:
     result = model(batch)
     return {name: result[name] for name in names}

@@ -84,7 +84,8 @@ class Source:
             )
         return (
             f"There is no folder {self.name}, no such model is in the cache, and the model hub cannot be reached "
-            f"({error.__cause__ or error!r:.120}). Check the network and HF_HUB_OFFLINE, or name a folder with the model."
+            f"({error.__cause__ or error!r:.120}). Check the network and HF_HUB_OFFLINE, "
+            "or name a folder with the model."
         )
 
     def weights(self) -> int:

@@ -6,16 +6,20 @@ import functools
 import json
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import torch
 
 from ..._client.launcher import ConfigurationError
 from ..._job.calls import Call
 from ..._job.copies import copy_of, member
+from ..user_types import Model
 from . import configs, differences
 from .library import PICTURES, Library, Published, has_class_of
 from .source import Source
+
+if TYPE_CHECKING:
+    from PIL.Image import Image
 
 _WIDTHS = "num_features", "head_hidden_size", "embed_dim", "head.in_features", "head.num_features"
 _OF_THE_ORIGINAL = "url", "file", "hf_hub_id", "hf_hub_filename", "source", "state_dict"
@@ -44,11 +48,11 @@ def model():
 class Timm(Library):
     name = "timm"
 
-    def owns(self, module: Any) -> bool:
+    def owns(self, module: torch.nn.Module) -> bool:
         return has_class_of(module, "timm") and hasattr(module, "reset_classifier")
 
-    def settle(self, smaller: Any, original: Any) -> None:
-        after, before = (_first_matrix(one.get_classifier()) for one in (smaller, original))
+    def settle(self, smaller: Model, original: Model) -> None:
+        after, before = (_first_matrix(model.get_classifier()) for model in (smaller, original))
         for path in _WIDTHS if after is not None and before is not None else ():
             if member(smaller, path) == before.shape[1]:
                 owner, _, name = path.rpartition(".")
@@ -56,19 +60,19 @@ class Timm(Library):
         for stage in _stages(smaller):
             stage["num_chs"] = _width_after(stage["module"], stage["num_chs"], smaller, original)
 
-    def uses(self, module: Any, call: Call) -> dict[str, Callable[[], object]]:
+    def uses(self, module: Model, call: Call) -> dict[str, Callable[[], object]]:
         def take_head() -> None:
             copy = copy_of(module)
             copy.reset_classifier(3)
-            copy(next(one for one in call.tensors() if one.dim() == 4))
+            copy(next(tensor for tensor in call.tensors() if tensor.dim() == 4))
 
         return {"take a new head": take_head}
 
-    def origin(self, module: Any) -> str | None:
+    def origin(self, module: torch.nn.Module) -> str | None:
         config = getattr(module, "pretrained_cfg", {})
         return str(config.get("hf_hub_id") or config.get("file") or "") or None
 
-    def save(self, module: Any, folder: Path) -> None:
+    def save(self, module: Model, folder: Path) -> None:
         import timm
         from safetensors.torch import save_model
 
@@ -89,7 +93,7 @@ class Timm(Library):
         (folder / "hubconf.py").write_text(differences.code() + _ENTRY, encoding="utf-8")
         save_model(module, str(folder / "model.safetensors"))
 
-    def lines(self, module: Any, folder: Path, shown: str) -> list[str]:
+    def lines(self, module: torch.nn.Module, folder: Path, shown: str) -> list[str]:
         return [
             "import timm, torch",
             f'model = torch.hub.load({shown}, "model", source="local")',
@@ -116,12 +120,12 @@ class Timm(Library):
         return Published(model.eval(), (PICTURES,), arguments)
 
 
-def _stages(model: Any) -> list[dict[str, Any]]:
+def _stages(model: torch.nn.Module) -> list[dict[str, Any]]:
     stages = getattr(model, "feature_info", [])
     return list(getattr(stages, "info", stages))
 
 
-def _width_after(stage: str, usual: int, smaller: Any, original: Any) -> int:
+def _width_after(stage: str, usual: int, smaller: torch.nn.Module, original: torch.nn.Module) -> int:
     """Returns the present length of the last vector up to the end of a module that had the width of its output."""
     width, has_begun = usual, False
     for path, layer in original.named_modules():
@@ -134,10 +138,10 @@ def _width_after(stage: str, usual: int, smaller: Any, original: Any) -> int:
     return width
 
 
-def _first_matrix(classifier: Any) -> Any:
+def _first_matrix(classifier: torch.nn.Module | tuple[torch.nn.Module, ...]) -> Any:
     layer = classifier[0] if isinstance(classifier, tuple) else classifier
-    return next((one for one in layer.parameters() if one.dim() > 1), None)
+    return next((parameter for parameter in layer.parameters() if parameter.dim() > 1), None)
 
 
-def _pixels(transform: Callable[[Any], Any], pictures: list[Any]) -> Any:
+def _pixels(transform: Callable[[Image], torch.Tensor], pictures: list[Image]) -> torch.Tensor:
     return torch.stack([transform(picture) for picture in pictures])

@@ -6,7 +6,7 @@ import functools
 import json
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import torch
 
@@ -14,9 +14,13 @@ from ..._client.diagnostics import warn
 from ..._client.launcher import ConfigurationError
 from ..._job.calls import Call
 from ..._job.reloading import is_pretrained
+from ..user_types import Model, Row
 from . import unequal_layers
 from .library import PAIRS, PICTURES, TEXTS, Library, Published
 from .source import Source
+
+if TYPE_CHECKING:
+    from PIL.Image import Image
 
 _MOST_TOKENS, _TOKENS_OF_A_DECODER = 512, 128
 _MOST_CHARACTERS = 8_000_000
@@ -28,19 +32,19 @@ _AUTO_CLASSES = [*(f"AutoModelFor{task}" for task in (*_TASKS, "ImageClassificat
 class Transformers(Library):
     name = "transformers"
 
-    def owns(self, module: Any) -> bool:
+    def owns(self, module: torch.nn.Module) -> bool:
         return is_pretrained(module)
 
-    def uses(self, module: Any, call: Call) -> dict[str, Callable[[], object]]:
+    def uses(self, module: Model, call: Call) -> dict[str, Callable[[], object]]:
         return {"generate": functools.partial(_generate, module, call)} if module.can_generate() else {}
 
-    def origin(self, module: Any) -> str | None:
+    def origin(self, module: Model) -> str | None:
         return str(module.name_or_path) or None
 
-    def save(self, module: Any, folder: Path) -> None:
+    def save(self, module: Model, folder: Path) -> None:
         module.save_pretrained(folder)
 
-    def lines(self, module: Any, folder: Path, shown: str) -> list[str]:
+    def lines(self, module: Model, folder: Path, shown: str) -> list[str]:
         config = json.loads((folder / "config.json").read_bytes())
         auto = _auto_class(config, unequal_layers.auto_classes_of(type(module.config)))
         kind = auto or type(module).__name__
@@ -138,20 +142,20 @@ def _auto_class(config: dict[str, Any], known: dict[str, list[str]]) -> str | No
 
 
 @torch.no_grad()
-def _generate(model: Any, call: Call) -> None:
+def _generate(model: Model, call: Call) -> None:
     given = torch.tensor([[5, 6, 7]])
     if model.main_input_name != "input_ids":
-        given = next(one for one in call.tensors() if one.is_floating_point() and one.dim() > 1)[:1]
+        given = next(tensor for tensor in call.tensors() if tensor.is_floating_point() and tensor.dim() > 1)[:1]
     options = {"min_new_tokens": 3, "max_new_tokens": 3, "do_sample": False, "num_beams": 1, "min_length": 0}
     if not torch.equal(*(model.generate(given, use_cache=has_cache, **options) for has_cache in (True, False))):
         raise ValueError("The cache changes the tokens.")
 
 
-def _pixels(processor: Any, pictures: list[Any]) -> dict[str, Any]:
+def _pixels(processor: Any, pictures: list[Image]) -> dict[str, torch.Tensor]:
     return {"pixel_values": processor(pictures, return_tensors="pt")["pixel_values"]}
 
 
-def _tokens(tokenizer: Any, longest: int, hides_words: bool, rows: list[Any]) -> dict[str, Any]:
+def _tokens(tokenizer: Any, longest: int, hides_words: bool, rows: list[Row]) -> dict[str, torch.Tensor]:
     texts = [rows] if isinstance(rows[0], str) else map(list, zip(*rows))
     batch = dict(tokenizer(*texts, padding=True, truncation=True, max_length=longest, return_tensors="pt"))
     if hides_words:  # with all words visible, such a model only repeats them
@@ -161,7 +165,7 @@ def _tokens(tokenizer: Any, longest: int, hides_words: bool, rows: list[Any]) ->
     return batch
 
 
-def _passages(tokenizer: Any, length: int, texts: list[str]) -> list[Any]:
+def _passages(tokenizer: Any, length: int, texts: list[str]) -> list[torch.Tensor]:
     """Joins the texts, and cuts them into rows of one length. Each begins as a prompt does."""
     start = tokenizer("a").input_ids[:1] if tokenizer("a").input_ids[0] == tokenizer.bos_token_id else []
     texts = texts[:: 1 + sum(map(len, texts)) // _MOST_CHARACTERS]
@@ -170,5 +174,5 @@ def _passages(tokenizer: Any, length: int, texts: list[str]) -> list[Any]:
     return [torch.tensor(start + ids[place : place + step]) for place in range(0, len(ids) - step + 1, step)]
 
 
-def _stacked(rows: list[Any]) -> dict[str, Any]:
+def _stacked(rows: list[torch.Tensor]) -> dict[str, torch.Tensor]:
     return {"input_ids": torch.stack(rows)}

@@ -16,6 +16,7 @@ from typing import Any
 
 import torch
 
+from ..user_types import Model
 from . import differences
 
 _MODULE = "modeling_smaller"
@@ -29,8 +30,8 @@ def resize_all(model):
         resize(model, sizes["head"])
     else:
         usual, own = sizes["width"]
-        base = {id(one) for name, one in model.base_model.named_parameters() if not name.startswith("pooler.")}
-        new = {name: one.shape for name, one in model.named_parameters() if id(one) not in base}
+        base = {id(tensor) for name, tensor in model.base_model.named_parameters() if not name.startswith("pooler.")}
+        new = {name: tensor.shape for name, tensor in model.named_parameters() if id(tensor) not in base}
         resize(model, {name: [own if size == usual else size for size in shape] for name, shape in new.items()})
 '''
 _CLASS = """
@@ -42,18 +43,20 @@ class {0}(transformers.{0}):
 """
 
 
-def save_with_code(model: Any) -> None:
+def save_with_code(model: torch.nn.Module) -> None:
     """Extends the model's save_pretrained. The model keeps its class."""
     vars(model)["save_pretrained"] = functools.partial(_save, model)
 
 
-def _library_class(model: Any) -> Any:
+def _library_class(model: torch.nn.Module) -> Any:
     """A model that was loaded with its code has a subclass."""
     library = sys.modules["transformers"]
-    return next(one for one in type(model).__mro__ if getattr(library, one.__name__, None) is one and one.config_class)
+    return next(
+        base for base in type(model).__mro__ if getattr(library, base.__name__, None) is base and base.config_class
+    )
 
 
-def sizes_of(model: Any) -> dict[str, Any]:
+def sizes_of(model: Model) -> dict[str, Any]:
     """Returns the shapes and the attributes in which a model differs from what its class builds from its config.
 
     Raises:
@@ -71,10 +74,10 @@ def sizes_of(model: Any) -> dict[str, Any]:
     return sizes
 
 
-def _width(model: Any) -> int:
+def _width(model: Model) -> int:
     """Returns the width that a head reads, which is that of the base's last vector."""
-    tensors = (one for name, one in model.base_model.named_parameters() if not name.startswith("pooler."))
-    return [0, *(len(one) for one in tensors if one.dim() == 1)][-1]
+    tensors = (parameter for name, parameter in model.base_model.named_parameters() if not name.startswith("pooler."))
+    return [0, *(len(tensor) for tensor in tensors if tensor.dim() == 1)][-1]
 
 
 def auto_classes_of(config: type) -> dict[str, list[str]]:
@@ -88,18 +91,18 @@ def auto_classes_of(config: type) -> dict[str, list[str]]:
     return found
 
 
-def _classes(model: Any) -> dict[str, str]:
+def _classes(model: Model) -> dict[str, str]:
     own = _library_class(model).__name__
     return {auto: own if own in names else names[0] for auto, names in auto_classes_of(type(model.config)).items()}
 
 
-def _code(model: Any) -> str:
+def _code(model: torch.nn.Module) -> str:
     names = dict.fromkeys([_library_class(model).__name__, *_classes(model).values()])
     start = differences.code().replace("import torch\n", "import torch\nimport transformers\n")
     return start + _CODE + "".join(map(_CLASS.format, names))
 
 
-def _save(model: Any, save_directory: str | os.PathLike[str], *args: Any, **kwargs: Any) -> Any:
+def _save(model: Model, save_directory: str | os.PathLike[str], *args: Any, **kwargs: Any) -> object:
     sizes = sizes_of(model)
     if sizes["base"] or sizes["head"]:
         model.config.layer_sizes = sizes
@@ -114,8 +117,11 @@ def _save(model: Any, save_directory: str | os.PathLike[str], *args: Any, **kwar
     return type(model).save_pretrained(model, save_directory, *args, **kwargs)
 
 
-def load(model: Any, folder: str) -> Any:
-    """Loads a folder that the model has just written. Unlike trust_remote_code, it leaves no copy of the code in a cache."""
+def load(model: Model, folder: str) -> Model:
+    """Loads a folder that the model has just written.
+
+    Unlike trust_remote_code, it leaves no copy of the code in a cache.
+    """
     file = Path(folder, f"{_MODULE}.py")
     if not file.exists():
         return type(model).from_pretrained(folder, attn_implementation=model.config._attn_implementation)
