@@ -15,7 +15,7 @@ import org.actornas.protocol.work.Report;
 /** The weights that had the best validation of one training. */
 final class BestWeights {
   private static final String VALIDATION = "best.json";
-  private static final String BLOCKS = "best.bin";
+  static final String BLOCKS = "best.bin";
   private static final JsonMapper JSON = new JsonMapper();
 
   // A model overfits if it has trained for some passes and several times as long as its best
@@ -36,15 +36,13 @@ final class BestWeights {
   record Validation(long minibatches, Report report, double laterLoss, boolean memorizes) {}
 
   private final Objectives objectives;
-  private final Runnable progress;
   private Validation best = new Validation(0, Report.failed("no validation"), Double.NaN, false);
   private Map<BlockName, float[]> blocks = Map.of();
   private long latest;
   private double latestLoss;
 
-  BestWeights(Objectives objectives, Runnable progress) {
+  BestWeights(Objectives objectives) {
     this.objectives = objectives;
-    this.progress = progress;
   }
 
   /**
@@ -111,11 +109,10 @@ final class BestWeights {
     return areAmong(current) ? Map.of() : Map.of(BLOCKS, BlockFile.of(blocks));
   }
 
-  /** Reads a state whose latest weights are known. It may be of a training that kept none. */
-  void load(Path state, Map<BlockName, float[]> current) throws IOException {
-    Path earlier = state.resolve(BLOCKS);
+  /** Reads a state with these best weights. It may be of a training that kept none. */
+  void load(Path state, Map<BlockName, float[]> weights) throws IOException {
     if (Files.exists(state.resolve(VALIDATION))) {
-      keep(Files.exists(earlier) ? BlockFile.read(earlier, progress) : current);
+      keep(weights);
       best = JSON.readValue(state.resolve(VALIDATION).toFile(), Validation.class);
     }
   }

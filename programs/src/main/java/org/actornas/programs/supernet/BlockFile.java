@@ -1,12 +1,10 @@
 package org.actornas.programs.supernet;
 
-import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.InputStream;
 import java.util.Map;
 import java.util.TreeMap;
 import org.actornas.protocol.transfer.FolderShelf;
@@ -38,20 +36,18 @@ final class BlockFile {
     };
   }
 
-  static Map<BlockName, float[]> read(Path file, Runnable progress) throws IOException {
-    try (DataInputStream in =
-        new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
-      Map<BlockName, float[]> blocks = new TreeMap<>();
-      for (int left = in.readInt(); left > 0; left--) {
-        blocks.put(
-            new BlockName(in.readUTF()),
-            BlockBytes.read(
-                in.readLong(),
-                false,
-                piece -> in.readFully(piece.array(), piece.arrayOffset(), piece.limit())));
-        progress.run();
-      }
-      return blocks;
+  static Map<BlockName, float[]> read(InputStream file, Runnable progress) throws IOException {
+    DataInputStream in = new DataInputStream(file);
+    Map<BlockName, float[]> blocks = new TreeMap<>();
+    for (int left = in.readInt(); left > 0; left--) {
+      blocks.put(
+          new BlockName(in.readUTF()),
+          BlockBytes.read(
+              in.readLong(),
+              false,
+              piece -> in.readFully(piece.array(), piece.arrayOffset(), piece.limit())));
+      progress.run();
     }
+    return blocks;
   }
 }

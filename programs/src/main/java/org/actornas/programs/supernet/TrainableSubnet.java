@@ -3,6 +3,7 @@ package org.actornas.programs.supernet;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +48,9 @@ final class TrainableSubnet implements Trainable {
   /** At least the blocks that differ from the untrained model's. */
   private final Map<BlockName, float[]> blocks;
 
+  /** The blocks of each file of the state that is being loaded. */
+  private final Map<String, Map<BlockName, float[]>> arrived = new HashMap<>();
+
   private Optional<JointWeights> joint = Optional.empty();
   private ProgramModel.Losses tallied = ProgramModel.Losses.NONE;
   private boolean isSaved;
@@ -89,7 +93,7 @@ final class TrainableSubnet implements Trainable {
     this.blocks = kept.map(Kept::blocks).orElseGet(TreeMap::new);
     this.best =
         kept.flatMap(Kept::best)
-            .or(() -> Optional.of(new BestWeights(settings.objectives(), settings.progress())))
+            .or(() -> Optional.of(new BestWeights(settings.objectives())))
             .filter(any -> rules.keepsBest() && !work.assists() && !work.isRetraining());
   }
 
@@ -107,10 +111,26 @@ final class TrainableSubnet implements Trainable {
   }
 
   @Override
+  public Map<String, FolderShelf.Reader> readers() {
+    return Map.of(
+        BLOCKS,
+        reader(BLOCKS),
+        BestWeights.BLOCKS,
+        best.isEmpty() ? in -> {} : reader(BestWeights.BLOCKS));
+  }
+
+  private FolderShelf.Reader reader(String file) {
+    return in -> arrived.put(file, BlockFile.read(in, settings.progress()));
+  }
+
+  @Override
   public void load(Path state, long minibatches) throws IOException {
-    Map<BlockName, float[]> saved = BlockFile.read(state.resolve(BLOCKS), settings.progress());
+    Map<BlockName, float[]> saved = arrived.get(BLOCKS);
+    if (saved == null) {
+      throw new NoSuchFileException(BLOCKS);
+    }
     if (best.isPresent()) {
-      best.get().load(state, saved);
+      best.get().load(state, arrived.getOrDefault(BestWeights.BLOCKS, saved));
     }
     teamMemorizes = work.assists() && BestWeights.memorizesIn(state);
     validated.load(state);
@@ -120,6 +140,7 @@ final class TrainableSubnet implements Trainable {
 
   @Override
   public Report train() {
+    arrived.clear();
     model.hold(blocks);
     joint = work.team().map(any -> join());
     try {

@@ -25,7 +25,7 @@ class BestWeightsTest {
   })
   void the_best_weights_stay(
       String name, long step, double reward, double loss, long kept, boolean overfits) {
-    BestWeights best = new BestWeights(Objectives.REWARD, () -> {});
+    BestWeights best = new BestWeights(Objectives.REWARD);
     best.offer(100, Report.of(0.8, List.of()), 2, Map::of);
     best.offer(120, Report.of(0.7, List.of()), 1, Map::of);
 
@@ -41,7 +41,7 @@ class BestWeightsTest {
   @CsvSource({"0.7, 0.5, true", "0.9, 0.5, false", "0.7, 0.9, false", "0.7, -1, false"})
   void a_model_that_has_stalled_far_above_its_training_loss_memorizes(
       double reward, double loss, boolean memorizes, @TempDir Path state) throws IOException {
-    BestWeights best = new BestWeights(Objectives.REWARD, () -> {});
+    BestWeights best = new BestWeights(Objectives.REWARD);
     best.offer(100, Report.of(0.8, List.of()), 2, Map::of);
     best.offer(200, Report.of(reward, List.of(new Report.NamedNumber("loss", 1))), loss, Map::of);
     best.offer(300, Report.of(1, List.of()), 2, Map::of);

@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UTFDataFormatException;
 import java.io.UncheckedIOException;
 import java.net.ProtocolException;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ import java.util.zip.ZipOutputStream;
 /** The form in which a folder is copied. */
 public final class FolderArchive {
 
-  /** With its own buffer of 512 bytes, a ZIP stream would write more slowly than a disk. */
+  /** With its own buffer of 512 bytes, a ZIP stream would be slower than a disk. */
   private static final int PIECE = 1 << 16;
 
   private FolderArchive() {}
@@ -77,8 +78,18 @@ public final class FolderArchive {
 
   /** Unpacks the files, and closes the stream. */
   static void read(InputStream in, Path into) throws IOException {
+    read(in, into, Map.of());
+  }
+
+  static void read(InputStream in, Path into, Map<String, FolderShelf.Reader> readers)
+      throws IOException {
     Path folder = into.toAbsolutePath();
-    try (ZipInputStream zip = new ZipInputStream(in)) {
+    try (ZipInputStream zip =
+        new ZipInputStream(in) {
+          {
+            buf = new byte[PIECE];
+          }
+        }) {
       try {
         for (ZipEntry file = zip.getNextEntry(); file != null; file = zip.getNextEntry()) {
           Path target = folder.resolve(file.getName());
@@ -86,7 +97,14 @@ public final class FolderArchive {
             throw new ProtocolException("a copied file is outside its folder: " + file.getName());
           }
           Files.createDirectories(target.resolveSibling(""));
-          Files.copy(zip, target);
+          FolderShelf.Reader reader =
+              readers.getOrDefault(file.getName(), bytes -> Files.copy(bytes, target));
+          try {
+            reader.readFrom(zip);
+          } catch (RuntimeException | UTFDataFormatException | OutOfMemoryError e) {
+            zip.closeEntry(); // the checksum tells whether damaged bytes have confused the reader
+            throw e;
+          }
         }
         // The index follows. Closing a socket with unread bytes would reset its connection.
         in.transferTo(OutputStream.nullOutputStream());

@@ -87,9 +87,10 @@ public final class FolderCopier implements FolderShelf {
   }
 
   @Override
-  public void load(String name, Path folder, Runnable received) throws IOException {
+  public void load(String name, Path folder, Map<String, Reader> readers, Runnable received)
+      throws IOException {
     try (FrameChannel frames = request(FolderCopies.LOAD, name)) {
-      FolderArchive.read(PieceStream.from(frames, received), folder);
+      FolderArchive.read(PieceStream.from(frames, received), folder, readers);
     }
   }
 

@@ -139,9 +139,11 @@ final class FolderCopies implements FolderShelf {
   }
 
   @Override
-  public void load(String name, Path target, Runnable received) throws IOException {
+  public void load(String name, Path target, Map<String, Reader> readers, Runnable received)
+      throws IOException {
     if (Files.exists(file(name))) {
-      FolderArchive.read(new BufferedInputStream(Files.newInputStream(file(name))), target);
+      FolderArchive.read(
+          new BufferedInputStream(Files.newInputStream(file(name))), target, readers);
     }
   }
 

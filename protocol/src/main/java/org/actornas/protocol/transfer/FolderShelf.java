@@ -1,6 +1,7 @@
 package org.actornas.protocol.transfer;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -14,6 +15,11 @@ public interface FolderShelf {
   /** Writes the bytes of a file, and leaves the stream open. */
   interface Content {
     void writeTo(OutputStream out) throws IOException;
+  }
+
+  /** Reads the bytes of a file, and leaves the stream open. */
+  interface Reader {
+    void readFrom(InputStream in) throws IOException;
   }
 
   /** Returns the shelf of a worker that shares its storage with the leader. */
@@ -68,5 +74,11 @@ public interface FolderShelf {
    * @param received a callback that runs whenever some bytes have arrived over the network
    * @throws java.util.zip.ZipException if the copy is damaged
    */
-  void load(String name, Path folder, Runnable received) throws IOException;
+  default void load(String name, Path folder, Runnable received) throws IOException {
+    load(name, folder, Map.of(), received);
+  }
+
+  /** Unpacks a copy, but passes some files to readers. What they read counts only on success. */
+  void load(String name, Path folder, Map<String, Reader> readers, Runnable received)
+      throws IOException;
 }

@@ -1,5 +1,6 @@
 package org.actornas.protocol.transfer;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -117,6 +118,22 @@ class FolderCopierTest {
     assertThat(found).containsExactly(0L, 5L, FolderShelf.ON_ITS_WAY);
     assertThat(shelf.find("finals-0", 9)).isEqualTo(9);
     assertThat(loaded("finals-0-9").resolve("blocks")).hasContent("b");
+  }
+
+  @Test
+  void a_reader_that_damaged_bytes_confuse_reports_a_damaged_copy() throws IOException {
+    copier.save("17", folder("unique"), () -> {});
+    Path zip = copies().resolve("17.zip");
+    Files.writeString(
+        zip, Files.readString(zip, ISO_8859_1).replace("unique", "uniqux"), ISO_8859_1);
+    FolderShelf.Reader confused =
+        in -> {
+          throw new IllegalArgumentException("no such block");
+        };
+
+    assertThatThrownBy(
+            () -> copier.load("17", dir.resolve("to"), Map.of("state.txt", confused), () -> {}))
+        .isInstanceOf(ZipException.class);
   }
 
   @Test

@@ -78,7 +78,7 @@ class TlsTransferTest {
     return new FrameChannel(Connection.open(server.address(), PATIENCE, tls));
   }
 
-  private void pushThrough(TlsContexts tls) {
+  private void assertPushArrivesThrough(TlsContexts tls) {
     KIT.spawn(RemoteStore.create(server.address(), settings(tls), System::nanoTime))
         .tell(SampleWeights.push(1, FLOATS, worker.ref()));
     Push push = store.expectMessageClass(Push.class, PATIENCE);
@@ -89,13 +89,13 @@ class TlsTransferTest {
   @Test
   void nodes_with_certificates_of_one_authority_exchange_weights() throws Exception {
     SSLContext right = cluster.trusting(cluster);
-    pushThrough(() -> right);
+    assertPushArrivesThrough(() -> right);
   }
 
   @Test
   void a_request_that_is_given_up_lets_the_next_one_through() throws Exception {
     SSLContext right = cluster.trusting(cluster);
-    pushThrough(() -> right); // loads the classes, so that the next handshake is fast
+    assertPushArrivesThrough(() -> right); // loads the classes, so that the next handshake is fast
     Duration giveUp = Duration.ofSeconds(2);
     ActorRef<WeightsProtocol> remote =
         KIT.spawn(
@@ -114,7 +114,7 @@ class TlsTransferTest {
   void a_certificate_replaced_after_a_failure_is_used_for_the_next_connection() throws Exception {
     Iterator<SSLContext> replaced =
         List.of(strangers.trusting(cluster), cluster.trusting(cluster)).iterator();
-    pushThrough(replaced::next);
+    assertPushArrivesThrough(replaced::next);
   }
 
   @Test

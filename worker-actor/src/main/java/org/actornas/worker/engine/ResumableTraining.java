@@ -89,7 +89,7 @@ public final class ResumableTraining {
     String state = Work.TrainModel.state(work.name(), found);
     Path folder = newFolder(work);
     try {
-      shelf.load(state, folder, progress);
+      shelf.load(state, folder, model.readers(), progress);
       model.load(folder, found);
     } catch (ZipException | NoSuchFileException | UnfitFilesException e) {
       logLost(state, e instanceof NoSuchFileException ? "it is missing" : e.getMessage());

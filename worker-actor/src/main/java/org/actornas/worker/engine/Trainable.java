@@ -16,6 +16,11 @@ public interface Trainable {
     return false;
   }
 
+  /** The large files of a state, which the model reads as they arrive, before {@link #load}. */
+  default Map<String, FolderShelf.Reader> readers() {
+    return Map.of();
+  }
+
   /**
    * Continues from a folder that {@link #save} has written. After an exception the model is still
    * untrained.
