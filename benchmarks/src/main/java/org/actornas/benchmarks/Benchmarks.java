@@ -21,13 +21,10 @@ import org.actornas.benchmarks.harness.BenchmarkMachine;
 import org.actornas.benchmarks.harness.PyTorch;
 import org.actornas.benchmarks.harness.Result;
 import org.actornas.benchmarks.harness.SupernetJobs;
-import org.actornas.benchmarks.supernet.FinalStep;
 import org.actornas.benchmarks.supernet.LayerChoices;
 import org.actornas.benchmarks.supernet.LongTraining;
 import org.actornas.benchmarks.supernet.PublishedModels;
-import org.actornas.benchmarks.supernet.Shrinking;
 import org.actornas.benchmarks.supernet.SmallTables;
-import org.actornas.benchmarks.supernet.SupernetMemory;
 import org.actornas.benchmarks.supernet.SupernetOptuna;
 import org.actornas.benchmarks.supernet.SupernetOverhead;
 import org.actornas.benchmarks.tuning.ConditionsProcess;
@@ -53,22 +50,11 @@ public final class Benchmarks implements Callable<Integer> {
       split = ",",
       paramLabel = "PART",
       description =
-          "Parts to measure: step, mixture, profile, checkpoint, scaling, slow_worker, stopped, ranking, demo, writing, words; transfer, which needs 8 GiB of disk; one_stage, which needs 7z and zpaq;"
-              + " optuna, conditions and held_out, which need Optuna; pytorch, inference, worth, supernet_overhead, supernet_memory,"
-              + " supernet_optuna, final_step, checks, between_leases, two_nodes, choices, choices_optuna, bounds, small_tables, shrink, shrink_search, shrink_onnx and shrink_with_loss, which need PyTorch. Default: those that need nothing.")
+          "Parts to measure: step, scaling, slow_worker, stopped, demo, writing; one_stage, which needs 7z and zpaq;"
+              + " optuna, conditions and held_out, which need Optuna; pytorch, inference, worth, supernet_overhead,"
+              + " supernet_optuna, checks, between_leases, two_nodes, choices, choices_optuna, bounds, small_tables, shrink, shrink_search and shrink_onnx, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
-      EnumSet.of(
-          Part.STEP,
-          Part.MIXTURE,
-          Part.PROFILE,
-          Part.CHECKPOINT,
-          Part.SCALING,
-          Part.SLOW_WORKER,
-          Part.STOPPED,
-          Part.RANKING,
-          Part.DEMO,
-          Part.WRITING,
-          Part.WORDS);
+      EnumSet.of(Part.STEP, Part.SCALING, Part.SLOW_WORKER, Part.STOPPED, Part.DEMO, Part.WRITING);
 
   @Option(
       names = "--smoke",
@@ -101,14 +87,14 @@ public final class Benchmarks implements Callable<Integer> {
       arity = "1..*",
       paramLabel = "PATH",
       description =
-          "Files or folders for one_stage, longer, worth, words and writing. Default: the demo's text, and for writing a generated log.")
+          "Files or folders for one_stage, longer, worth and writing. Default: the demo's text, and for writing a generated log.")
   private List<String> texts = List.of();
 
   @Option(
       names = "--sizes",
       split = ",",
       paramLabel = "H",
-      description = "Hidden units for step, mixture and pytorch: 64, 200, 650, 1000. Default: all.")
+      description = "Hidden units for step and pytorch: 64, 200, 650, 1000. Default: all.")
   private List<String> sizes = Part.STEP.variants();
 
   @Option(
@@ -127,7 +113,7 @@ public final class Benchmarks implements Callable<Integer> {
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "Folder for results.json, results.md, pictures and runs.")
+      description = "Folder for results.json, results.md and runs.")
   private Path directory = Path.of("benchmarks", "results");
 
   private Benchmarks() {}
@@ -213,12 +199,9 @@ public final class Benchmarks implements Callable<Integer> {
         };
     switch (part) {
       case SUPERNET_OVERHEAD -> SupernetOverhead.measure(jobs, shown);
-      case SUPERNET_MEMORY -> SupernetMemory.measure(jobs, shown);
-
       case CHOICES -> LayerChoices.measure(jobs, shown);
       case CHOICES_OPTUNA -> LayerChoices.measureRivals(jobs, shown);
       case BOUNDS -> LayerChoices.measureBounds(jobs, shown);
-      case FINAL_STEP -> FinalStep.measure(jobs, shown);
       case CHECKS -> PublishedModels.measure("call_checks.py", jobs, data, shown);
       case BETWEEN_LEASES -> LongTraining.measureLeases(jobs, shown);
       case TWO_NODES -> LongTraining.measureNodes(jobs, shown);
@@ -226,7 +209,6 @@ public final class Benchmarks implements Callable<Integer> {
       case SHRINK -> PublishedModels.measure(jobs, data, shown);
       case SHRINK_SEARCH -> PublishedModels.measure("published_search.py", jobs, data, shown);
       case SHRINK_ONNX -> PublishedModels.measure("published_onnx.py", jobs, data, shown);
-      case SHRINK_WITH_LOSS -> Shrinking.measure(jobs, shown);
       case SUPERNET_OPTUNA -> SupernetOptuna.measure(jobs, shown);
       default -> throw new IllegalArgumentException(part + " measures no supernet");
     }
@@ -234,11 +216,10 @@ public final class Benchmarks implements Callable<Integer> {
   }
 
   private List<String> variants(Part part) {
-    if (part == Part.STEP || part == Part.MIXTURE || part == Part.PYTORCH) {
+    if (part == Part.STEP || part == Part.PYTORCH) {
       return sizes;
     } else if (!texts.isEmpty()
-        && Set.of(Part.WORTH, Part.ONE_STAGE, Part.LONGER, Part.WRITING, Part.WORDS)
-            .contains(part)) {
+        && Set.of(Part.WORTH, Part.ONE_STAGE, Part.LONGER, Part.WRITING).contains(part)) {
       return texts;
     }
     return part.variants();

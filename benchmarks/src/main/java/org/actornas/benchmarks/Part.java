@@ -8,17 +8,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.actornas.benchmarks.checkpoints.CheckpointProcess;
-import org.actornas.benchmarks.cluster.TransferProcess;
 import org.actornas.benchmarks.demo.InferenceProcess;
 import org.actornas.benchmarks.demo.OneStageProcess;
 import org.actornas.benchmarks.demo.StoppedProcess;
-import org.actornas.benchmarks.demo.WordsProcess;
 import org.actornas.benchmarks.demo.WorthProcess;
 import org.actornas.benchmarks.demo.WritingProcess;
 import org.actornas.benchmarks.harness.ForkedJvm;
 import org.actornas.benchmarks.harness.Result;
-import org.actornas.benchmarks.ranking.RankingProcess;
 import org.actornas.benchmarks.steps.StepProcess;
 import org.actornas.benchmarks.workers.ScalingProcess;
 import org.actornas.benchmarks.workers.SlowWorkerProcess;
@@ -27,67 +23,53 @@ import org.actornas.recurrent.ConfiguredCorpus;
 /** The parts of the benchmarks. Each variant of a part runs in a JVM of its own. */
 enum Part {
   STEP,
-  MIXTURE,
-  PROFILE,
   PYTORCH,
-  CHECKPOINT,
   SCALING,
   SLOW_WORKER,
   STOPPED,
-  TRANSFER,
-  RANKING,
   DEMO,
   ONE_STAGE,
   LONGER,
   WRITING,
-  WORDS,
   INFERENCE,
   WORTH,
   OPTUNA,
   CONDITIONS,
   HELD_OUT,
   SUPERNET_OVERHEAD,
-  SUPERNET_MEMORY,
-  FINAL_STEP,
   CHECKS,
   BETWEEN_LEASES,
   TWO_NODES,
   SHRINK,
   SHRINK_SEARCH,
   SHRINK_ONNX,
-  SHRINK_WITH_LOSS,
   CHOICES,
   CHOICES_OPTUNA,
   BOUNDS,
   SMALL_TABLES,
   SUPERNET_OPTUNA;
 
-  /** A mixture and a profile take up to a minute a round, so they have fewer rounds. */
+  /** A round of inference takes a minute, so it has fewer rounds. */
   private static final int MAX_LONG_ROUNDS = 7;
 
   List<String> variants() {
     return switch (this) {
-      case STEP, MIXTURE, PYTORCH -> List.of("64", "200", "650", "1000");
-      case PROFILE, CHECKPOINT, DEMO -> List.of("");
+      case STEP, PYTORCH -> List.of("64", "200", "650", "1000");
+      case DEMO -> List.of("");
       case SCALING, STOPPED, INFERENCE -> List.of("4");
-      case TRANSFER -> List.of("1024");
       case SLOW_WORKER -> List.of("4", "5");
-      case RANKING -> Arrays.stream(RankingProcess.Variant.values()).map(Enum::name).toList();
-      case WORTH, ONE_STAGE, LONGER, WORDS -> List.of(ConfiguredCorpus.GLOSSES);
+      case WORTH, ONE_STAGE, LONGER -> List.of(ConfiguredCorpus.GLOSSES);
       case WRITING -> List.of(WritingProcess.LOG);
       case OPTUNA,
           CONDITIONS,
           HELD_OUT,
           SUPERNET_OVERHEAD,
-          SUPERNET_MEMORY,
-          FINAL_STEP,
           CHECKS,
           BETWEEN_LEASES,
           TWO_NODES,
           SHRINK,
           SHRINK_SEARCH,
           SHRINK_ONNX,
-          SHRINK_WITH_LOSS,
           CHOICES,
           CHOICES_OPTUNA,
           BOUNDS,
@@ -98,15 +80,13 @@ enum Part {
   }
 
   private Map<String, String> environment() {
-    return List.of(STEP, MIXTURE, PROFILE, PYTORCH).contains(this)
-        ? StepProcess.ENVIRONMENT
-        : Map.of();
+    return List.of(STEP, PYTORCH).contains(this) ? StepProcess.ENVIRONMENT : Map.of();
   }
 
   /**
    * Runs a variant in a new JVM.
    *
-   * @param directory the folder for pictures
+   * @param directory the folder for runs
    */
   List<Result> run(String variant, int rounds, int threads, Path directory)
       throws IOException, InterruptedException {
@@ -130,21 +110,14 @@ enum Part {
     int longRounds = Math.min(rounds, MAX_LONG_ROUNDS);
     return switch (this) {
       case STEP -> StepProcess.measure(Integer.parseInt(variant), threads, rounds);
-      case MIXTURE -> StepProcess.mixture(Integer.parseInt(variant), threads, longRounds);
-      case PROFILE ->
-          StepProcess.profile(threads, longRounds, directory.resolve("step-timeline.svg"));
       case PYTORCH -> StepProcess.compare(Integer.parseInt(variant), threads, rounds);
-      case CHECKPOINT -> CheckpointProcess.measure(rounds);
       case SCALING -> ScalingProcess.measure(variant);
       case SLOW_WORKER -> SlowWorkerProcess.measure(variant);
       case STOPPED -> StoppedProcess.measure(variant, directory);
-      case TRANSFER -> TransferProcess.measure(Integer.parseInt(variant), rounds);
-      case RANKING -> RankingProcess.measure(RankingProcess.Variant.valueOf(variant));
       case DEMO -> OneStageProcess.measureDemo(directory);
       case ONE_STAGE -> OneStageProcess.measure(variant, directory);
       case LONGER -> OneStageProcess.measureLonger(variant, directory);
       case WRITING -> WritingProcess.measure(variant, directory);
-      case WORDS -> WordsProcess.measure(variant, directory);
       case INFERENCE -> InferenceProcess.measure(variant, longRounds, directory);
       case WORTH -> WorthProcess.measure(variant, directory);
       default -> throw new IllegalArgumentException(this + " has no variants");
@@ -159,7 +132,7 @@ enum Part {
      * Measures a variant and writes its {@link Result}s to a file.
      *
      * @param arguments the part, the variant, the number of rounds, the number of TensorFlow
-     *     threads, the folder for pictures, and the output file
+     *     threads, the folder for runs, and the output file
      */
     public static void main(String[] arguments) throws Exception {
       List<Result> results =

@@ -10,7 +10,6 @@ import org.tensorflow.ndarray.Shape;
 import org.tensorflow.ndarray.buffer.DataBuffers;
 import org.tensorflow.op.Op;
 import org.tensorflow.proto.RunOptions;
-import org.tensorflow.proto.StepStats;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
@@ -18,8 +17,6 @@ import org.tensorflow.types.TInt32;
 public final class Feeds implements AutoCloseable {
   private final Session.Runner runner;
   private final List<Tensor> opened = new ArrayList<>();
-  private final RunOptions.Builder options = RunOptions.newBuilder();
-  private StepStats trace = StepStats.getDefaultInstance();
 
   public Feeds(Session session) {
     runner = session.runner();
@@ -68,28 +65,12 @@ public final class Feeds implements AutoCloseable {
    * that uses a GPU.
    */
   public void useCallingThread() {
-    runner.setOptions(options.setInterOpThreadPool(-1).build());
-  }
-
-  /** Makes the run record its {@link #trace}. Recording slows each operation down. */
-  public Feeds traced() {
-    runner.setOptions(options.setTraceLevel(RunOptions.TraceLevel.SOFTWARE_TRACE).build());
-    return this;
-  }
-
-  /** Returns the start and the duration of each operation, after a {@link #traced} run. */
-  public StepStats trace() {
-    return trace;
+    runner.setOptions(RunOptions.newBuilder().setInterOpThreadPool(-1).build());
   }
 
   /** Runs the graph. The caller closes the result. */
   public Result run() {
-    if (options.getTraceLevel() == RunOptions.TraceLevel.NO_TRACE) {
-      return runner.run();
-    }
-    Result result = runner.runAndFetchMetadata();
-    trace = result.getMetadata().orElseThrow().getStepStats();
-    return result;
+    return runner.run();
   }
 
   @Override

@@ -13,7 +13,6 @@ import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
-import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 class FeedsTest {
@@ -50,16 +49,6 @@ class FeedsTest {
       try (Result result = run.fetch(tf.math.add(matrix, tf.math.mul(row, factor))).run()) {
         assertThat(Feeds.ints(result, 0)).containsExactly(11, 22, 13, 24);
       }
-    }
-  }
-
-  @Test
-  void a_traced_run_gives_its_result_and_its_operations() {
-    Operand<TFloat32> x = tf.placeholder(TFloat32.class);
-    try (Feeds run = new Feeds(session);
-        Result result = run.traced().scalar(x, 3f).fetch(tf.math.square(x)).run()) {
-      assertThat(Feeds.scalar(result, 0)).isEqualTo(9);
-      assertThat(run.trace().getDevStats(0).getNodeStatsList()).isNotEmpty();
     }
   }
 

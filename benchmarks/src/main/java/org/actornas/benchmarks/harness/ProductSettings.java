@@ -41,13 +41,6 @@ public final class ProductSettings {
     return this;
   }
 
-  /** Chooses the paper's algorithm: one worker that trains by plain SGD. */
-  public ProductSettings plain() {
-    return with("workers.count", 1)
-        .with("weights.momentum", "several-workers")
-        .with("search.minibatches-per-lease", 10);
-  }
-
   public SearchConfig resolve() {
     try {
       return sources.resolve().on(Runtime.getRuntime().availableProcessors()).settings();

@@ -86,7 +86,7 @@ final class CellTable {
   }
 
   /** Scores a cell with the engine's weights, on the first minibatches of the validation split. */
-  static double perplexity(Engine engine, Architecture cell, int minibatches) {
+  private static double perplexity(Engine engine, Architecture cell, int minibatches) {
     double logs = 0;
     for (int minibatch = 0; minibatch < minibatches; minibatch++) {
       Work.Evaluate work = new Work.Evaluate(List.of(cell), minibatch);

@@ -1,4 +1,4 @@
-/** How well races and shared weights rank cells. */
+/** The table of trained cells, on which strategies are compared. */
 @NullMarked
 package org.actornas.benchmarks.ranking;
 

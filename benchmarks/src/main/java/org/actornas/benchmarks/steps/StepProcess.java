@@ -1,16 +1,10 @@
 package org.actornas.benchmarks.steps;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.actornas.benchmarks.harness.BenchmarkMachine;
 import org.actornas.benchmarks.harness.ProductSettings;
 import org.actornas.benchmarks.harness.PyTorch;
@@ -23,7 +17,6 @@ import org.actornas.protocol.random.CounterRandom;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.recurrent.cell.TrainingStep;
 import org.actornas.recurrent.cell.WeightsShape;
-import org.actornas.recurrent.form.Activation;
 import org.actornas.recurrent.form.CellOutput;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.model.InitialWeights;
@@ -240,61 +233,9 @@ public final class StepProcess implements AutoCloseable {
     }
   }
 
-  /** Benchmarks DARTS's mixture of all edges and activations against one sampled cell. */
-  public static List<Result> mixture(int hidden, int threads, int rounds) throws Exception {
-    try (StepProcess steps = new StepProcess(Size.of(hidden), threads, Precision.FLOAT32)) {
-      RecurrentCell like = steps.nextCell();
-      List<Double> uniform = new ArrayList<>();
-      for (int node = 0; node < like.nodes(); node++) {
-        int pairs = Math.max(1, node) * Activation.COUNT;
-        uniform.addAll(Collections.nCopies(pairs, 1.0 / pairs));
-      }
-      Rounds times =
-          Rounds.time(
-              rounds,
-              List.of(
-                  Timed.warmed("sampled", 2, steps::train),
-                  Timed.warmed("mixture", 2, () -> steps.train(uniform, like))));
-      return List.of(
-          Result.of("A training step of DARTS's mixture", steps.size.toString())
-              .with("a sampled cell, s", times.seconds()[0])
-              .with("the mixture, divided by a sampled cell", times.ratio(1, 0))
-              .with("CPU of others %", times.othersCpuPercent()));
-    }
-  }
-
-  /**
-   * Traces training steps of each size, and reports the operations of the step with the median
-   * duration.
-   *
-   * @param picture the SVG file to which the timelines are written
-   */
-  public static List<Result> profile(int threads, int rounds, Path picture) throws IOException {
-    List<StepTimeline> timelines = new ArrayList<>();
-    for (Size size : Size.ALL) {
-      try (StepProcess steps = new StepProcess(size, threads, Precision.FLOAT32)) {
-        List<StepTimeline> traced =
-            Stream.generate(steps::trace)
-                .limit(rounds)
-                .sorted(Comparator.comparingLong(StepTimeline::nanos))
-                .toList();
-        timelines.add(traced.get(rounds / 2));
-      }
-    }
-    Files.writeString(picture, StepTimeline.svg(timelines));
-    return timelines.stream().map(StepTimeline::result).toList();
-  }
-
   /** Returns the number of cores that a step can use. */
   private int cores() {
     return Math.max(session.intraOpThreads(), session.interOpThreads());
-  }
-
-  private StepTimeline trace() {
-    return StepTimeline.of(
-        "H = " + size.hidden(),
-        session.interOpThreads(),
-        model.traceTraining(nextCell(), minibatch, carry));
   }
 
   private List<Timed> timed() throws Exception {
@@ -310,10 +251,6 @@ public final class StepProcess implements AutoCloseable {
 
   private void train() {
     advance(model.train(nextCell(), minibatch, carry, LEARNING_RATE, counter));
-  }
-
-  private void train(List<Double> mixture, RecurrentCell like) {
-    advance(model.trainMixture(mixture, like, minibatch, carry, LEARNING_RATE, counter++));
   }
 
   private void advance(TrainingStep step) {

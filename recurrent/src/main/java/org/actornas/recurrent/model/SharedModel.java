@@ -21,7 +21,6 @@ import org.actornas.text.corpus.Minibatch;
 import org.jspecify.annotations.Nullable;
 import org.tensorflow.Graph;
 import org.tensorflow.Session;
-import org.tensorflow.proto.StepStats;
 
 /**
  * The language model with the shared weights, which section 2 of the paper calls omega. One graph
@@ -117,17 +116,6 @@ public final class SharedModel implements SharedNetwork {
     try (Feeds run = fed(cell)) {
       return graphsOf(cell)
           .train(run, minibatch, carry, cell.parts(), nextRate(learningRate), counter);
-    }
-  }
-
-  /**
-   * Runs a training step with a learning rate of zero, and returns the start and the duration of
-   * each of its operations. The parameters are those of {@link #train}.
-   */
-  public StepStats traceTraining(RecurrentCell cell, Minibatch minibatch, float[] carry) {
-    try (Feeds run = fed(cell).traced()) {
-      var unused = ofCells.training().train(run, minibatch, carry, cell.parts(), 0, 0);
-      return run.trace();
     }
   }
 

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tensorflow.proto.StepStats;
 
 class SharedModelTest {
   private static final Regularization REGULARIZATION =
@@ -70,21 +69,6 @@ class SharedModelTest {
       bits[i] = Float.floatToRawIntBits(values[i]);
     }
     return bits;
-  }
-
-  @Test
-  void a_trace_has_each_forward_product_and_leaves_the_weights_unchanged() {
-    try (SharedModel model = model(SHAPE)) {
-      List<int[]> before = bits(model, SHAPE);
-
-      StepStats trace = model.traceTraining(CELL, Drawn.minibatch(1), Drawn.state(1));
-
-      assertThat(trace.getDevStats(0).getNodeStatsList())
-          .filteredOn(operation -> operation.getNodeName().matches(".*forward.*MatMul.*"))
-          .filteredOn(operation -> operation.getAllEndRelNanos() > 0)
-          .hasSize(Drawn.STEPS * CELL.nodes());
-      assertThat(bits(model, SHAPE)).containsExactlyElementsOf(before);
-    }
   }
 
   @Test
