@@ -122,14 +122,15 @@ record LstmComparison(FinalsModels models) {
     }
     String caption =
         hasRival
-            ? verdict() + (lstmWins() ? ". That LSTM is in best/yardstick." : ".")
+            ? verdict() + (lstmWins() ? ". That LSTM is in best/yardstick." : ".") + sizes()
             : isPlain()
                 ? plainVerdict()
                 : models.expectsYardstick() ? "The LSTM could not be trained." : "";
     return new ResultTable(
         "comparison",
         "",
-        ("Lower is better. " + caption).strip(),
+        ("Lower is better. " + (hasBits ? "gzip has not read the training text. " : "") + caption)
+            .strip(),
         rows.get(0),
         rows.subList(1, rows.size()));
   }
@@ -186,7 +187,7 @@ record LstmComparison(FinalsModels models) {
         hasModels()
             ? lstm(ModelNumbers.SCORING_MICROSECONDS)
             : 1e6 * cell(ModelNumbers.LSTM_SECONDS_PER_TOKEN),
-        bits(),
+        sizes() + bits(),
         estimate(),
         lstmWins()
             ? " The LSTM wins%s. Its model is in the run's folder best/yardstick."
@@ -194,12 +195,23 @@ record LstmComparison(FinalsModels models) {
             : "");
   }
 
+  /** A sentence on the sizes of both models, after a space; empty without a lookup. */
+  private String sizes() {
+    double index = TextIndex.bytes((int) cell(ModelNumbers.LOOKUP_TOKENS));
+    return index == 0
+        ? ""
+        : " With its index, it takes %s against %s."
+            .formatted(
+                TextIndex.size(index + Float.BYTES * cell(ModelNumbers.PARAMETERS)),
+                TextIndex.size(Float.BYTES * lstm(ModelNumbers.PARAMETERS)));
+  }
+
   /** A sentence on the bits per byte of a raw text, after a space; otherwise empty. */
   private String bits() {
     if (Double.isNaN(cell(ModelNumbers.TEST_BITS))) {
       return "";
     }
-    return " The model needs %s bits per byte of the test split, %sand gzip %s."
+    return " The model needs %s bits per byte of the test split, %sand gzip %s without having read the training text."
         .formatted(
             BitsPerByte.text(cell(ModelNumbers.TEST_BITS)),
             finals().yardstick().isEmpty() || isPlain()
@@ -221,7 +233,7 @@ record LstmComparison(FinalsModels models) {
   private String rival() {
     if (Math.abs(handicap()) <= SAME_SIZE) {
       return models.found().isPresent()
-          ? "a plain LSTM of the same size"
+          ? "a plain LSTM with as many parameters"
           : "an LSTM of the same size";
     }
     return String.format(

@@ -2,6 +2,7 @@ package org.actornas.recurrent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.actornas.protocol.log.Diagnostic;
@@ -48,6 +49,17 @@ class LstmComparisonTest {
 
     assertThat(note.severity()).isEqualTo(kind);
     assertThat(note.text()).contains(verdict, difference);
+  }
+
+  @Test
+  void the_size_of_a_model_with_a_lookup_includes_its_index() {
+    Map<String, Double> chosen = new HashMap<>(model(50));
+    chosen.put("lookup_tokens", 1e6);
+    LstmComparison comparison =
+        comparison(new FinalsResult(1, 500, chosen, model(100), List.of(), List.of(), Map.of()));
+
+    assertThat(comparison.sentence()).contains("8.0 MB against 4 kB");
+    assertThat(comparison.table().caption()).contains("8.0 MB against 4 kB");
   }
 
   @Test

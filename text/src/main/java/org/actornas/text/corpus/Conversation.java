@@ -22,6 +22,10 @@ import org.actornas.text.chat.Turns;
 public final class Conversation {
   private static final String MESSAGES = "messages";
   private static final List<String> ROLES = List.of(SYSTEM, "developer", USER, ASSISTANT, "tool");
+  private static final String UNREAD =
+      "the field '%s' has no place in the conversation, and is left out. To keep it, add its text to a question or a message.";
+  private static final String UNKNOWN_ROLE =
+      "the role '%.40s' becomes a speaker of its own, which a chat never uses. The usual roles are system, user, assistant and tool.";
 
   // The fields of a pair in the extended formats.
   private static final List<String> QUESTIONS = List.of("instruction", "prompt");
@@ -88,10 +92,10 @@ public final class Conversation {
    * Returns the text of a record's conversation; empty if it has none. A message without text, such
    * as the call of a tool, is left out.
    *
-   * @param unread receives the name of each field whose words the text lacks
+   * @param doubts learns of each field whose words the text lacks, and of each unknown role
    * @throws IllegalArgumentException if a message or a field has the wrong form
    */
-  static Optional<String> of(JsonNode record, Reading reading, Consumer<String> unread) {
+  static Optional<String> of(JsonNode record, Reading reading, Consumer<String> doubts) {
     boolean readsAll = reading.readsAllConversations();
     List<JsonNode> lists =
         Stream.concat(
@@ -108,8 +112,11 @@ public final class Conversation {
               .filter(one -> !one.isEmpty())
               .findFirst()
               .orElse(MissingNode.getInstance());
-      return Optional.of(
-          Turns.of(record, list, unread).stream().map(Turn::line).collect(Collectors.joining()));
+      List<Turn> turns = Turns.of(record, list, field -> doubts.accept(UNREAD.formatted(field)));
+      turns.stream()
+          .filter(turn -> !ROLES.contains(turn.role()))
+          .forEach(turn -> doubts.accept(UNKNOWN_ROLE.formatted(turn.role())));
+      return Optional.of(turns.stream().map(Turn::line).collect(Collectors.joining()));
     } else if (lists.isEmpty()) {
       return Optional.of(ofPair(record));
     }
@@ -120,14 +127,12 @@ public final class Conversation {
             + text(list, reading.isExtended()));
   }
 
-  /** Turns the first unread field of a file into a warning. */
+  /** Turns the first doubt about a file into a warning. */
   static Consumer<String> warningOnce(Supplier<String> place, Consumer<String> doubts) {
     AtomicBoolean hasWarned = new AtomicBoolean();
-    return field -> {
+    return doubt -> {
       if (!hasWarned.getAndSet(true)) {
-        doubts.accept(
-            "%s: the field '%s' has no place in the conversation, and is left out. To keep it, add its text to a question or a message."
-                .formatted(place.get(), field));
+        doubts.accept(place.get() + ": " + doubt);
       }
     };
   }

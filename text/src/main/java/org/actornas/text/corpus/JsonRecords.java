@@ -46,7 +46,7 @@ final class JsonRecords implements Records {
   private final String field;
   private final String option;
   private final boolean readsMessages;
-  private final Consumer<String> unread;
+  private final Consumer<String> doubtful;
   private int recordLine;
   private boolean hasConversations;
 
@@ -56,7 +56,7 @@ final class JsonRecords implements Records {
    */
   JsonRecords(
       String name, Reading reading, String option, boolean readsMessages, Consumer<String> doubts) {
-    this.unread = Conversation.warningOnce(() -> name + " line " + recordLine, doubts);
+    this.doubtful = Conversation.warningOnce(() -> name + " line " + recordLine, doubts);
     this.readsMessages = readsMessages;
     this.name = name;
     this.reading = reading;
@@ -213,7 +213,7 @@ final class JsonRecords implements Records {
     }
     if (text == null || (text.isEmpty() && reading.readsAllConversations())) {
       try {
-        Optional<String> said = Conversation.of(conversation, reading, unread);
+        Optional<String> said = Conversation.of(conversation, reading, doubtful);
         hasConversations |= !said.orElse("").isEmpty();
         text = said.orElse(isEmpty ? "" : text);
       } catch (IllegalArgumentException e) {

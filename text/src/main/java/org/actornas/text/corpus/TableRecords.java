@@ -157,14 +157,14 @@ record TableRecords(Source source, Table table, int column) implements Records {
             ? table.fittedTo(source.file().get(), needed, source.doubts())
             : table;
     if (hasConversations()) {
-      Consumer<String> unread = Conversation.warningOnce(() -> name, source.doubts());
+      Consumer<String> doubtful = Conversation.warningOnce(() -> name, source.doubts());
       fitted.read(
           name,
           characters,
           needed,
           row ->
               texts.accept(
-                  Conversation.of(fields(table, row), source.reading(), unread).orElseThrow()));
+                  Conversation.of(fields(table, row), source.reading(), doubtful).orElseThrow()));
       return;
     }
     String title = table.columns().get(column);

@@ -170,15 +170,24 @@ public final class TextIndex {
    */
   public static String contents(int tokens) {
     int indexed = Math.min(tokens, MOST_TOKENS);
-    double megabytes = 2e-6 * Integer.BYTES * indexed;
     return String.format(
         Locale.ROOT,
         "%sits training text (%,d tokens, %s with the index)",
         indexed < tokens ? "a sample of " : "",
         indexed,
-        megabytes < 1
-            ? (int) Math.ceil(1000 * megabytes) + " kB"
-            : NumberText.decimal(megabytes, 1) + " MB");
+        size(bytes(tokens)));
+  }
+
+  /** The bytes of a training split of so many tokens, with its index. */
+  public static double bytes(int tokens) {
+    return 2.0 * Integer.BYTES * Math.min(tokens, MOST_TOKENS);
+  }
+
+  /** Writes a number of bytes, as in "22.7 MB". */
+  public static String size(double bytes) {
+    return bytes < 1e6
+        ? (int) Math.ceil(bytes / 1e3) + " kB"
+        : NumberText.decimal(bytes / 1e6, 1) + " MB";
   }
 
   /** The indexed tokens. Do not change the array. */

@@ -353,6 +353,15 @@ class RecordsTest {
   }
 
   @Test
+  void a_mistyped_role_is_named() throws IOException {
+    String record =
+        "{'messages': [{'role': 'user', 'content': 'Q'}, {'role': 'asistant', 'content': 'A'}]}\n";
+
+    assertThat(text("a.jsonl", record)).isEqualTo("User: Q\nAsistant: A\n");
+    assertThat(doubts).singleElement().asString().contains("line 1", "'asistant'");
+  }
+
+  @Test
   void a_few_examples_do_not_make_a_folder_one_of_conversations() throws IOException {
     file("faq.csv", "question,answer\nQ,A\n");
     assertThat(TextFolder.read(folder, READING).hasConversations()).isTrue();
