@@ -6,7 +6,7 @@
 
   <groupId>org.actornas</groupId>
   <artifactId>actor-nas</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>actor-nas</name>
   <description>Actor-based, asynchronous neural architecture search</description>
@@ -38,6 +38,8 @@
   </modules>
 
   <properties>
+    <!-- the version of all modules. .ci/set-version changes it, with its copies in other files -->
+    <revision>0.9.0</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- every archive gets this timestamp, so that two builds of one commit give the same bytes -->
@@ -615,6 +617,24 @@
                 </fileset>
               </filesets>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- an installed pom needs its version in the place of ${revision} -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.8.0</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>

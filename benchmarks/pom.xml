@@ -6,7 +6,7 @@
   <parent>
     <groupId>org.actornas</groupId>
     <artifactId>actor-nas</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>benchmarks</artifactId>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>org.actornas</groupId>
     <artifactId>actor-nas</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>deploy</artifactId>
@@ -68,7 +68,35 @@
   <build>
     <plugins>
       <plugin>
-        <!-- the assembly only adds files, so it would keep the native library and the Python modules of an earlier build -->
+        <!-- programs that depend on 0.1.0-SNAPSHOT get this version -->
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>snapshot-actor-nas</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>src/main/release/snapshot/actor-nas.pom</file>
+              <pomFile>src/main/release/snapshot/actor-nas.pom</pomFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>snapshot-deploy</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>src/main/release/snapshot/deploy.pom</file>
+              <pomFile>src/main/release/snapshot/deploy.pom</pomFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- the assembly only adds files, so it would keep the native library, the jars and the Python modules of an earlier build -->
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
@@ -84,9 +112,35 @@
                   <directory>${project.build.directory}/actor-nas/lib</directory>
                   <includes>
                     <include>tensorflow-core-native-*-*.jar</include>
+                    <include>checkpoint-?.*.jar</include>
+                    <include>protocol-?.*.jar</include>
+                    <include>analysis-?.*.jar</include>
+                    <include>run-folder-?.*.jar</include>
+                    <include>tensorflow-?.*.jar</include>
+                    <include>buffer-actor-?.*.jar</include>
+                    <include>weights-actor-?.*.jar</include>
+                    <include>worker-actor-?.*.jar</include>
+                    <include>controller-actor-?.*.jar</include>
+                    <include>text-?.*.jar</include>
+                    <include>recurrent-?.*.jar</include>
+                    <include>programs-?.*.jar</include>
+                    <include>search-?.*.jar</include>
+                    <include>web-?.*.jar</include>
+                    <include>cluster-node-?.*.jar</include>
+                    <include>deploy-?.*.jar</include>
                   </includes>
                   <excludes>
+                    <exclude>*-${project.version}.jar</exclude>
                     <exclude>*-${tensorflow.version}-${tf.classifier}.jar</exclude>
+                  </excludes>
+                </fileset>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>deploy-*.jar</include>
+                  </includes>
+                  <excludes>
+                    <exclude>deploy-${project.version}.jar</exclude>
                   </excludes>
                 </fileset>
                 <fileset>

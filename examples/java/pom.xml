@@ -22,7 +22,7 @@
       <dependency>
         <groupId>org.actornas</groupId>
         <artifactId>actor-nas</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>0.9.0</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

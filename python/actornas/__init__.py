@@ -20,6 +20,7 @@ from ._supernet.server import supernet
 from ._text.model import LanguageModel, load_model
 from ._text.search import search_text
 
+__version__ = "0.9.0"
 __all__ = [
     "Architecture",
     "ConfigurationError",

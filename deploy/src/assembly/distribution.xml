@@ -37,6 +37,10 @@
         <include>CONTRIBUTING.md</include>
         <include>docs/**</include>
         <include>examples/**</include>
+        <include>SECURITY.md</include>
+        <include>CITATION.cff</include>
+        <include>python/LICENSE</include>
+        <include>python/README.md</include>
         <include>python/pyproject.toml</include>
         <include>python/actornas/**</include>
       </includes>

@@ -13,9 +13,11 @@ import base64
 import csv
 import hashlib
 import io
+import re
 import stat
 import subprocess
 import sys
+import tempfile
 import zipfile
 from collections.abc import Iterator, Mapping
 from pathlib import Path
@@ -44,15 +46,37 @@ def build_wheel(wheel_directory: str, config_settings: object = None, metadata_d
     return pack(Path("deploy/target/actor-nas"), Path(wheel_directory), is_local=True)
 
 
+def build_sdist(sdist_directory: str, config_settings: object = None) -> str:
+    """Packs the last commit of the clone in the current folder."""
+    project = tomllib.loads(Path("python/pyproject.toml").read_text(encoding="utf-8"))["project"]
+    project["version"] = _version(Path())
+    name = f"{project['name']}-{project['version']}"
+    target = Path(sdist_directory, f"{name}.tar.gz").absolute()
+    with tempfile.TemporaryDirectory() as scratch:
+        facts = Path(scratch, "PKG-INFO")
+        facts.write_text("".join(f"{line}\n" for line in _metadata(project)), encoding="utf-8")
+        git = ["git", "archive", f"--prefix={name}/", f"--add-file={facts}", f"--output={target}", "HEAD"]
+        if subprocess.run(git, check=False).returncode:
+            sys.exit("A source distribution is made from a clone of actor-nas, with Git 2.29 or newer.")
+    return target.name
+
+
+def _version(root: Path) -> str:
+    source = (root / "python/actornas/__init__.py").read_text(encoding="utf-8")
+    return str(re.findall(r'__version__ = "(.+)"', source)[0])
+
+
 def pack(distribution: Path, folder: Path, is_local: bool = False) -> str:
     """Writes the wheel, and returns its name. A local wheel demands no version of glibc, as tuning needs none."""
     variant = _variant(distribution)
     project = tomllib.loads((distribution / "python/pyproject.toml").read_text(encoding="utf-8"))["project"]
-    project["version"] += "+gpu" if variant.endswith("-gpu") else ""
+    project["version"] = _version(distribution) + ("+gpu" if variant.endswith("-gpu") else "")
+    readme = (distribution / "python" / project["readme"]).read_text(encoding="utf-8")
     tag = "py3-none-" + _PLATFORMS[variant].replace(_MANYLINUX, "linux" if is_local else _MANYLINUX)
     name = f"{project['name']}-{project['version']}"
     texts = {
-        "METADATA": "".join(f"{line}\n" for line in _metadata(project)),
+        "METADATA": "".join(f"{line}\n" for line in _metadata(project)) + f"\n{readme}",
+        **{file: (distribution / file).read_text(encoding="utf-8") for file in ("LICENSE", "NOTICE")},
         "WHEEL": f"Wheel-Version: 1.0\nGenerator: actor-nas\nRoot-Is-Purelib: false\nTag: {tag}\n",
         "entry_points.txt": "[console_scripts]\nnas = actornas._client.bundled:main\n",
     }
@@ -81,6 +105,9 @@ def _metadata(project: Mapping[str, Any]) -> Iterator[str]:
     yield f"Name: {project['name']}"
     yield f"Version: {project['version']}"
     yield f"Summary: {project['description']}"
+    yield "License: Apache-2.0"
+    yield "Description-Content-Type: text/markdown"
+    yield from (f"Project-URL: {label}, {url}" for label, url in project["urls"].items())
     yield f"Requires-Python: {project['requires-python']}"
     yield from (f"Classifier: {one}" for one in project["classifiers"])
     yield from (f"Requires-Dist: {one}" for one in project.get("dependencies", ()))
