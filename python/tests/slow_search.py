@@ -42,7 +42,7 @@ actornas.search(objective, {"n": [1, 2]}, quiet=True)
 
 
 class SlowSearchTest(SearchCase):
-    def end_and_repeat(self, how, workers):
+    def assert_continues_after(self, how, workers):
         command = [sys.executable, "-c", HANGS_ONCE, str(workers)]
         with subprocess.Popen(command, stderr=subprocess.DEVNULL) as caller:
             self.wait_until(Path("hangs").exists)
@@ -56,10 +56,10 @@ class SlowSearchTest(SearchCase):
         self.assertEqual([trial["state"] for trial in actornas.load(run)], ["complete"] * 6)
 
     def test_the_same_call_continues_after_ctrl_c(self):
-        self.end_and_repeat(signal.SIGINT, workers=1)
+        self.assert_continues_after(signal.SIGINT, workers=1)
 
     def test_nothing_outlives_a_killed_caller(self):
-        self.end_and_repeat(signal.SIGKILL, workers=2)
+        self.assert_continues_after(signal.SIGKILL, workers=2)
 
     def test_a_fork_of_the_function_does_not_keep_nas_alive(self):
         with subprocess.Popen([sys.executable, "-c", LEAVES_A_FORK], stdin=subprocess.PIPE) as caller:

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Converts the keys, defaults and comments of reference.conf to the Markdown of the manual. */
 final class KeyTables {
@@ -92,7 +93,14 @@ final class KeyTables {
     if (supernet.hasPath(key)) {
       defaults += "<br>supernet: " + code(supernet.getValue(key));
     }
-    return List.of("`" + key + "`", defaults, meaning(value));
+    return List.of("`" + key + "`", defaults, brief(meaning(value)));
+  }
+
+  /** Keeps a list, or else the first sentence and those that explain a value, a limit or a page. */
+  private static String brief(String meaning) {
+    return meaning.contains("<br>")
+        ? meaning
+        : Manual.shortened(meaning, "(\\S+:|At (most|least)) .*|.*\\.md[#)].*");
   }
 
   private static String code(ConfigValue value) {

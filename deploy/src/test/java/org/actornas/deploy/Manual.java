@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,15 @@ public final class Manual {
       }
     }
     return broken;
+  }
+
+  /** Keeps the first sentence of a text, and the further ones that match a regular expression. */
+  static String shortened(String text, String kept) {
+    List<String> sentences = List.of(text.split("(?<=[^ .]\\.) "));
+    return Stream.concat(
+            sentences.stream().limit(1),
+            sentences.stream().skip(1).filter(sentence -> sentence.matches(kept)))
+        .collect(Collectors.joining(" "));
   }
 
   /** Whether a file exists, and has the heading of an anchor such as {@code #memory}. */

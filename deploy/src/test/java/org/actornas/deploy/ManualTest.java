@@ -65,6 +65,16 @@ class ManualTest {
   }
 
   @Test
+  void the_manual_has_at_most_68000_words() throws IOException {
+    long words = 0;
+    for (Path page : Manual.pages(ROOT)) {
+      words += page.startsWith(DOCS) ? WORD.matcher(Files.readString(page)).results().count() : 0;
+    }
+
+    assertThat(words).isBetween(1L, 68_000L);
+  }
+
+  @Test
   void tutorials_guides_and_concepts_have_at_most_20000_words() throws IOException {
     String index = Files.readString(DOCS.resolve("index.md"));
     List<String> pages =

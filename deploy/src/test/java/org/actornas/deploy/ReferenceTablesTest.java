@@ -49,7 +49,7 @@ class ReferenceTablesTest {
                 command ->
                     List.of(
                         code(command.names().stream().map(name -> "nas " + name).toList()),
-                        text(command.usageMessage().description()))));
+                        Manual.shortened(text(command.usageMessage().description()), ""))));
   }
 
   @Test
@@ -91,7 +91,7 @@ class ReferenceTablesTest {
                         code(List.of(event.label())),
                         event.level().name().toLowerCase(Locale.ROOT),
                         code(event.keys()),
-                        event.meaning())));
+                        Manual.shortened(event.meaning(), ".*`.*"))));
   }
 
   @Test

@@ -66,7 +66,7 @@ class KillAndResumeTest {
   @Test
   void a_search_that_is_killed_in_each_activity_has_the_result_of_an_undisturbed_one()
       throws Exception {
-    killAndCompare(
+    assertKillsChangeNothing(
         List.of(Moment.WRITING, Moment.RECOVERING, Moment.WORKING), new SplittableRandom(1));
   }
 
@@ -76,7 +76,7 @@ class KillAndResumeTest {
   void a_search_that_is_killed_fifty_times_has_the_result_of_an_undisturbed_one() throws Exception {
     SplittableRandom random = new SplittableRandom();
     Moment[] all = Moment.values();
-    killAndCompare(random.ints(50, 0, all.length).mapToObj(i -> all[i]).toList(), random);
+    assertKillsChangeNothing(random.ints(50, 0, all.length).mapToObj(i -> all[i]).toList(), random);
   }
 
   /**
@@ -84,7 +84,8 @@ class KillAndResumeTest {
    * often ends before the kill arrives, so such kills are repeated until one has interrupted a
    * write.
    */
-  private void killAndCompare(List<Moment> moments, SplittableRandom random) throws Exception {
+  private void assertKillsChangeNothing(List<Moment> moments, SplittableRandom random)
+      throws Exception {
     Deque<Moment> remaining = new ArrayDeque<>(moments);
     boolean hasHitAWrite = false;
     int misses = 0;

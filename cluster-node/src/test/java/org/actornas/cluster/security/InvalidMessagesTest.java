@@ -58,7 +58,7 @@ class InvalidMessagesTest {
             .intValue();
 
     worker.ask(core);
-    core.answerFrom(worker);
+    core.expectAnswerFrom(worker);
     worker.send(core, failed("x".repeat(frame)));
     worker.awaitLogged(Pattern.compile("Failed to serialize oversized message.*WorkFailed.*"));
 
@@ -155,7 +155,7 @@ class InvalidMessagesTest {
 
   private static void assertStillConnected(RemoteNode worker, RemoteNode core) {
     worker.ask(core);
-    core.answerFrom(worker);
+    core.expectAnswerFrom(worker);
     worker.expectAnswer();
   }
 

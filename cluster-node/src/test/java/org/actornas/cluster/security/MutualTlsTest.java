@@ -141,7 +141,7 @@ class MutualTlsTest {
 
     other.ask(open);
 
-    open.answerFrom(other);
+    open.expectAnswerFrom(other);
   }
 
   /** Asserts that the stranger's message is dropped, while a valid node's later message arrives. */
@@ -153,7 +153,7 @@ class MutualTlsTest {
     stranger.awaitRejectionBy(core);
     worker.ask(core);
 
-    core.answerFrom(worker);
+    core.expectAnswerFrom(worker);
     worker.expectAnswer();
     core.expectNothingMore();
   }
@@ -166,7 +166,7 @@ class MutualTlsTest {
     worker.awaitRejectionBy(stranger);
     worker.ask(core);
 
-    core.answerFrom(worker);
+    core.expectAnswerFrom(worker);
     stranger.expectNothingMore();
   }
 

@@ -110,7 +110,7 @@ final class RemoteNode implements AutoCloseable {
   }
 
   /** Expects the request of another node and answers it. */
-  void answerFrom(RemoteNode other) {
+  void expectAnswerFrom(RemoteNode other) {
     ControllerProtocol.GetStatus question =
         asked.expectMessageClass(ControllerProtocol.GetStatus.class, PATIENCE);
     assertThat(question.replyTo().path().address()).isEqualTo(other.address());

@@ -94,7 +94,7 @@ class RotatedCertificatesTest {
 
   private static void assertConnected(RemoteNode one, RemoteNode other) {
     one.ask(other);
-    other.answerFrom(one);
+    other.expectAnswerFrom(one);
     one.expectAnswer();
   }
 
