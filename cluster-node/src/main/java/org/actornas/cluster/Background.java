@@ -60,9 +60,9 @@ final class Background<C> {
   }
 
   /** Closes native resources in the background. Logs any that are still open after a timeout. */
-  void close(NativeResources natives) {
+  CompletableFuture<Void> close(NativeResources natives) {
     Logger log = actor.getSystem().log(); // the actor's own logger is not thread-safe
-    blocking.execute(
+    return CompletableFuture.runAsync(
         () -> {
           try {
             natives
@@ -71,6 +71,7 @@ final class Background<C> {
           } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
           }
-        });
+        },
+        blocking);
   }
 }

@@ -61,10 +61,10 @@ import org.slf4j.LoggerFactory;
 /** Runs a node of a cluster in this process. */
 public final class ClusterNode {
   /**
-   * The time allowed for workers to give their leases back. A short time is enough, because workers
-   * abandon their computations.
+   * The time allowed for workers to give their leases back. They abandon their computations, but
+   * finish saving the state of an earlier lease.
    */
-  private static final Duration END_PATIENCE = Duration.ofSeconds(5);
+  private static final Duration END_PATIENCE = Duration.ofSeconds(15);
 
   private static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
   private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(1);

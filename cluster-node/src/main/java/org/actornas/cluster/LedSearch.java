@@ -109,6 +109,7 @@ final class LedSearch {
     isAtRest |=
         isPaused()
             && needsPermission
+            && status.usefulWorkers() == 0
             && !workers.isEmpty()
             && workers.stream().allMatch(worker -> worker.lease().isEmpty());
   }

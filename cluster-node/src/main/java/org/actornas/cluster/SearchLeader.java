@@ -179,7 +179,10 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
   private Behavior<Command> onOpen(Open open) throws SearchFailedException, IOException {
     SubmittedRuns.Ready opened = searches.open(search.run(), search.config());
     opened.parts().logStart(open.workers());
-    toClose.add(() -> background.close(opened.resources().natives()));
+    toClose.add(
+        () -> {
+          var unused = background.close(opened.resources().natives());
+        });
     SearchActors actors =
         SearchActors.start(
             getContext(),

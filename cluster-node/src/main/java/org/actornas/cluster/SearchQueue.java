@@ -130,7 +130,11 @@ final class SearchQueue {
    * the nodes until it is {@linkplain LedSearch#isAtRest at rest}.
    */
   void divide(WorkerNodes nodes) {
-    List<LedSearch> led = inTurn().stream().filter(search -> search.work().isPresent()).toList();
+    List<LedSearch> led =
+        inTurn().stream()
+            .filter(search -> search.work().isPresent())
+            .sorted(Comparator.comparing(LedSearch::isAtRest))
+            .toList();
     long running =
         led.stream().filter(search -> search.saved().stage() != SearchStage.PAUSED).count();
     nodes.assign(

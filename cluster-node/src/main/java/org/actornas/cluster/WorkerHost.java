@@ -12,6 +12,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -103,6 +104,11 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
   private Optional<Crew> crew = Optional.empty();
   private Optional<ActorRef<Ended>> ending = Optional.empty();
 
+  /**
+   * The node stays until the last crew's engines are closed, because they may still save a state.
+   */
+  private CompletableFuture<Void> closed = CompletableFuture.completedFuture(null);
+
   private long tokensOfEarlierCrews;
   private long crews;
   private long busyNanos;
@@ -176,8 +182,11 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
         case RETRY_LATER ->
             timers.startSingleTimer(new Retry(), RETRY_DELAY.multipliedBy(core.retryFactor()));
         case CANCEL_RETRY -> timers.cancel(new Retry());
-        case LEAVE_CLUSTER -> partners.leaveCluster().run();
-        case CONFIRM_END -> ending.orElseThrow().tell(new Ended());
+        case LEAVE_CLUSTER -> closed = closed.thenRun(partners.leaveCluster());
+        case CONFIRM_END -> {
+          ActorRef<Ended> waiting = ending.orElseThrow();
+          closed = closed.thenRun(() -> waiting.tell(new Ended()));
+        }
       }
     }
     return this;
@@ -213,7 +222,7 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
         timers.startSingleTimer(new Retry(), RETRY_DELAY);
       }
     } else {
-      background.close(message.prepared().natives());
+      var unused = background.close(message.prepared().natives());
     }
     return this;
   }
@@ -239,7 +248,7 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
         ended -> {
           getContext().unwatch(ended.search().controller());
           tokensOfEarlierCrews += ended.prepared().tokens().getAsLong();
-          background.close(ended.prepared().natives());
+          closed = background.close(ended.prepared().natives());
         });
     crew = Optional.empty();
     return act(core.onCrewEnded(terminated instanceof ChildFailed));

@@ -40,10 +40,16 @@ final class BlockFile {
     DataInputStream in = new DataInputStream(file);
     Map<BlockName, float[]> blocks = new TreeMap<>();
     for (int left = in.readInt(); left > 0; left--) {
+      BlockName name = new BlockName(in.readUTF());
+      long bytes = in.readLong();
+      if (bytes < 0 || bytes > Runtime.getRuntime().maxMemory() / 2) {
+        throw new IllegalArgumentException(
+            "the heap has no room for a block of " + bytes + " bytes");
+      }
       blocks.put(
-          new BlockName(in.readUTF()),
+          name,
           BlockBytes.read(
-              in.readLong(),
+              bytes,
               false,
               piece -> in.readFully(piece.array(), piece.arrayOffset(), piece.limit())));
       progress.run();

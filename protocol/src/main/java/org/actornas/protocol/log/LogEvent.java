@@ -591,8 +591,8 @@ public enum LogEvent implements Labelled {
   CHECKPOINT_DAMAGED(
       Level.WARN,
       List.of("reason"),
-      "A checkpoint is damaged, so the search continues from the one before. `reason` names"
-          + " the damaged file."),
+      "A checkpoint or a finalist's state is damaged or lost, so the search continues from the"
+          + " one before. `reason` names the file."),
   CHECKPOINT_FAILED(
       Level.WARN,
       List.of("reason", "age_seconds"),

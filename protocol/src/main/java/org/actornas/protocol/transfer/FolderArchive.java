@@ -22,7 +22,7 @@ import java.util.zip.ZipOutputStream;
 /** The form in which a folder is copied. */
 public final class FolderArchive {
 
-  /** With its own buffer of 512 bytes, a ZIP stream would be slower than a disk. */
+  /** With its own buffer of 512 bytes, a ZIP stream would write more slowly than a disk. */
   private static final int PIECE = 1 << 16;
 
   private FolderArchive() {}
@@ -84,12 +84,7 @@ public final class FolderArchive {
   static void read(InputStream in, Path into, Map<String, FolderShelf.Reader> readers)
       throws IOException {
     Path folder = into.toAbsolutePath();
-    try (ZipInputStream zip =
-        new ZipInputStream(in) {
-          {
-            buf = new byte[PIECE];
-          }
-        }) {
+    try (ZipInputStream zip = new ZipInputStream(in)) {
       try {
         for (ZipEntry file = zip.getNextEntry(); file != null; file = zip.getNextEntry()) {
           Path target = folder.resolve(file.getName());
@@ -101,7 +96,7 @@ public final class FolderArchive {
               readers.getOrDefault(file.getName(), bytes -> Files.copy(bytes, target));
           try {
             reader.readFrom(zip);
-          } catch (RuntimeException | UTFDataFormatException | OutOfMemoryError e) {
+          } catch (RuntimeException | UTFDataFormatException e) {
             zip.closeEntry(); // the checksum tells whether damaged bytes have confused the reader
             throw e;
           }

@@ -5,6 +5,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.actornas.checkpoint.Disk;
@@ -74,8 +75,14 @@ public final class LatestModel {
 
   private Optional<Path> exportLeaders() throws IOException, SearchFailedException {
     Optional<FinalStage.Snapshot> stage = RunStorage.finalStage(run);
-    List<Finalist> leaders =
-        stage.map(saved -> saved.leaders(problem.objectives())).orElse(List.of());
+    List<Finalist> leaders = new ArrayList<>();
+    for (Finalist leader :
+        stage.map(saved -> saved.leaders(problem.objectives())).orElse(List.of())) {
+      // A worker may have been lost while it saved the latest state.
+      long saved =
+          FolderShelf.in(RunFile.copies(run)).await(leader.training(), leader.done(), () -> {});
+      leaders.add(saved == 0 ? leader : leader.trained(leader.trial(), saved));
+    }
     if (leaders.isEmpty()) {
       return Optional.empty();
     }

@@ -37,6 +37,12 @@ class LatestModelTest {
         .as("what a resume reads")
         .exists();
 
+    Path state = RunFile.copies(run).resolve(model.state() + ".zip");
+    String earlier = model.state().replaceFirst("\\d+$", Long.toString(model.minibatches() - 1));
+    Files.move(state, state.resolveSibling(earlier + ".zip"));
+    assertThat(LatestModel.of(run).export()).as("with a lost state").contains(latest);
+    assertThat(UnfinishedModel.in(latest).orElseThrow().state()).isEqualTo(earlier);
+
     Disk.deleteAll(folder.resolve("text"));
     assertThat(LatestModel.of(run).export()).contains(latest);
     Disk.deleteAll(latest);

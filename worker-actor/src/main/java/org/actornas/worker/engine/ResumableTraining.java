@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
 import java.util.zip.ZipException;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.UnfitFilesException;
@@ -22,6 +23,9 @@ import org.slf4j.LoggerFactory;
 /** Trains any model from one step to another: loads its state, trains it further, and saves it. */
 public final class ResumableTraining {
   private static final Logger LOG = LoggerFactory.getLogger(ResumableTraining.class);
+
+  /** All workers of a process share its heap, so only one of them saves in the background. */
+  private static final Semaphore BACKGROUND = new Semaphore(1);
 
   private final FolderShelf shelf;
   private final Path workspace;
@@ -118,7 +122,7 @@ public final class ResumableTraining {
         return report;
       }
       Map<String, FolderShelf.Content> files = model.save(folder);
-      isHandedOver = hasSaved && model.savesInBackground();
+      isHandedOver = hasSaved && model.savesInBackground() && BACKGROUND.tryAcquire();
       if (isHandedOver) {
         beginSave(state, folder, files);
       } else {
@@ -164,6 +168,8 @@ public final class ResumableTraining {
       }
     } catch (IOException e) {
       throw new CompletionException(e);
+    } finally {
+      BACKGROUND.release();
     }
   }
 }
