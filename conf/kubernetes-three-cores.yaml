@@ -2,7 +2,7 @@
 # it instead of kubernetes.yaml. The comments there describe the image.
 #
 # This file was not tested on Kubernetes itself. The tests start nodes with the settings of these
-# pods, and with a stand-in for the API of Kubernetes. docs/cluster-reference.md has the details.
+# pods, and with a stand-in for the API of Kubernetes. docs/compose.md has the details.
 #
 # The runs need a storage class that several machines can mount (ReadWriteMany) and that keeps data after
 # fsync.

@@ -2,7 +2,7 @@
 # three core pods, so that the search survives the loss of a machine.
 #
 # This file was not tested on Kubernetes itself. The tests start nodes with the settings of these
-# pods, and with a stand-in for the API of Kubernetes. docs/cluster-reference.md has the details.
+# pods, and with a stand-in for the API of Kubernetes. docs/compose.md has the details.
 #
 # To build the image, use the Containerfile in the folder of the distribution. In the image, the
 # working folder is that of the distribution, and the entry point is bin/nas, which gets the args

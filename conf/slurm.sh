@@ -11,7 +11,7 @@
 #   NAS_DEVICES  devices of each worker node (default: its allocated GPUs, or else the CPU)
 #
 # With NAS_LEAVE_WHEN_IDLE, the job ends when the last worker node has left, as during a long pause. Until then it
-# keeps all its machines. docs/cluster-reference.md shows workers as jobs of their own, which free theirs.
+# keeps all its machines.
 #
 #SBATCH --job-name=actor-nas
 #SBATCH --nodes=2

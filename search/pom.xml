@@ -100,6 +100,8 @@
           <gitDescribe>
             <always>true</always>
             <abbrev>10</abbrev>
+            <!-- no tag, because all builds of a commit must have one name to form a cluster -->
+            <match>no-tag</match>
             <dirty>-modified</dirty>
           </gitDescribe>
         </configuration>

@@ -2,8 +2,8 @@
 
     python final_step.py cnn|transformer|mlp ROUNDS
 
-Both sides train the same architecture on the same rows with fused AdamW, and take turns. Ours answers a worker's request
-for a lease, in this process. Times are those of the processor, so use one thread. The last line of the output is JSON.
+Both sides train the same architecture on the same rows with fused AdamW, and take turns. Ours answers a worker's
+request for a lease, in this process. Times are those of the processor, so use one thread. The last line is JSON.
 """
 
 import itertools

@@ -1,15 +1,8 @@
-"""Trains the networks of examples/supernet/cnn.py in a plain PyTorch loop.
-
-As a program, it does the work of each request on its input, and prints the seconds that this took.
-"""
+"""Trains the networks of examples/supernet/cnn.py in a plain PyTorch loop."""
 
 import copy
-import functools
 import importlib
-import json
 import statistics
-import sys
-import time
 from typing import Any
 
 import actornas
@@ -59,28 +52,3 @@ class Loop:
 def is_final_sample(request: dict[str, Any]) -> bool:
     """Shared training is over when an architecture is first scored on the whole validation split."""
     return request["type"] == "evaluate" and request.get("batch") is None
-
-
-def follow(seed: int) -> None:
-    loop, in_finals = Loop(seed), False
-    finalist = functools.cache(lambda choices: Loop(seed))
-    print("ready", flush=True)
-    for request in map(json.loads, sys.stdin):
-        begun, accuracy = time.perf_counter(), None
-        if request["type"] == "train":
-            if in_finals:
-                loop = finalist(str(request["steps"][0]["choices"]))
-            for step in request["steps"]:
-                loop.train(**step)
-        elif request["type"] == "export":
-            accuracy = loop.accuracy(request["choices"], TEST)
-        elif is_final_sample(request):
-            in_finals = True
-            accuracy = loop.accuracy(request["choices"], VALID)
-        else:
-            accuracy = loop.accuracy(request["choices"], loop.minibatch(VALID, request["batch"], cnn.EVAL_BATCH))
-        print(json.dumps({"plain_seconds": time.perf_counter() - begun, "plain_accuracy": accuracy}), flush=True)
-
-
-if __name__ == "__main__":
-    follow(int(sys.argv[1]))

@@ -2,8 +2,8 @@
 
     python shrinking.py resnet|transformer SEED SECONDS FOLDER
 
-FOLDER keeps the trained originals, and has the glosses of `nas corpus --out FOLDER/glosses`. The last line of the output
-is JSON. The images are Fashion-MNIST (Xiao, Rasul and Vollgraf, 2017; copyright Zalando SE, MIT licence).
+FOLDER keeps the trained originals, and has the glosses of `nas corpus --out FOLDER/glosses`. The last line of the
+output is JSON. The images are Fashion-MNIST (Xiao, Rasul and Vollgraf, 2017; copyright Zalando SE, MIT licence).
 """
 
 import collections

@@ -7,7 +7,7 @@
 #   nas submit --text book.txt --recipe one-stage --time 1h --expect-workers 8
 #   nas submit --text book.txt --recipe one-stage --time 1h --expect-workers 8 --expect-gpu-memory 16
 #
-# No autoscaler has run with these files. docs/cluster-reference.md says what is tested.
+# No autoscaler has run with these files. docs/compose.md says what is tested.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

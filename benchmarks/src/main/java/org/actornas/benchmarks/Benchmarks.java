@@ -26,7 +26,6 @@ import org.actornas.benchmarks.supernet.LongTraining;
 import org.actornas.benchmarks.supernet.PublishedModels;
 import org.actornas.benchmarks.supernet.SmallTables;
 import org.actornas.benchmarks.supernet.SupernetOptuna;
-import org.actornas.benchmarks.supernet.SupernetOverhead;
 import org.actornas.benchmarks.tuning.ConditionsProcess;
 import org.actornas.benchmarks.tuning.Optuna;
 import org.actornas.benchmarks.tuning.OptunaProcess;
@@ -51,7 +50,7 @@ public final class Benchmarks implements Callable<Integer> {
       paramLabel = "PART",
       description =
           "Parts to measure: step, scaling, slow_worker, stopped, demo, writing; one_stage, which needs 7z and zpaq;"
-              + " optuna, conditions and held_out, which need Optuna; pytorch, inference, worth, supernet_overhead,"
+              + " optuna, conditions and held_out, which need Optuna; pytorch, inference, worth,"
               + " supernet_optuna, checks, between_leases, two_nodes, choices, choices_optuna, bounds, small_tables, shrink, shrink_search and shrink_onnx, which need PyTorch. Default: those that need nothing.")
   private Set<Part> parts =
       EnumSet.of(Part.STEP, Part.SCALING, Part.SLOW_WORKER, Part.STOPPED, Part.DEMO, Part.WRITING);
@@ -129,7 +128,7 @@ public final class Benchmarks implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException, ExecutionException {
 
-    Set<Part> supernet = EnumSet.range(Part.SUPERNET_OVERHEAD, Part.SUPERNET_OPTUNA);
+    Set<Part> supernet = EnumSet.range(Part.CHECKS, Part.SUPERNET_OPTUNA);
     supernet.retainAll(parts);
     if ((!Collections.disjoint(parts, EnumSet.of(Part.PYTORCH, Part.INFERENCE, Part.WORTH))
             || !supernet.isEmpty())
@@ -198,7 +197,6 @@ public final class Benchmarks implements Callable<Integer> {
           results.add(result);
         };
     switch (part) {
-      case SUPERNET_OVERHEAD -> SupernetOverhead.measure(jobs, shown);
       case CHOICES -> LayerChoices.measure(jobs, shown);
       case CHOICES_OPTUNA -> LayerChoices.measureRivals(jobs, shown);
       case BOUNDS -> LayerChoices.measureBounds(jobs, shown);

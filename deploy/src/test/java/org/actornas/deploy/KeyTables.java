@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Converts the keys, defaults and comments of reference.conf to the Markdown of the manual. */
 final class KeyTables {

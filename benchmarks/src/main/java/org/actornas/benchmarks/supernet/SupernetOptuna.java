@@ -71,7 +71,7 @@ public final class SupernetOptuna {
   /** Runs our search, and returns its seconds. */
   private double search() throws IOException, InterruptedException {
     List<String> search =
-        jobs.cnn(SupernetJobs.python("recorded_cnn.py", requests(), "alone"), "--seed=" + seed);
+        jobs.cnn(SupernetJobs.python("recorded_cnn.py", requests()), "--seed=" + seed);
     double seconds = jobs.run(name(), jobs.nas(name(), search));
     results.accept(
         Result.of("The convolutional search", "seed " + seed)

@@ -8,9 +8,10 @@ import static org.actornas.text.chat.Turns.LISTS;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -127,11 +128,11 @@ public final class Conversation {
             + text(list, reading.isExtended()));
   }
 
-  /** Turns the first doubt about a file into a warning. */
+  /** Turns the first doubt of each kind into a warning. */
   static Consumer<String> warningOnce(Supplier<String> place, Consumer<String> doubts) {
-    AtomicBoolean hasWarned = new AtomicBoolean();
+    Set<String> kinds = new HashSet<>();
     return doubt -> {
-      if (!hasWarned.getAndSet(true)) {
+      if (kinds.add(doubt.substring(0, doubt.indexOf('\'')))) {
         doubts.accept(place.get() + ": " + doubt);
       }
     };
