@@ -383,7 +383,7 @@ class RecordsTest {
             "a.jsonl",
             "{'context': 'C', 'messages': [{'role': 'agent', 'content': 'a'}]}".repeat(400));
     assertThat(RawText.read(records, READING).tokenize(READING).doubt().orElseThrow())
-        .contains("'assistant'", "'context'");
+        .contains("'assistant'", "'context'", "'agent'");
 
     for (int i = 0; i < 11; i++) {
       file(i + ".tsv", "text\tid\nshort\n'a\t1\nb'\t2\n".replace("short", "short" + i));
@@ -391,7 +391,7 @@ class RecordsTest {
     assertThat(RawText.read(folder, READING).tokenize(READING).doubt().orElseThrow())
         .hasLineCount(11)
         .contains("'assistant'", "0.tsv", "8.tsv")
-        .endsWith(" 3.");
+        .endsWith(" 4.");
   }
 
   @ParameterizedTest
