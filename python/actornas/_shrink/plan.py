@@ -68,6 +68,7 @@ class Plan:
             text = (
                 f"time is {request.seconds:g} s, which is too short for this model and these data on this machine. "
                 f'Tracing, repairing and measuring alone need time="{least}s". To train too, pass about "{3 * least}s".'
+                " If other programs use the processor, end them first."
             )
             if not original.has_loss:
                 raise ConfigurationError(text)

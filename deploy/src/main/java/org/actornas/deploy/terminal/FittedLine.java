@@ -40,7 +40,7 @@ final class FittedLine {
       room = 0;
       return this;
     }
-    int padding = Math.min(Math.max(length, width), room) - length;
+    int padding = Math.min(Math.max(length + 1, width), room) - length;
     return add(name, style::dim)
         .add(" ", UnaryOperator.identity())
         .add(value, colour)

@@ -21,6 +21,14 @@ class ProgressViewTest {
   private static final Progress MIDDLE = ExampleProgress.middle(7);
 
   @Test
+  void a_value_that_fills_its_column_does_not_touch_the_next() {
+    FittedLine line = new FittedLine(new Style(96, false, false));
+    List.of("a", "b").forEach(name -> line.field(name, "2,000/10,000", 5, text -> text));
+
+    assertThat(line).hasToString("a 2,000/10,000 b 2,000/10,000");
+  }
+
+  @Test
   void a_block_has_its_values_in_columns() {
     assertThat(ProgressView.block(MIDDLE, null, new Style(96, false, false)))
         .containsExactly(
