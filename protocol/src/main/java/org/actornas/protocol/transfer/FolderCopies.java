@@ -165,9 +165,12 @@ final class FolderCopies implements FolderShelf {
     return Files.exists(wanted) ? minibatches : isOnItsWay ? ON_ITS_WAY : newest;
   }
 
-  private static boolean hasWriter(File incomplete) {
-    return System.currentTimeMillis() - incomplete.lastModified()
-        < SILENCE_MILLIS + incomplete.length() / BYTES_PER_MILLI;
+  /** Asks the storage for the time, because its clock may differ from this node's. */
+  private boolean hasWriter(File incomplete) throws IOException {
+    Path now = Files.createTempFile(folder, Work.TrainModel.PREFIX, "");
+    long silence = now.toFile().lastModified() - incomplete.lastModified();
+    Files.deleteIfExists(now);
+    return silence < SILENCE_MILLIS + incomplete.length() / BYTES_PER_MILLI;
   }
 
   private interface Writing {
