@@ -96,7 +96,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- the assembly only adds files, so it would keep the native library, the jars and the Python modules of an earlier build -->
+        <!-- the assembly only adds files, so it would keep the native library, jars, pages and Python modules of an earlier build -->
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
@@ -142,6 +142,9 @@
                   <excludes>
                     <exclude>deploy-${project.version}.jar</exclude>
                   </excludes>
+                </fileset>
+                <fileset>
+                  <directory>${project.build.directory}/actor-nas/docs</directory>
                 </fileset>
                 <fileset>
                   <directory>${project.build.directory}/actor-nas/python</directory>
