@@ -5,6 +5,7 @@ So a node keeps what a module derives from its machine, such as its device or a 
 
 from __future__ import annotations
 
+import ctypes
 import functools
 import hashlib
 import importlib
@@ -140,7 +141,7 @@ class _StablePickler(ClusterPickler):
         if torch and isinstance(value, torch.Tensor) and value.layout == torch.strided:
             if not value.is_cpu:
                 raise pickle.PicklingError("a node may lack its device")
-            from .._supernet.torch_tensors import bytes_of
-
-            return tuple, ([str(value.dtype), [*value.shape], hashlib.sha256(bytes_of(value)).digest()],)
+            whole = value.detach().contiguous()
+            memory = (ctypes.c_char * (whole.numel() * whole.element_size())).from_address(whole.data_ptr())
+            return tuple, ([str(value.dtype), [*value.shape], hashlib.sha256(memory).digest()],)
         return super().reducer_override(value)
