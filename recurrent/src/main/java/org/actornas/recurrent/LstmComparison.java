@@ -129,7 +129,7 @@ record LstmComparison(FinalsModels models) {
     return new ResultTable(
         "comparison",
         "",
-        ("Lower is better. " + (hasBits ? "gzip has not read the training text. " : "") + caption)
+        ("Lower is better. " + (hasBits ? "gzip has not read the training split. " : "") + caption)
             .strip(),
         rows.get(0),
         rows.subList(1, rows.size()));
@@ -211,7 +211,7 @@ record LstmComparison(FinalsModels models) {
     if (Double.isNaN(cell(ModelNumbers.TEST_BITS))) {
       return "";
     }
-    return " The model needs %s bits per byte of the test split, %sand gzip %s without having read the training text."
+    return " The model needs %s bits per byte of the test split, %sand gzip %s without having read the training split."
         .formatted(
             BitsPerByte.text(cell(ModelNumbers.TEST_BITS)),
             finals().yardstick().isEmpty() || isPlain()

@@ -114,7 +114,7 @@ public final class LanguageModelReport extends CellReport {
             best.bits()
                 .map(
                     bits ->
-                        " That is %s bits per byte (validation %s), where gzip needs %s without having read the training text."
+                        " That is %s bits per byte (validation %s), where gzip needs %s without having read the training split."
                             .formatted(
                                 BitsPerByte.text(bits.test()),
                                 BitsPerByte.text(bits.valid()),
