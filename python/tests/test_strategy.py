@@ -77,7 +77,7 @@ class StrategyTest(SearchCase):
                 space.draw(random)
 
         with self.assertRaisesRegex(actornas.SearchError, r"test_strategy.py:\d+, in endless: .*run.strategy-timeout"):
-            count(strategy=endless, settings={"run.strategy-timeout": "1s"})
+            count(strategy=endless, settings={"run.strategy-timeout": "3s"})
 
     def test_a_function_of_a_script_needs_nothing_installed(self) -> None:
         script = """import actornas
