@@ -1,8 +1,10 @@
 """Shrinks a trained model through nas."""
 
 import pickle
+import re
 import subprocess
 import sys
+import time
 import unittest
 import warnings
 from unittest import mock
@@ -11,6 +13,9 @@ import actornas
 import torch
 from actornas._client.launcher import call
 from actornas._job.arguments import seconds
+from actornas._shrink.original import Original
+from actornas._shrink.plan import Plan
+from actornas._shrink.request import Request
 from search_case import SearchCase
 from shrink_case import X, Y, shrink, trained
 from torch.nn import functional as F
@@ -72,6 +77,24 @@ class ShrinkTest(SearchCase):
 
 
 class ArgumentsTest(unittest.TestCase):
+    @mock.patch("actornas._shrink.original._HELD_FLOPS_PER_SECOND", 5000)
+    def test_a_slow_machine_accepts_the_time_that_it_has_suggested(self):
+        model = trained()
+
+        def plan(seconds):
+            clock = {"began": time.monotonic(), "seconds": seconds}
+            original = Original(Request(model, {"train": X}, "flops", [0.5], None, batch_size=4, **clock))
+            original.check()
+            original.row_seconds = 0.5
+            return Plan(original)
+
+        with self.assertRaisesRegex(actornas.ConfigurationError, "too short") as rejected:
+            plan(30).require_time()
+        suggested = int(re.search(r'need time="(\d+)s"', str(rejected.exception))[1])
+
+        plan(suggested).require_time()
+        self.assertRaisesRegex(actornas.ConfigurationError, "too short", plan(suggested // 2).require_time)
+
     def test_mistakes_are_explained_before_a_search_begins(self):
         model = trained()
         for message, arguments in {

@@ -204,7 +204,7 @@ class Original:
                 result = self._result(batch)
                 self.row_flops = total() / taken
             self.goal = self._goal(batch, result)
-        positions = self._require_finite("train", batch, result) / taken
+        self._positions = self._require_finite("train", batch, result) / taken
         training_check.warn_of_own_iteration(self.request.data)
         if mixed := training_check.check_data(self.data, self._accepts, needs_valid=True):
             self.use(dataclasses.replace(self.data, mixed=mixed))
@@ -212,7 +212,8 @@ class Original:
             divided = ["train"] if self.task.evaluate else ["train", "valid", "test"]
             self.use(dataclasses.replace(self.data, most=dict.fromkeys(divided, self.most_rows)))
         if "valid" not in self.splits:
-            self.use(dataclasses.replace(self.data, held_out=self._held_out(positions)))
+            self._given_rows = len(set(self.splits["train"].numbers()))
+            self.use(dataclasses.replace(self.data, held_out=self._held_out(self.request.seconds)))
         if self.is_cheap:
             [batch], taken = self.batches("train", [0]), self.batch_rows()
         began = monotonic()
@@ -341,15 +342,19 @@ class Original:
             len(pairs[0][1]) if pairs and pairs[0][0].kind == LOGITS and pairs[0][0].channels > _HELD_POSITIONS else 0
         )
 
-    def _held_out(self, positions: float) -> int:
-        size = len(set(self.splits["train"].numbers()))
-        if size < 2:
+    def valid_rows(self, seconds: float) -> int:
+        """Returns the size of valid in a call with this time. More time holds out more of train."""
+        size, held = self.splits["valid"].size, self.data.held_out
+        return size * self._held_out(seconds) // held if held else size
+
+    def _held_out(self, seconds: float | None) -> int:
+        if self._given_rows < 2:
             raise ConfigurationError(
                 "train has only one row or batch, so no part of it can validate. Pass more, or valid."
             )
-        flops = _HELD_FLOPS_PER_SECOND * (self.request.seconds or _USUAL_SECONDS) * self._speed
-        enough = min(_HELD_ROWS, _HELD_POSITIONS / (positions or 1), flops / max(1, self.row_flops))
-        return max(1, min(size // 10, max(_LEAST_HELD, int(enough))))
+        flops = _HELD_FLOPS_PER_SECOND * (seconds or _USUAL_SECONDS) * self._speed
+        enough = min(_HELD_ROWS, _HELD_POSITIONS / (self._positions or 1), flops / max(1, self.row_flops))
+        return max(1, min(self._given_rows // 10, max(_LEAST_HELD, int(enough))))
 
     @torch.no_grad()
     def samples(self) -> dict[str, Call]:

@@ -54,17 +54,11 @@ class Plan:
     def require_time(self) -> None:
         """Says at once if the time is too short. A call with a loss goes on, and takes longer."""
         original, request = self._original, self._request
-        rows = _CHECKED_ROWS + _PASSES_OVER_A_BATCH * original.batch_rows()
-        rows += sum(
-            split.size * (_PASSES_OVER_VALID if name == "valid" else 3)
-            for name, split in original.splits.items()
-            if name != "train"
-        )
-        needed = _FIXED_SECONDS + self.saving()
-        needed += (self._model_seconds() + rows * original.row_seconds) * (1 + len(request.bounds)) / 2
-        if request.seconds is not None and needed > self.left():
-            # The next call measures again, and must not be rejected too.
-            least = 5 * math.ceil(1.25 * (needed + monotonic() - request.began) / 5)
+        if request.seconds is not None and self._needed(request.seconds) > self.left():
+            # The next call measures again, may hold out more rows, and must not be rejected too.
+            spent, least = monotonic() - request.began, 0
+            while (enough := 5 * math.ceil(1.25 * (self._needed(max(least, request.seconds)) + spent) / 5)) > least:
+                least = enough
             text = (
                 f"time is {request.seconds:g} s, which is too short for this model and these data on this machine. "
                 f'Tracing, repairing and measuring alone need time="{least}s". To train too, pass about "{3 * least}s".'
@@ -74,6 +68,15 @@ class Plan:
                 raise ConfigurationError(text)
             warn(f"{text} The call goes on, and ends late.")
             self._has_warned = True
+
+    def _needed(self, seconds: float) -> float:
+        """Returns the least time for the data of a call with this time."""
+        original = self._original
+        valid = original.valid_rows(seconds)
+        tested = original.splits["test"].size if "test" in original.splits else 0
+        rows = _CHECKED_ROWS + _PASSES_OVER_A_BATCH * original.batch_rows() + _PASSES_OVER_VALID * valid + 3 * tested
+        work = (self._model_seconds() + rows * original.row_seconds) * (1 + len(self._request.bounds)) / 2
+        return _FIXED_SECONDS + self._saving(valid) + work
 
     def warn_if_late(self) -> None:
         seconds = self._request.seconds
@@ -90,13 +93,13 @@ class Plan:
             rows += (count + 2 * bool(original.types)) * (original.splits["valid"].size + tested)
         each = prepared.timer.export_seconds + 0.7 * prepared.tracing_seconds + _SECONDS_PER_WEIGHT / 6 * weights
         delivery = count * each + rows * original.row_seconds + _SECONDS_OF_NAS * (not original.is_cheap)
-        return delivery + self.saving()
+        return delivery + self._saving(original.splits["valid"].size)
 
-    def saving(self) -> float:
+    def _saving(self, valid_rows: int) -> float:
         """Returns the time in which nas shrink writes and measures its folders."""
         original, formats = self._original, self._request.formats
         exports = _EXPORTS * (formats > 1) * self._model_seconds()
-        measured = (original.splits["valid"].size * (formats > 1) + 2 * original.batch_rows()) * original.row_seconds
+        measured = (valid_rows * (formats > 1) + 2 * original.batch_rows()) * original.row_seconds
         folders = 1 if self._request.at_least else len(self._request.bounds)
         return folders * (_SECONDS_OF_A_FOLDER + exports + 2 * measured) if formats else 0
 
