@@ -1,5 +1,7 @@
 package org.actornas.deploy.command;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -46,8 +48,6 @@ import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.Metric;
-import org.actornas.search.config.ConfigSources;
-import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.Runs;
 import org.actornas.search.evidence.RunModel;
 import org.actornas.search.lifecycle.RunDirectory;
@@ -105,8 +105,9 @@ final class ShowCommand implements Callable<Integer> {
     }
   }
 
-  private static String job(Path run) throws InvalidConfigException {
-    return new ConfigSources().run(RunFile.CONFIG.in(run)).resolve().settings().job();
+  private static String job(Path run) {
+    Config stored = ConfigFactory.parseFile(RunFile.CONFIG.in(run).toFile());
+    return stored.hasPath("nas.run.job") ? stored.getString("nas.run.job") : "";
   }
 
   private int showModel() throws Exception {
@@ -129,7 +130,7 @@ final class ShowCommand implements Callable<Integer> {
    * @param run the original folder, or a copy of it
    */
   private int show(Path run, Path original, ClusterRuns remote)
-      throws UnreadableRunException, CommandException, InvalidConfigException {
+      throws UnreadableRunException, CommandException {
     TerminalProbe probe = TerminalProbe.ofThisProcess();
     PrintWriter console = spec.commandLine().getOut();
     if (csv && json) {
