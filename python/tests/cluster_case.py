@@ -5,7 +5,6 @@ import os
 import socket
 import subprocess
 import tempfile
-import time
 from pathlib import Path
 from unittest import mock
 
@@ -21,14 +20,6 @@ def free_ports():
         with contextlib.suppress(OSError):
             socket.create_server(("127.0.0.1", port)).close()
             yield port
-
-
-def wait_for(condition):
-    deadline = time.monotonic() + 120
-    while not condition():
-        if time.monotonic() > deadline:
-            raise AssertionError("two minutes have passed")
-        time.sleep(0.1)
 
 
 class ClusterCase(SearchCase):
@@ -67,7 +58,7 @@ class ClusterCase(SearchCase):
                 subprocess.Popen(command, cwd=home, env=os.environ | variables, stdout=file, stderr=file)
             )
         stack.callback(node.kill)
-        wait_for(lambda: "node-joined" in log.read_text() or node.poll() is not None)
+        cls.wait_until(lambda: "node-joined" in log.read_text() or node.poll() is not None)
         if node.poll() is not None:
             raise AssertionError(log.read_text())
         return node

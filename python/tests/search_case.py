@@ -29,8 +29,10 @@ class SearchCase(unittest.TestCase):
                     found.append((process / "cmdline").read_text()[: None if whole else 200])
         return [command for command in found if "multiprocessing.resource_tracker" not in command]  # of this process
 
-    def wait_until(self, condition):
-        deadline = time.monotonic() + 60
+    @staticmethod
+    def wait_until(condition):
+        deadline = time.monotonic() + 120
         while not condition():
-            self.assertLess(time.monotonic(), deadline)
+            if time.monotonic() > deadline:
+                raise AssertionError("two minutes have passed")
             time.sleep(0.05)

@@ -22,7 +22,7 @@ import torch
 from actornas._client.launcher import call
 from actornas.nn import LayerChoice
 from choices_case import X, search
-from cluster_case import ClusterCase, free_ports, wait_for
+from cluster_case import ClusterCase, free_ports
 from search_case import SearchCase
 from torch import nn
 
@@ -159,7 +159,7 @@ class ClusterSearchModelTest(ClusterCase):
             home = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="other")))
             port, http, *_ = free_ports()
             self.start_node(stack, home, "worker", port, http, FACTOR="2")
-            stack.callback(wait_for, lambda: home.name not in call("status", f"--core={self.cluster}").stdout)
+            stack.callback(self.wait_until, lambda: home.name not in call("status", f"--core={self.cluster}").stdout)
             stack.callback(call, "drain", home.name, f"--core={self.cluster}")
             with self.assertWarnsRegex(UserWarning, f"{home.name}.*where the caller has"):
                 found = search(
@@ -178,11 +178,11 @@ class ClusterSearchModelTest(ClusterCase):
             return subprocess.run(["pgrep", "-f", "job.pickle$"], capture_output=True, check=False).stdout
 
         def pause():
-            wait_for(lambda: list(self.home.glob("runs/rested/evaluations/*/finals-*.zip")))
+            self.wait_until(lambda: list(self.home.glob("runs/rested/evaluations/*/finals-*.zip")))
             self.assertTrue(programs())
             call("pause", "rested", core)
             try:
-                wait_for(lambda: not programs())
+                self.wait_until(lambda: not programs())
             finally:
                 call("resume", "rested", core)
 
