@@ -1,7 +1,5 @@
 package org.actornas.deploy.command;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -48,6 +46,8 @@ import org.actornas.runs.UnreadableRunException;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.runs.results.Metric;
+import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.Runs;
 import org.actornas.search.evidence.RunModel;
 import org.actornas.search.lifecycle.RunDirectory;
@@ -105,9 +105,8 @@ final class ShowCommand implements Callable<Integer> {
     }
   }
 
-  private static String job(Path run) {
-    Config stored = ConfigFactory.parseFile(RunFile.CONFIG.in(run).toFile());
-    return stored.hasPath("nas.run.job") ? stored.getString("nas.run.job") : "";
+  private static String job(Path run) throws InvalidConfigException {
+    return new ConfigSources().run(RunFile.CONFIG.in(run)).resolve().settings().job();
   }
 
   private int showModel() throws Exception {
@@ -130,7 +129,7 @@ final class ShowCommand implements Callable<Integer> {
    * @param run the original folder, or a copy of it
    */
   private int show(Path run, Path original, ClusterRuns remote)
-      throws UnreadableRunException, CommandException {
+      throws UnreadableRunException, CommandException, InvalidConfigException {
     TerminalProbe probe = TerminalProbe.ofThisProcess();
     PrintWriter console = spec.commandLine().getOut();
     if (csv && json) {
