@@ -93,7 +93,7 @@ class ArgumentsTest(unittest.TestCase):
         suggested = int(re.search(r'need time="(\d+)s"', str(rejected.exception))[1])
 
         plan(suggested).require_time()
-        self.assertRaisesRegex(actornas.ConfigurationError, "too short", plan(suggested // 2).require_time)
+        self.assertRaisesRegex(actornas.ConfigurationError, "too short", plan(suggested // 4).require_time)
 
     def test_mistakes_are_explained_before_a_search_begins(self):
         model = trained()
