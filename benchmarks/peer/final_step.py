@@ -8,6 +8,7 @@ request for a lease, in this process. Times are those of the processor, so use o
 
 import itertools
 import json
+import statistics
 import sys
 import time
 from collections.abc import Callable, Iterator
@@ -170,7 +171,8 @@ def main(name: str, rounds: int) -> None:
             began = time.process_time()
             train(steps)
             own.append(1000 * (time.process_time() - began) / steps)
-    print(json.dumps({**found, **times}))
+    ratio = statistics.median(own / other for own, other in zip(times["milliseconds"], times["plain_milliseconds"]))
+    print(json.dumps({"ratio": ratio, **found, **times}))
 
 
 if __name__ == "__main__":
