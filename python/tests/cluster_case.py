@@ -16,7 +16,7 @@ TOKEN = "0123456789abcdef"
 
 
 def free_ports():
-    for port in range(33000, 33100):
+    for port in range(31000, 31100):  # below those that Linux gives to other sockets
         with contextlib.suppress(OSError):
             socket.create_server(("127.0.0.1", port)).close()
             yield port

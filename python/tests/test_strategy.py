@@ -7,7 +7,6 @@ import shutil
 import subprocess
 import sys
 from pathlib import Path
-from random import Random
 from typing import Any
 
 import actornas
@@ -72,12 +71,11 @@ class StrategyTest(SearchCase):
         self.assertFalse(Path("runs/run").exists())
 
     def test_an_endless_loop_is_shown(self) -> None:
-        def endless(_: object, space: actornas.Space, random: Random) -> None:
-            while True:
-                space.draw(random)
+        # The timeout also limits the loading, so this file imports nothing.
+        Path("mine.py").write_text("def endless(results, space, random):\n    while True: space.draw(random)\n")
 
-        with self.assertRaisesRegex(actornas.SearchError, r"test_strategy.py:\d+, in endless: .*run.strategy-timeout"):
-            count(strategy=endless, settings={"run.strategy-timeout": "3s"})
+        with self.assertRaisesRegex(actornas.SearchError, r"mine.py:2, in endless: .*run.strategy-timeout"):
+            count(strategy="mine.py:endless", settings={"run.strategy-timeout": "2s"})
 
     def test_a_function_of_a_script_needs_nothing_installed(self) -> None:
         script = """import actornas
