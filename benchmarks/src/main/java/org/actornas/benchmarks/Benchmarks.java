@@ -51,7 +51,7 @@ public final class Benchmarks implements Callable<Integer> {
       description =
           "Parts to measure: step, scaling, slow_worker, stopped, demo, writing, longer; one_stage, which needs 7z and zpaq;"
               + " optuna, conditions and held_out, which need Optuna; pytorch, inference, worth,"
-              + " supernet_optuna, checks, between_leases, two_nodes, choices, choices_optuna, bounds, small_tables, shrink, shrink_search and shrink_onnx, which need PyTorch. Default: those that need nothing.")
+              + " supernet_optuna, checks, between_leases, two_nodes, choices, choices_optuna, bounds, small_tables, shrink, shrink_search and shrink_onnx, which need PyTorch. Default: the first six.")
   private Set<Part> parts =
       EnumSet.of(Part.STEP, Part.SCALING, Part.SLOW_WORKER, Part.STOPPED, Part.DEMO, Part.WRITING);
 
