@@ -335,7 +335,11 @@ public final class ControllerCore<W> {
     List<Architecture> cells = samples.stream().map(SampledArchitecture::architecture).toList();
     List<Double> entropies = samples.stream().map(SampledArchitecture::entropy).toList();
     switch (asked.purpose()) {
-      case TRAINING -> happened(new SearchEvent.TrainingSampled(cells, scaling.planLeases()));
+      case TRAINING -> {
+        if (schedule.admits(asked)) { // a stale step may have made this epoch the last
+          happened(new SearchEvent.TrainingSampled(cells, scaling.planLeases()));
+        }
+      }
       case STEP -> {
         reviewBudget(); // it may have been reached while the strategy was busy
         if (schedule.admits(asked)) {

@@ -46,8 +46,8 @@ public sealed interface SearchSchedule permits SharedWeightsSchedule, TrialSched
   /** Returns what the strategy must know to answer a request for a sample. */
   Next.Guidance guidance(Next.Sample sample);
 
-  /** Whether a step may still start that was due before the strategy was asked. */
-  boolean admits(Next.Sample step);
+  /** Whether a step or a training is still due, now that the strategy has sampled it. */
+  boolean admits(Next.Sample sample);
 
   /**
    * Applies an event.

@@ -241,7 +241,8 @@ public final class SharedWeightsSchedule implements SearchSchedule {
     return allowed(1) > 0
         && policy.sampledInPhase() < settings.controller().steps()
         && policy.lag() <= settings.asynchrony().maxLag()
-        && (phase() == Phase.CONTROLLER || policy.sampledInPhase() <= stepsPaced());
+        && (phase() == Phase.CONTROLLER
+            || (phase() == Phase.OVERLAPPED && policy.sampledInPhase() <= stepsPaced()));
   }
 
   /** After m of the epoch's S minibatches, {@code C m / S} of its C steps are due. */
@@ -252,13 +253,12 @@ public final class SharedWeightsSchedule implements SearchSchedule {
   }
 
   @Override
-  public boolean admits(Next.Sample step) {
-    return allowed(1) > 0;
+  public boolean admits(Next.Sample sample) {
+    return sample.purpose() == Next.Purpose.TRAINING ? trainingIsDue() : stepIsDue();
   }
 
   private Effects planSteps(SearchEvent.StepSampled event) {
-    progress.require(
-        (phase() == Phase.CONTROLLER || phase() == Phase.OVERLAPPED) && stepIsDue(), event);
+    progress.require(stepIsDue(), event);
     spending.started(event.architectures().size());
     ownWeights.ifPresent(own -> own.started(event.architectures()));
     return progress.planSteps(event);

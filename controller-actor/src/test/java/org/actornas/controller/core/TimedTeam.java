@@ -100,6 +100,12 @@ final class TimedTeam {
 
   long policyNanos;
 
+  /** The time that the policy takes to sample. */
+  long drawNanos;
+
+  /** Whether a worker asks for its next lease shortly before it reports. */
+  boolean asksAhead = true;
+
   /** The cost of a finalist's minibatch, in minibatches of shared training. */
   double finalsCost = 1;
 
@@ -162,17 +168,28 @@ final class TimedTeam {
       FinalStageRules variants,
       FinalsPlan finals,
       double... workers) {
+    this(settings(epochCount, stepsPerUpdate, budget, schedule), team, variants, finals, workers);
+  }
+
+  private static SearchSettings settings(
+      int epochCount, OptionalInt stepsPerUpdate, Budget budget, Schedule schedule) {
     boolean overlaps = schedule == Schedule.OVERLAPPED;
-    SearchSettings search =
-        new SearchSettings(
-            epochCount,
-            new SearchSettings.SharedPhase(
-                MINIBATCHES, 2, new SearchSettings.LearningRate(1, 1, 1)),
-            new SearchSettings.ControllerPhase(STEPS, 1, 80, 0.95f, stepsPerUpdate, 12),
-            new Asynchrony(schedule, overlaps ? 2 : 0, overlaps ? 100 : 0, 2),
-            new MemorySchedule(1, 5, 10, 5, 2, 4),
-            new SearchSettings.Candidates(8, 1, 0),
-            budget);
+    return new SearchSettings(
+        epochCount,
+        new SearchSettings.SharedPhase(MINIBATCHES, 2, new SearchSettings.LearningRate(1, 1, 1)),
+        new SearchSettings.ControllerPhase(STEPS, 1, 80, 0.95f, stepsPerUpdate, 12),
+        new Asynchrony(schedule, overlaps ? 2 : 0, overlaps ? 100 : 0, 2),
+        new MemorySchedule(1, 5, 10, 5, 2, 4),
+        new SearchSettings.Candidates(8, 1, 0),
+        budget);
+  }
+
+  TimedTeam(
+      SearchSettings search,
+      Team team,
+      FinalStageRules variants,
+      FinalsPlan finals,
+      double... workers) {
     core =
         new ControllerCore<>(
             new ControllerSettings(
@@ -183,7 +200,7 @@ final class TimedTeam {
                     Objectives.PERPLEXITY,
                     id -> new StreamCursor(id, 0, new float[0]),
                     OptionalDouble.empty(),
-                    Optional.of(finals).filter(any -> !budget.equals(Budget.NONE)),
+                    Optional.of(finals).filter(any -> !search.budget().equals(Budget.NONE)),
                     List.of(),
                     ResultRules.USUAL,
                     new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), variants)),
@@ -262,7 +279,7 @@ final class TimedTeam {
     } else if (action instanceof ControllerAction.RecordTraining<String> record) {
       points.add(record.point());
     } else if (action instanceof ControllerAction.Draw<String> draw) {
-      after(0, () -> core.onDrawn(drawn(draw), policyVersion, now));
+      after(drawNanos, () -> core.onDrawn(drawn(draw), policyVersion, now));
     } else if (action instanceof ControllerAction.Learn<String> learn) {
       updates.add(learn.results());
       policyVersion++;
@@ -387,8 +404,11 @@ final class TimedTeam {
     }
     Work work = lease.work();
     pushes += work instanceof Work.TrainShared ? 1 : 0;
-    // a real worker asks for its next lease shortly before it reports
-    ask(id, Optional.of(lease.id()));
+    if (asksAhead) {
+      ask(id, Optional.of(lease.id()));
+    } else {
+      after(1, () -> ask(id, Optional.empty()));
+    }
     Outcome outcome =
         work instanceof Work.TrainModel leg && leg.assists()
             ? Outcome.Evaluated.of(List.of())
