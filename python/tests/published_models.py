@@ -1,4 +1,4 @@
-"""Shrinks published models, loads each folder by the lines of its card, and prints the table of docs/shrink-command.md.
+"""Shrinks published models, loads each folder by the lines of its card, and prints its time and memory.
 
     python published_models.py FOLDER [PART OF A NAME ...]
 
