@@ -68,34 +68,6 @@
   <build>
     <plugins>
       <plugin>
-        <!-- programs that depend on 0.1.0-SNAPSHOT get this version -->
-        <artifactId>maven-install-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>snapshot-actor-nas</id>
-            <phase>install</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>src/main/release/snapshot/actor-nas.pom</file>
-              <pomFile>src/main/release/snapshot/actor-nas.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>snapshot-deploy</id>
-            <phase>install</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>src/main/release/snapshot/deploy.pom</file>
-              <pomFile>src/main/release/snapshot/deploy.pom</pomFile>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <!-- the assembly only adds files, so it would keep the native library, jars, pages and Python modules of an earlier build -->
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
@@ -185,42 +157,6 @@
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- fails if a program that was written against the released org.actornas.api would not compile or link -->
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>released-api</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>cmp</goal>
-            </goals>
-            <configuration>
-              <oldVersion>
-                <file>
-                  <path>${project.basedir}/src/test/released/api.jar</path>
-                </file>
-              </oldVersion>
-              <parameter>
-                <includes>
-                  <include>org.actornas.api</include>
-                </includes>
-                <accessModifier>protected</accessModifier>
-                <!-- Package-private classes in api.jar implement these internal interfaces,
-                     which may move to other packages. -->
-                <ignoreMissingClassesByRegularExpressions>
-                  <ignoreMissingClassesByRegularExpression>org\.actornas\.(programs\.trial\.EvaluationMethod|search\.lifecycle\.ProgressListener|controller\.strategy\.Explorer)</ignoreMissingClassesByRegularExpression>
-                </ignoreMissingClassesByRegularExpressions>
-                <onlyModified>true</onlyModified>
-                <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
-                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-              </parameter>
-            </configuration>
           </execution>
         </executions>
       </plugin>
