@@ -40,7 +40,7 @@
   <properties>
     <!-- the version of all modules. .ci/set-version changes it, with its copies in other files -->
     <revision>0.9.0</revision>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- every archive gets this timestamp, so that two builds of one commit give the same bytes -->
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
@@ -80,9 +80,9 @@
     <archunit.version>1.5.0</archunit.version>
     <jacoco.version>0.8.15</jacoco.version>
     <jmh.version>1.37</jmh.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <google-java-format.version>1.36.1</google-java-format.version>
 
     <!-- CONTRIBUTING.md describes the tags -->
     <test.groups/>
@@ -662,10 +662,10 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.9,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <dependencyConvergence/>
                 <requirePluginVersions/>
@@ -908,16 +908,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- no version of the formatter runs on both JDK 17 and 25 -->
-      <id>new-jdk</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <properties>
-        <google-java-format.version>1.30.0</google-java-format.version>
-      </properties>
     </profile>
     <profile>
       <!-- checks the coverage after a run of all tests, but not if -Dtest selects some of them -->

@@ -90,7 +90,7 @@ enum Part {
       throws IOException, InterruptedException {
     Path file = Files.createTempFile("benchmark", ".json");
     try {
-      var unused =
+      var _ =
           ForkedJvm.run(
               Forked.class,
               Stream.of(name(), variant, rounds, threads, directory, file)

@@ -2,7 +2,6 @@ package org.actornas.checkpoint;
 
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -185,7 +184,7 @@ public final class Fence extends FileChanges {
    * because an NFS client may return a cached result.
    */
   private static boolean isGone(Path folder) {
-    try (DirectoryStream<Path> unused = Files.newDirectoryStream(folder)) {
+    try (var _ = Files.newDirectoryStream(folder)) {
       return false;
     } catch (NoSuchFileException e) {
       return true;

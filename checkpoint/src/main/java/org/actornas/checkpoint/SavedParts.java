@@ -160,7 +160,7 @@ public final class SavedParts {
     for (int at = 0; at < length; ) {
       int count = Math.min(chunk.length / Float.BYTES, length - at);
       // if the file has become shorter in the meantime, the check of the SHA-256 fails later
-      int unused = in.readNBytes(chunk, 0, count * Float.BYTES);
+      var _ = in.readNBytes(chunk, 0, count * Float.BYTES);
       ByteBuffer.wrap(chunk).order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer().get(values, at, count);
       at += count;
     }

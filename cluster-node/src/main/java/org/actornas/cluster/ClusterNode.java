@@ -371,8 +371,8 @@ public final class ClusterNode {
         .getShutdownReason()
         .filter(
             why ->
-                why == CoordinatedShutdown.clusterLeavingReason()
-                    || why == CoordinatedShutdown.jvmExitReason())
+                why.equals(CoordinatedShutdown.clusterLeavingReason())
+                    || why.equals(CoordinatedShutdown.jvmExitReason()))
         .isPresent();
   }
 

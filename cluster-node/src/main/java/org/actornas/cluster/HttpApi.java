@@ -239,7 +239,7 @@ final class HttpApi extends AllDirectives {
     // Akka warns if the answer comes before the body has been read
     return entity(
         akka.http.javadsl.unmarshalling.Unmarshaller.entityToByteString(),
-        unused -> command("drain " + name, to -> new HostProtocol.DrainNode(name, to)));
+        _ -> command("drain " + name, to -> new HostProtocol.DrainNode(name, to)));
   }
 
   /** Reads the request's body as a JSON object. A missing body counts as an empty object. */

@@ -190,7 +190,7 @@ final class SearchHost extends AbstractBehavior<SearchHost.Command> {
   private Behavior<Command> onSaved(Saved saved) throws Exception {
     disk.end(saved.end());
     for (Optional<Command> held = disk.release(); held.isPresent(); held = disk.release()) {
-      var unused = handlers.receiveMessage(held.get());
+      var _ = handlers.receiveMessage(held.get());
     }
     return this;
   }

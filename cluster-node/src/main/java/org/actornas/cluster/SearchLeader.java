@@ -181,7 +181,7 @@ final class SearchLeader extends AbstractBehavior<SearchLeader.Command> {
     opened.parts().logStart(open.workers());
     toClose.add(
         () -> {
-          var unused = background.close(opened.resources().natives());
+          var _ = background.close(opened.resources().natives());
         });
     SearchActors actors =
         SearchActors.start(

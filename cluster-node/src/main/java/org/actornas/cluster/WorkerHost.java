@@ -222,7 +222,7 @@ final class WorkerHost extends AbstractBehavior<WorkerHost.Command> {
         timers.startSingleTimer(new Retry(), RETRY_DELAY);
       }
     } else {
-      var unused = background.close(message.prepared().natives());
+      var _ = background.close(message.prepared().natives());
     }
     return this;
   }

@@ -349,7 +349,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
       askPolicy(strategy -> new LearnedFrom(strategy.learn(learn.results(), learn.remembered())));
     } else if (action instanceof ControllerAction.Prepare<ActorRef<WorkerProtocol>> prepare) {
       // An error can be ignored here, because the next update would fail in the same way.
-      var unused =
+      var _ =
           partners
               .strategy()
               .call(

@@ -219,7 +219,7 @@ class ControllerTest {
           recorder.ref().tell(command);
           if (command instanceof RunRecorder.Save save) {
             // does not block, because the partners may have stopped at the end of a test
-            var unused =
+            var _ =
                 save.policy()
                     .thenCompose(policy -> save.buffer())
                     .thenCompose(buffer -> save.weights())

@@ -265,7 +265,7 @@ class SearchTest {
               .set("budget.evaluations", 9)
               .folder(runs.resolve("wider"))
               .start()) {
-        var unused = search.await();
+        var _ = search.await();
       }
     }
 

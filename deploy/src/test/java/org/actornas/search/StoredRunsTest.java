@@ -257,7 +257,7 @@ class StoredRunsTest {
           assertThat(SearchBook.stage(run)).contains(SearchStage.PAUSED);
           assertThat(run.resolve(HISTORY))
               .hasSameBinaryContentAs(release.folder().resolve(search.run()).resolve(HISTORY));
-          var unused = client.command("resume", String.valueOf(run.getFileName()));
+          var _ = client.command("resume", String.valueOf(run.getFileName()));
         }
         await()
             .atMost(2, TimeUnit.MINUTES)
@@ -266,7 +266,7 @@ class StoredRunsTest {
       }
     } finally {
       node.end();
-      var unused = node.await();
+      var _ = node.await();
     }
   }
 

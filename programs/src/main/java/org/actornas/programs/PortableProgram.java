@@ -90,7 +90,7 @@ public final class PortableProgram implements EvaluationMethod {
     this.nanoTime = nanoTime;
     this.inherited = TrialFiles.left(program.folder(""));
     waiting.addAll(inherited);
-    var unused =
+    var _ =
         thread.scheduleWithFixedDelay(
             this::offerWaiting, OFFER_SECONDS, OFFER_SECONDS, TimeUnit.SECONDS);
   }
@@ -261,7 +261,7 @@ public final class PortableProgram implements EvaluationMethod {
       }
     } catch (IOException e) {
       LogEvent.FOLDER_NOT_COPIED.log(LOG, name, e.toString());
-      var unused = delete(name + ".copy");
+      var _ = delete(name + ".copy");
     }
   }
 

@@ -218,7 +218,7 @@ public final class Program implements EvaluationMethod {
         supervisor.end();
       }
     }
-    var unused = output.awaitEnd();
+    var _ = output.awaitEnd();
     supervisor.requireOpen();
     return exitCode.isPresent()
         ? output.result(exitCode.getAsInt(), reading, filled)
@@ -302,7 +302,7 @@ public final class Program implements EvaluationMethod {
     try {
       return socket.receive();
     } catch (InterruptedIOException e) {
-      var unused = Thread.interrupted();
+      var _ = Thread.interrupted();
       try {
         supervisor.allow(Supervisor.FAREWELL);
         socket.send(ControlSocket.message("stop"));

@@ -40,7 +40,7 @@ public record Project(Path folder) {
 
   public byte[] archive() throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    var unused = SnapshotArchive.of(folder, files().taken()).write(bytes);
+    var _ = SnapshotArchive.of(folder, files().taken()).write(bytes);
     return bytes.toByteArray();
   }
 }

@@ -159,8 +159,7 @@ public record RecurrentProblem(
       public Engine engine(Seat seat) {
         Optional<TimeCost> time = timeCost(text, seat);
         if (recipe.mayLookUp()) {
-          var unused =
-              text.index(); // before the first lease, whose time counts as the worker's speed
+          var _ = text.index(); // before the first lease, whose time counts as the worker's speed
         }
         WorkerWeights weights = recipe.open(text, seat.session());
         return new WorkerEngine(
@@ -227,7 +226,7 @@ public record RecurrentProblem(
             recipe.training().sizes().tokens() * finalStage().cost());
       }
 
-      /** A text that is too short for the settings of a training has no finals. */
+      /* A text that is too short for the settings of a training has no finals. */
       @Override
       public Optional<FinalsPlan> finals() {
         TrainingSettings settings = recipe.training();
@@ -244,7 +243,7 @@ public record RecurrentProblem(
         return recipe.plan(trainings.finals(), searched / sizes.tokens(), longest());
       }
 
-      /** The minibatches of all passes that a training may make over a text. */
+      /* The minibatches of all passes that a training may make over a text. */
       private long longest() {
         TrainingSettings.Sizes sizes = recipe.training().sizes();
         return (long) recipe.training().limits().maxEpochs()

@@ -63,7 +63,7 @@ public final class KeptFiles {
   /** Adds trials in the order of the history. */
   public void add(List<Trial> trials) {
     for (Trial trial : trials) {
-      var unused = ranking.add(trial);
+      var _ = ranking.add(trial);
       if (trial.confirms()) {
         confirmed.add(trial.architecture());
       }

@@ -294,7 +294,7 @@ public record RunSnapshot(
     List<EpochsFile.Epoch> ranked = new ArrayList<>();
     for (EpochsFile.Epoch epoch : epochs) {
       for (Trial line : lines.getOrDefault(epoch.epoch(), List.of())) {
-        var unused = soFar.add(line);
+        var _ = soFar.add(line);
       }
       Map<Metric, Double> values = new HashMap<>(epoch.values());
       values.put(Metric.best(objectives()), soFar.bestValue());

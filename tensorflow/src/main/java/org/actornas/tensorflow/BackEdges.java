@@ -29,7 +29,7 @@ public final class BackEdges {
    * {@code merge} was added to the graph.
    */
   public static void connect(Graph graph, NextIteration<?> next, Merge<?> merge) {
-    try (PointerScope unused = new PointerScope()) {
+    try (var _ = new PointerScope()) {
       TF_Status status = TF_Status.newStatus();
       TF_UpdateEdge(
           handle(graph),

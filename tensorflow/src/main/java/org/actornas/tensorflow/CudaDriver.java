@@ -64,7 +64,7 @@ public final class CudaDriver {
   /** Returns the driver of this machine, if it has one. */
   public static Optional<CudaDriver> find() {
     var unusedFolder = NativeCache.require(); // JNA unpacks a library
-    var unused = Native.getDefaultStringEncoding(); // a failure of JNA itself is no missing driver
+    var _ = Native.getDefaultStringEncoding(); // a failure of JNA itself is no missing driver
     try {
       return Optional.of(new CudaDriver(Native.load("libcuda.so.1", Calls.class)));
     } catch (UnsatisfiedLinkError e) {

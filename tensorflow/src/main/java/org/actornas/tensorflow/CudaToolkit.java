@@ -36,7 +36,7 @@ record CudaToolkit(List<String> missing, Optional<Path> folder) {
   static CudaToolkit load(CudaFolders folders, Predicate<String> loader) {
     Predicate<String> loads =
         name -> Stream.concat(files(folders, name), Stream.of(name)).anyMatch(loader);
-    var unused = loads.test("libnvJitLink.so.12"); // cuSPARSE links to it
+    var _ = loads.test("libnvJitLink.so.12"); // cuSPARSE links to it
     List<String> missing = new ArrayList<>();
     for (String library : LIBRARIES) {
       if (!loads.test(library)) {

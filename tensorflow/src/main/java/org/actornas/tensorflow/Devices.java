@@ -36,7 +36,7 @@ public final class Devices {
    * the C API lists devices.
    */
   static boolean finds(SessionSettings settings) {
-    var unused = Gpus.loadTensorFlow();
+    var _ = Gpus.loadTensorFlow();
     byte[] config = settings.config().toByteArray();
     TF_Status status = TF_NewStatus();
     TF_Graph graph = TF_NewGraph();

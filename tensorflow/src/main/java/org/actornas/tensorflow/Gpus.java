@@ -39,14 +39,14 @@ public final class Gpus {
     var unusedFolder = NativeCache.require();
     NativeLog.setDefaultLevel();
     if (isCudaBuild() && CudaDriver.find().isPresent()) {
-      var unused = toolkit();
+      var _ = toolkit();
     }
     return TensorFlow.version();
   }
 
   /** Creates a graph, in a process that may not have needed TensorFlow so far. */
   public static Graph newGraph() {
-    var unused = loadTensorFlow();
+    var _ = loadTensorFlow();
     return new Graph();
   }
 
@@ -63,7 +63,7 @@ public final class Gpus {
 
   /** Sets the precision of all GPUs. TensorFlow reads it only once. */
   public static void choose(GpuMath math) {
-    var unused = NativeCache.require(); // JNA unpacks a library
+    var _ = NativeCache.require(); // JNA unpacks a library
     math.variables().forEach(CLibrary::setVariable);
   }
 
@@ -157,7 +157,7 @@ public final class Gpus {
    */
   private static void applyLogLevel() {
     if (NativeLog.hidesInfo()) {
-      var unused = loadTensorFlow();
+      var _ = loadTensorFlow();
       NativeLibrary.getInstance("libtensorflow_framework.so.2")
           .getFunction("_ZN4absl12lts_2023080214SetMinLogLevelENS0_18LogSeverityAtLeastE")
           .invokeVoid(new Object[] {1}); // warnings and errors

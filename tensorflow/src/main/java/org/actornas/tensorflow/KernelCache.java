@@ -41,7 +41,7 @@ final class KernelCache {
   /** A kill or a full disk leaves half a file, at which TensorFlow would end the process. */
   private static void deleteIfTorn(Path file) throws IOException {
     try {
-      var unused = UnknownFieldSet.parseFrom(Files.readAllBytes(file));
+      var _ = UnknownFieldSet.parseFrom(Files.readAllBytes(file));
     } catch (InvalidProtocolBufferException e) {
       Files.deleteIfExists(file);
     }

@@ -41,7 +41,7 @@ public final class NativeCache {
   /** Chooses and creates the folder. */
   public static Path require() {
     Path folder = folder(System.getenv(), System.getProperties());
-    var unused = folder.toFile().mkdirs();
+    var _ = folder.toFile().mkdirs();
     if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
       throw new UnusableCacheException(folder + " is not a writable folder");
     }

@@ -28,7 +28,7 @@ final class NativeLog {
    */
   static synchronized void skipFirstLines(SessionSettings first) {
     if (!hasRunGraph && hidesInfo()) {
-      var unused = NativeCache.require(); // JNA unpacks a library
+      var _ = NativeCache.require(); // JNA unpacks a library
       hasRunGraph = true;
       SessionSettings cpu = new SessionSettings(Device.CPU, first.intraOpThreads(), 1);
       CLibrary.filterErrors(() -> Devices.firstRun(cpu), NativeLog::withoutInfo);

@@ -23,7 +23,7 @@ final class OpenGpus {
 
   /** Returns the {@code visible_device_list} of a session that uses a GPU. */
   synchronized String listWith(Device gpu) {
-    var unused = number(gpu);
+    var _ = number(gpu);
     return indices.stream().map(String::valueOf).collect(Collectors.joining(","));
   }
 }

@@ -64,7 +64,7 @@ final class Changes {
    */
   static Source<ServerSentEvent, NotUsed> of(RunsFolder runs, Executor blocking) {
     Changes changes = new Changes(runs);
-    var unused = changes.next();
+    var _ = changes.next();
     return Source.tick(Duration.ZERO, INTERVAL, NotUsed.getInstance())
         .mapAsync(1, tick -> CompletableFuture.supplyAsync(changes::next, blocking))
         .filter(names -> !names.isEmpty())

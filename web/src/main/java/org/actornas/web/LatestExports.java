@@ -67,7 +67,7 @@ public final class LatestExports {
     CompletableFuture<Optional<Path>> export =
         CompletableFuture.supplyAsync(() -> export(run), thread);
     // if its client has left, the next one must not get an outdated model
-    var unused =
+    var _ =
         export.whenCompleteAsync(
             (model, failure) -> exports.remove(run, export),
             CompletableFuture.delayedExecutor(WAIT_SECONDS, TimeUnit.SECONDS));

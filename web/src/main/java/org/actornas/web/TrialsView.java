@@ -112,7 +112,7 @@ record TrialsView(boolean candidates, List<Dot> trials, List<Integer> front, Lis
       if (!hasRepeats && objectives.cost(next) >= objectives.main().cost(best)) {
         continue;
       }
-      var unused = soFar.add(next);
+      var _ = soFar.add(next);
       if (Double.compare(best, soFar.bestValue()) != 0) {
         best = soFar.bestValue();
         leads.add(new Lead(trial.getKey(), best));

@@ -287,62 +287,63 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private boolean act() {
     boolean goesOn = true;
     for (WorkerAction action : core.actions()) {
-      if (action instanceof WorkerAction.End end) {
-        end.rejection()
-            .ifPresent(reason -> partners.owner().tell(new Rejection(description.id(), reason)));
-        goesOn = false;
-      } else if (action instanceof WorkerAction.Remind remind) {
-        timers.startSingleTimer(remind.name(), new Due(remind.action()), remind.delay());
-      } else if (action instanceof WorkerAction.Interrupt) {
-        partners.engine().interrupt();
-      } else if (action instanceof WorkerAction.Compute compute) {
-        compute(compute);
-      } else if (action instanceof WorkerAction.Pull pull) {
-        ask(
-            pull.request(),
-            new WeightsProtocol.Pull(pull.request(), pull.known(), pull.cursor(), storeReplies));
-      } else if (action instanceof WorkerAction.Average own) {
-        ask(
-            own.request(),
-            new WeightsProtocol.Average(own.request(), own.meeting(), own.deltas(), storeReplies));
-      } else if (action instanceof WorkerAction.Resume resume) {
-        mean.complete(resume.mean());
-      } else if (action instanceof WorkerAction.Push push) {
-        push(push);
-      } else if (action instanceof WorkerAction.Initialize initialize) {
-        LeasedTask task = initialize.task();
-        onEngine(task, engine -> new Initialized(task, engine.initialValues()));
-      } else if (action instanceof WorkerAction.Seed seed) {
-        ask(seed.request(), new WeightsProtocol.Seed(seed.request(), seed.blocks(), storeReplies));
-      } else {
-        partners.controller().tell(toController(action));
+      switch (action) {
+        case WorkerAction.End end -> {
+          end.rejection()
+              .ifPresent(reason -> partners.owner().tell(new Rejection(description.id(), reason)));
+          goesOn = false;
+        }
+        case WorkerAction.Remind remind ->
+            timers.startSingleTimer(remind.name(), new Due(remind.action()), remind.delay());
+        case WorkerAction.Interrupt _ -> partners.engine().interrupt();
+        case WorkerAction.Compute compute -> compute(compute);
+        case WorkerAction.Pull pull ->
+            ask(
+                pull.request(),
+                new WeightsProtocol.Pull(
+                    pull.request(), pull.known(), pull.cursor(), storeReplies));
+        case WorkerAction.Average own ->
+            ask(
+                own.request(),
+                new WeightsProtocol.Average(
+                    own.request(), own.meeting(), own.deltas(), storeReplies));
+        case WorkerAction.Resume resume -> mean.complete(resume.mean());
+        case WorkerAction.Push push -> push(push);
+        case WorkerAction.Initialize initialize -> {
+          LeasedTask task = initialize.task();
+          onEngine(task, engine -> new Initialized(task, engine.initialValues()));
+        }
+        case WorkerAction.Seed seed ->
+            ask(
+                seed.request(),
+                new WeightsProtocol.Seed(seed.request(), seed.blocks(), storeReplies));
+        default -> partners.controller().tell(toController(action));
       }
     }
     return goesOn;
   }
 
   private ControllerProtocol toController(WorkerAction action) {
-    if (action instanceof WorkerAction.Request request) {
-      return new ControllerProtocol.RequestWork(description, request.currentLease(), self);
-    } else if (action instanceof WorkerAction.Withdraw withdraw) {
-      return new ControllerProtocol.WithdrawRequest(
-          description.id(), withdraw.currentLease(), self);
-    } else if (action instanceof WorkerAction.Renew renew) {
-      return new ControllerProtocol.RenewLease(renew.lease(), description.id(), self);
-    } else if (action instanceof WorkerAction.ReportRung reached) {
-      return new ControllerProtocol.ReachedRung(
-          reached.lease(), description.id(), reached.rung(), reached.report(), self);
-    } else if (action instanceof WorkerAction.ReportSteps steps) {
-      return new ControllerProtocol.StepsTaken(
-          steps.lease(), description.id(), steps.tally(), self);
-    } else if (action instanceof WorkerAction.Report report) {
-      return new ControllerProtocol.WorkDone(
-          report.lease(), description.id(), report.outcome(), transfer.take());
-    } else if (action instanceof WorkerAction.GiveBack back) {
-      return new ControllerProtocol.WorkFailed(
-          back.lease(), description.id(), back.reason(), back.lost());
-    }
-    throw new IllegalArgumentException(action + " is not for the controller");
+    return switch (action) {
+      case WorkerAction.Request request ->
+          new ControllerProtocol.RequestWork(description, request.currentLease(), self);
+      case WorkerAction.Withdraw withdraw ->
+          new ControllerProtocol.WithdrawRequest(description.id(), withdraw.currentLease(), self);
+      case WorkerAction.Renew renew ->
+          new ControllerProtocol.RenewLease(renew.lease(), description.id(), self);
+      case WorkerAction.ReportRung reached ->
+          new ControllerProtocol.ReachedRung(
+              reached.lease(), description.id(), reached.rung(), reached.report(), self);
+      case WorkerAction.ReportSteps steps ->
+          new ControllerProtocol.StepsTaken(steps.lease(), description.id(), steps.tally(), self);
+      case WorkerAction.Report report ->
+          new ControllerProtocol.WorkDone(
+              report.lease(), description.id(), report.outcome(), transfer.take());
+      case WorkerAction.GiveBack back ->
+          new ControllerProtocol.WorkFailed(
+              back.lease(), description.id(), back.reason(), back.lost());
+      default -> throw new IllegalArgumentException(action + " is not for the controller");
+    };
   }
 
   private void push(WorkerAction.Push push) {

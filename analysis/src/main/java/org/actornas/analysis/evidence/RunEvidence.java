@@ -271,7 +271,7 @@ public record RunEvidence(
     Ranking ranking = new Ranking(terms.objectives());
     List<Optional<Trial>> leaders = new ArrayList<>();
     for (Trial trial : trials) {
-      var unused = ranking.add(trial);
+      var _ = ranking.add(trial);
       leaders.add(
           ranking
               .best()

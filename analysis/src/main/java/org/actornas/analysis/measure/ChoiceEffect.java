@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -120,7 +121,7 @@ public record ChoiceEffect(
           result.report().stopped() ? worst : Math.min(cost.applyAsDouble(result), worst);
       values.put(result.architecture(), objectives.main().cost(clamped));
     }
-    return values;
+    return Collections.unmodifiableMap(values);
   }
 
   /**
@@ -228,7 +229,7 @@ public record ChoiceEffect(
     List<Part> single = new ArrayList<>();
     tallies.forEach((choice, tally) -> single.add(new Part(choice, choice, tally)));
     if (!levels.isOrdered()) {
-      return single;
+      return List.copyOf(single);
     }
     single.sort(
         Comparator.comparingDouble(part -> hasBins ? part.first : levels.position(part.first)));

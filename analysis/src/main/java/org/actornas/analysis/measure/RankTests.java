@@ -37,7 +37,9 @@ final class RankTests {
     int s = 0; // concordant minus discordant pairs
     for (int i = 0; i < n; i++) {
       for (int j = 0; j < i; j++) {
-        s += Double.compare(first[i], first[j]) * Double.compare(second[i], second[j]);
+        s +=
+            Integer.signum(Double.compare(first[i], first[j]))
+                * Integer.signum(Double.compare(second[i], second[j]));
       }
     }
     boolean ties = hasTies(first) || hasTies(second);

@@ -40,8 +40,6 @@ final class Page {
       JsonMapper.builder().enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY).build();
 
   private static final String WEBJAR = "/META-INF/maven/org.webjars.npm/echarts/pom.properties";
-  private static final String ECHARTS =
-      "/META-INF/resources/webjars/echarts/%s/dist/echarts.min.js";
 
   private final Map<String, byte[]> pictures;
 
@@ -197,20 +195,19 @@ final class Page {
   }
 
   private String part(Part part) throws JsonProcessingException {
-    if (part instanceof Paragraph paragraph) {
-      return "<p>" + Markup.escape(paragraph.text()) + "</p>\n";
-    } else if (part instanceof Absent absent) {
-      String text = Markup.escape(absent.text()).replaceAll("`([^`]*)`", "<code>$1</code>");
-      return "<p class=\"absent\">" + text + "</p>\n";
-    } else if (part instanceof Table table) {
-      return table(table);
-    } else if (part instanceof Section.TableLink link) {
-      return "<p class=\"absent\">%s %s</p>\n"
-          .formatted(Markup.escape(link.reason()), files(link.table().name(), "csv"));
-    } else if (part instanceof Gallery gallery) {
-      return gallery(gallery);
-    }
-    return ((Markup) part).html();
+    return switch (part) {
+      case Paragraph paragraph -> "<p>" + Markup.escape(paragraph.text()) + "</p>\n";
+      case Absent absent -> {
+        String text = Markup.escape(absent.text()).replaceAll("`([^`]*)`", "<code>$1</code>");
+        yield "<p class=\"absent\">" + text + "</p>\n";
+      }
+      case Table table -> table(table);
+      case Section.TableLink link ->
+          "<p class=\"absent\">%s %s</p>\n"
+              .formatted(Markup.escape(link.reason()), files(link.table().name(), "csv"));
+      case Gallery gallery -> gallery(gallery);
+      default -> ((Markup) part).html();
+    };
   }
 
   private String table(Table table) {
@@ -328,7 +325,10 @@ final class Page {
     try (InputStream in = open(WEBJAR)) {
       webjar.load(in);
     }
-    String script = resource(ECHARTS.formatted(webjar.getProperty("version")));
+    String script =
+        resource(
+            "/META-INF/resources/webjars/echarts/%s/dist/echarts.min.js"
+                .formatted(webjar.getProperty("version")));
     if (script.contains("</script") || script.contains("<!--")) {
       throw new IOException("ECharts contains text that would end its script element");
     }

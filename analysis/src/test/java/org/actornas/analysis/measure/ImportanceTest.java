@@ -59,7 +59,7 @@ class ImportanceTest {
               reward.applyAsDouble(next) + 0.05 * random.nextGaussian(),
               List.of(new Report.NamedNumber("latency", at(next, 3))));
       history.add(Trial.of(step, next, report));
-      var unused = ranking.add(history.get(step));
+      var _ = ranking.add(history.get(step));
     }
     return history;
   }

@@ -40,7 +40,7 @@ enum Compressor {
     try (TemporaryFolder folder = TemporaryFolder.create()) {
       String program = this == ZPAQ ? "zpaq" : "7z";
       Path archive = folder.path().resolve("archive." + program);
-      var unused =
+      var _ =
           NasCommand.run(
               program,
               "a",

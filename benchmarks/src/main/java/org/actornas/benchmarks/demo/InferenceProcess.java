@@ -40,7 +40,7 @@ public final class InferenceProcess {
     Path runs = Files.createTempDirectory(directory, "inference-");
     JsonNode summary = WorthProcess.run(runs, "demo", "--seed=" + seed);
     Path run = runs.resolve("demo");
-    var unused =
+    var _ =
         NasCommand.run(
             NasCommand.OWN,
             "corpus",

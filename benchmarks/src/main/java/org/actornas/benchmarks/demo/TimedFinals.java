@@ -60,7 +60,7 @@ final class TimedFinals {
 
   private TrainedCell among(List<RecurrentCell> models) {
     try {
-      var unused = corpus.index();
+      var _ = corpus.index();
       List<Trainer> field =
           (models.size() == 1 ? models : finalists(models)).stream().map(this::trainer).toList();
       int halvings = FinalsPlan.halvings(field.size());

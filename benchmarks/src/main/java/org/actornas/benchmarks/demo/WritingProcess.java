@@ -70,7 +70,7 @@ public final class WritingProcess {
   /** Writes the splits of a run's text, and returns their folder. */
   static Path splits(Path run) throws IOException, InterruptedException {
     Path splits = run.resolveSibling(run.getFileName() + "-splits");
-    var unused =
+    var _ =
         NasCommand.run(
             NasCommand.OWN, "corpus", "--config=" + RunFile.CONFIG.in(run), "--out=" + splits);
     return splits;

@@ -39,7 +39,7 @@ final class GpuHostProcess {
   public static void main(String[] arguments) throws Exception {
     SearchConfig config =
         ProductSettings.large().with("tensorflow.precision", arguments[0]).resolve();
-    var unused = Gpus.open(config.session(GPU), config.gpuMath());
+    var _ = Gpus.open(config.session(GPU), config.gpuMath());
     SearchParts parts = ProductSettings.parts(config);
     List<Result> results = new ArrayList<>(List.of(fromScratch(parts)));
     results.addAll(shared(parts, 20));

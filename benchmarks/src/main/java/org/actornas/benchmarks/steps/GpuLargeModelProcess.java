@@ -79,7 +79,7 @@ final class GpuLargeModelProcess {
         FittedDefaults.of(sources.resolve(), 1, first -> lines.addAll(first.lines()))
             .on(Runtime.getRuntime().availableProcessors())
             .settings();
-    var unused = Gpus.open(config.session(GPU), config.gpuMath());
+    var _ = Gpus.open(config.session(GPU), config.gpuMath());
     parts = new SearchParts(config, folder, config.problem().load());
     cells = config.recipe().cells();
     usual =

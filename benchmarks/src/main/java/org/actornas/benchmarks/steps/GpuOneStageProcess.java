@@ -35,7 +35,7 @@ final class GpuOneStageProcess {
   public static void main(String[] arguments) throws Exception {
     SearchConfig small = config(arguments[0], 32);
     SearchConfig large = config(arguments[0], 256);
-    var unused = Gpus.open(large.session(GPU), large.gpuMath());
+    var _ = Gpus.open(large.session(GPU), large.gpuMath());
     Corpus corpus = large.corpus().load();
     RecurrentCell usual = large.recipe().cells().layout().standard().orElseThrow();
     RecurrentCell plain = RecurrentCell.lstm(Parts.NONE);

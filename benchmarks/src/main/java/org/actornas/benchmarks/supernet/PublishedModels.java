@@ -44,7 +44,7 @@ public final class PublishedModels {
   private static List<JsonNode> rows(SupernetJobs jobs, String script, Path data)
       throws IOException, InterruptedException {
     String length = jobs.smoke() ? "smoke" : "all";
-    var unused = jobs.run("published", SupernetJobs.python(script, data, jobs.folder(), length));
+    var _ = jobs.run("published", SupernetJobs.python(script, data, jobs.folder(), length));
     List<JsonNode> rows = new ArrayList<>();
     for (String line : Files.readAllLines(jobs.output("published"))) {
       rows.add(new JsonMapper().readTree(line));

@@ -55,7 +55,7 @@ public final class SupernetOptuna {
         extras.add(
             cores.submit(
                 () -> {
-                  var unused = searches.get(one.seed - 1).get();
+                  var _ = searches.get(one.seed - 1).get();
                   return one.largest();
                 }));
         extras.add(cores.submit(() -> one.rank(studies.get(one.seed - 1).get())));

@@ -88,7 +88,7 @@ final class OwnTuner implements Tuner {
 
   private void learn(int trial, Report report) {
     List<Architecture> done = List.of(Objects.requireNonNull(running.remove(trial)));
-    var unused =
+    var _ =
         strategy.learn(
             new Results(
                 done,

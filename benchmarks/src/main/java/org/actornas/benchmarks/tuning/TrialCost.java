@@ -82,7 +82,7 @@ final class TrialCost {
           nas.run { directory = "%s", id = run, strategy = %s }
           """
                   .formatted(script, folder, strategy));
-      var unused =
+      var _ =
           NasCommand.run(NasCommand.OWN, "run", "--config=" + config, "--evaluations=" + TRIALS);
       List<String> history = Files.readAllLines(RunFile.HISTORY.in(folder.resolve("run")));
       double ours =

@@ -35,7 +35,7 @@ public final class ScalingProcess {
     ResolvedConfig fitted =
         fitted(seed, new ConfigSources().demo().assignment("finals.yardstick=none"));
     SearchConfig demo = onNode(fitted);
-    var unused = SimulatedSearch.of(withLargerMinibatch(fitted, WARM_UP), 1, MEGABITS);
+    var _ = SimulatedSearch.of(withLargerMinibatch(fitted, WARM_UP), 1, MEGABITS);
     SimulatedSearch longer = SimulatedSearch.of(withLargerMinibatch(fitted, LONGER), 1, MEGABITS);
     SimulatedSearch larger = SimulatedSearch.of(withLargerMinibatch(fitted, 1), 1, MEGABITS);
     SimulatedSearch alone = SimulatedSearch.of(demo, 1, MEGABITS);

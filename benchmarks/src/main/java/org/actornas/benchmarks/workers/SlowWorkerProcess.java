@@ -24,8 +24,7 @@ public final class SlowWorkerProcess {
 
   public static List<Result> measure(String seed)
       throws IOException, InvalidConfigException, SearchFailedException {
-    var unused =
-        SimulatedSearch.of(config(seed, 8), 2, ScalingProcess.MEGABITS); // compiles the code
+    var _ = SimulatedSearch.of(config(seed, 8), 2, ScalingProcess.MEGABITS); // compiles the code
     SearchConfig config = config(seed, SECONDS);
     SimulatedSearch three = SimulatedSearch.of(config, 3, ScalingProcess.MEGABITS);
     List<Result> results = new ArrayList<>(List.of(row("3 healthy workers", three, three)));

@@ -359,7 +359,7 @@ public final class ClusterClient {
             posting("/code", ZIP, BodyPublishers.ofInputStream(body::content)).build(),
             HttpResponse.BodyHandlers.ofString());
     CompletableFuture<HttpResponse<String>> end = response.copy();
-    var unused =
+    var _ =
         body.hash().exceptionally(failure -> String.valueOf(end.completeExceptionally(failure)));
     try {
       for (Duration silent = Duration.ZERO; ; ) {

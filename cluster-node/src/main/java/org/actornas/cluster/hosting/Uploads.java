@@ -185,7 +185,7 @@ public record Uploads(Path runs, Clock clock) {
         Files.createLink(arriving, source);
       } catch (IOException | UnsupportedOperationException noLinks) {
         try (InputStream content = Files.newInputStream(source)) {
-          var unused = SnapshotArchive.save(content, arriving, Long.MAX_VALUE);
+          var _ = SnapshotArchive.save(content, arriving, Long.MAX_VALUE);
         }
       }
       Disk.local().move(arriving, target);

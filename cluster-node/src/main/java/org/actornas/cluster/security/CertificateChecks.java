@@ -123,7 +123,7 @@ final class CertificateChecks {
       PKIXParameters parameters = new PKIXParameters(Set.of(new TrustAnchor(authority, null)));
       parameters.setRevocationEnabled(false); // there is no list of revoked certificates
       parameters.setDate(Date.from(now));
-      var unused = CertPathValidator.getInstance("PKIX").validate(path, parameters);
+      var _ = CertPathValidator.getInstance("PKIX").validate(path, parameters);
     } catch (CertPathValidatorException e) {
       throw file.unusable("its path to the authority is not valid: " + e.getMessage());
     } catch (InvalidAlgorithmParameterException e) {

@@ -175,7 +175,7 @@ public final class CertificateFolder {
   }
 
   private void requireUsable(Pair files, Pair authority) throws UnusableCertificateException {
-    var unused =
+    var _ =
         ClusterTls.check(
             new NodeCertificates(
                 files.key.path(), files.certificate.path(), authority.certificate.path()),

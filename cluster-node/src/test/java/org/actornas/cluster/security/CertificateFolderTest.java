@@ -37,8 +37,7 @@ class CertificateFolderTest {
 
   @BeforeAll
   static void make() throws Exception {
-    var unused =
-        folder(made.resolve("certs"), NOW).add(Optional.empty(), nodes("core-1"), VALIDITY);
+    var _ = folder(made.resolve("certs"), NOW).add(Optional.empty(), nodes("core-1"), VALIDITY);
   }
 
   @BeforeEach

@@ -30,7 +30,7 @@ public final class Certificates {
   }
 
   static Certificates make(Path folder, String cluster, String... nodes) throws Exception {
-    var unused =
+    var _ =
         new CertificateFolder(folder, Clock.systemUTC())
             .add(
                 Optional.of(cluster),

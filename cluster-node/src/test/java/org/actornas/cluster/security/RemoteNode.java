@@ -133,7 +133,7 @@ final class RemoteNode implements AutoCloseable {
             "\\[outbound connection to \\[%1$s], .* stream] Upstream failed.*|Outbound control stream to \\[%1$s] failed.*"
                 .formatted(other.address()),
             Pattern.DOTALL);
-    var unused = awaitLogged(failure);
+    var _ = awaitLogged(failure);
   }
 
   /** Waits until Akka logs a message that matches the pattern in full. */

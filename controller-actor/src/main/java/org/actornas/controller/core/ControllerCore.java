@@ -399,7 +399,7 @@ public final class ControllerCore<W> {
   /** The user's strategy has proposed nothing, so the search saves its results and ends. */
   public void onProposalFailed(String reason, long now) {
     this.now = now;
-    var unused = requests.close(Next.Sample.class);
+    var _ = requests.close(Next.Sample.class);
     if (stage == Stage.SEARCHING) {
       end(new SearchEnd.Failed(reason), true);
     }

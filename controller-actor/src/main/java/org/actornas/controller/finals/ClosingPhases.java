@@ -59,29 +59,31 @@ public final class ClosingPhases {
    * @param nextTask the number of the first task that the event plans
    */
   public Optional<Effects> apply(SearchEvent event, int epoch, long nextTask) {
-    if (event instanceof SearchEvent.CandidatesSampled sampled && needsCandidates()) {
-      return Optional.of(Effects.ofTasks(derivation.plan(sampled, nextTask)));
-    } else if (event instanceof SearchEvent.CandidatesScored scored
-        && derivation.isOpen(scored.taskId())) {
-      List<Trial> lines = derivation.finish(epoch, scored);
-      List<Task> tasks = new ArrayList<>();
-      if (derivation.isDone()) {
-        tasks.addAll(retraining.plan(scored(), nextTask));
-        if (subject.finals().isPresent()) {
-          stage.begin(different());
+    return switch (event) {
+      case SearchEvent.CandidatesSampled sampled when needsCandidates() ->
+          Optional.of(Effects.ofTasks(derivation.plan(sampled, nextTask)));
+      case SearchEvent.CandidatesScored scored when derivation.isOpen(scored.taskId()) -> {
+        List<Trial> lines = derivation.finish(epoch, scored);
+        List<Task> tasks = new ArrayList<>();
+        if (derivation.isDone()) {
+          tasks.addAll(retraining.plan(scored(), nextTask));
+          if (subject.finals().isPresent()) {
+            stage.begin(different());
+          }
+          finals().ifPresent(begun -> tasks.addAll(begun.plan(nextTask + tasks.size())));
         }
-        finals().ifPresent(begun -> tasks.addAll(begun.plan(nextTask + tasks.size())));
+        yield Optional.of(new Effects(tasks, lines, List.of()));
       }
-      return Optional.of(new Effects(tasks, lines, List.of()));
-    } else if (event instanceof SearchEvent.ModelTrained trained) {
-      if (retraining.finish(trained.task())) {
-        return Optional.of(Effects.ofHistory(List.of(trained.trial()), List.of()));
+      case SearchEvent.ModelTrained trained -> {
+        if (retraining.finish(trained.task())) {
+          yield Optional.of(Effects.ofHistory(List.of(trained.trial()), List.of()));
+        }
+        yield stage.isOpen(trained.task().id())
+            ? Optional.of(stage.finish(trained, nextTask))
+            : Optional.empty();
       }
-      return stage.isOpen(trained.task().id())
-          ? Optional.of(stage.finish(trained, nextTask))
-          : Optional.empty();
-    }
-    return Optional.empty();
+      default -> Optional.empty();
+    };
   }
 
   /** The final stage, once it has begun. */

@@ -228,7 +228,7 @@ public final class FinalStage {
         tasks.add(task);
       }
     }
-    return tasks;
+    return List.copyOf(tasks);
   }
 
   /**

@@ -61,7 +61,7 @@ public final class Retraining {
       int rank = count == 1 ? 0 : (int) ((long) i * (ranked.size() - 1) / (count - 1));
       chosen.add(ranked.get(rank));
     }
-    return chosen;
+    return List.copyOf(chosen);
   }
 
   /** Ends a task. Returns false if it is not an open one of the retraining. */

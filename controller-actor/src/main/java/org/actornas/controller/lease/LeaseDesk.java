@@ -246,7 +246,7 @@ public final class LeaseDesk<W> {
     }
     workers.taskDone(workerId);
     Task task = ((Leases.Completion.Accepted) completion).task();
-    var unused = assistants.release(task);
+    var _ = assistants.release(task);
     grants.keepers.completed(task, now);
     return Optional.of(task);
   }

@@ -54,7 +54,7 @@ record TeacherForcing(
     List<Output<TFloat32>> inputs = projectedInputs();
     List<Operand<TFloat32>> hidden = new ArrayList<>(lstm().unroll(inputs.subList(0, 1)));
     hidden.addAll(lstm().unroll(inputs.subList(1, inputs.size())));
-    return hidden;
+    return List.copyOf(hidden);
   }
 
   /** Computes the hidden states of some steps, of which the first starts from the zero state. */
@@ -99,6 +99,6 @@ record TeacherForcing(
     Operand<TFloat32> zero =
         tf.zerosLike(Distributions.oneHot(tf, made.get(0), layout.width())); // [R, C]
     return tf.math.add(
-        logits, tf.stack(made.stream().map(unused -> conditions.mask(made, zero)).toList()));
+        logits, tf.stack(made.stream().map(_ -> conditions.mask(made, zero)).toList()));
   }
 }

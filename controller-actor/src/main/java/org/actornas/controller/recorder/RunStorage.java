@@ -142,8 +142,7 @@ public final class RunStorage implements AutoCloseable {
       throws IOException {
     RunFile.requireOnlyFiles(run);
     requireFormat(run, Disk.local());
-    var unused =
-        restore(run, identity, inspection, SavedSearchFormat.in(RunFile.CHECKPOINTS.in(run)));
+    var _ = restore(run, identity, inspection, SavedSearchFormat.in(RunFile.CHECKPOINTS.in(run)));
   }
 
   private static void requireFormat(Path run, Disk disk) throws IOException {

@@ -23,7 +23,7 @@ final class BestTrial {
 
   void add(Trial trial) {
     if (objectives.comparesAllTrials()) {
-      var unused = ranking.add(trial);
+      var _ = ranking.add(trial);
       best = ranking.best().map(Ranking.Entry::trial);
     } else if (best.filter(earlier -> earlier.epoch() == trial.epoch()).isEmpty()
         || objectives.bestFirst().compare(trial, best.get()) < 0) {

@@ -45,7 +45,7 @@ public final class Confirmations {
     if (wanted == 0) {
       return;
     }
-    var unused = ranking.add(trial);
+    var _ = ranking.add(trial);
     if (trial.confirms()) {
       done.put(trial.step(), trial.architecture());
       // if all rivals turn out to break a constraint, the next best takes over

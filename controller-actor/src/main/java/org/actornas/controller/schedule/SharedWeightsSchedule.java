@@ -151,26 +151,22 @@ public final class SharedWeightsSchedule implements SearchSchedule {
 
   @Override
   public Effects apply(SearchEvent event) {
-    if (event instanceof SearchEvent.TrainingSampled sampled) {
-      return planTraining(sampled);
-    } else if (event instanceof SearchEvent.TrainingDone done) {
-      return finishTraining(done);
-    } else if (event instanceof SearchEvent.StepSampled sampled) {
-      return planSteps(sampled);
-    } else if (event instanceof SearchEvent.RewardAccepted accepted) {
-      Effects effects = progress.acceptReward(accepted, UnaryOperator.identity());
-      feasible.add(effects.history());
-      spending.ended(effects.history());
-      ownWeights.ifPresent(own -> own.ended(effects.history()));
-      return effects;
-    } else if (event instanceof SearchEvent.PolicyUpdated updated) {
-      return finishUpdate(updated);
-    } else if (event instanceof SearchEvent.MemoryStored stored) {
-      return progress.finishMemory(stored);
-    } else if (event instanceof SearchEvent.EpochEnded ended) {
-      return endEpoch(ended);
-    }
-    return advanceClosing(event);
+    return switch (event) {
+      case SearchEvent.TrainingSampled sampled -> planTraining(sampled);
+      case SearchEvent.TrainingDone done -> finishTraining(done);
+      case SearchEvent.StepSampled sampled -> planSteps(sampled);
+      case SearchEvent.RewardAccepted accepted -> {
+        Effects effects = progress.acceptReward(accepted, UnaryOperator.identity());
+        feasible.add(effects.history());
+        spending.ended(effects.history());
+        ownWeights.ifPresent(own -> own.ended(effects.history()));
+        yield effects;
+      }
+      case SearchEvent.PolicyUpdated updated -> finishUpdate(updated);
+      case SearchEvent.MemoryStored stored -> progress.finishMemory(stored);
+      case SearchEvent.EpochEnded ended -> endEpoch(ended);
+      default -> advanceClosing(event);
+    };
   }
 
   // ---- 1. The policy samples a cell for each minibatch, and workers train the shared weights.
@@ -508,20 +504,19 @@ public final class SharedWeightsSchedule implements SearchSchedule {
    * @param compressed whether that round spares the network
    */
   public Work workFor(Task task, boolean inRound, boolean compressed) {
-    if (task instanceof Task.Training train) {
-      return new Work.TrainShared(
-          train.architectures(),
-          training.cursorOf(train),
-          train.learningRate(),
-          train.firstStep(),
-          inRound,
-          compressed);
-    } else if (task instanceof Task.Evaluation evaluation) {
-      return evaluation.work();
-    } else if (task instanceof Task.ModelTraining leg) {
-      return leg.work().knowing(finalStage.costsOf(leg.finalist()));
-    }
-    return new Work.Score(task.architectures());
+    return switch (task) {
+      case Task.Training train ->
+          new Work.TrainShared(
+              train.architectures(),
+              training.cursorOf(train),
+              train.learningRate(),
+              train.firstStep(),
+              inRound,
+              compressed);
+      case Task.Evaluation evaluation -> evaluation.work();
+      case Task.ModelTraining leg -> leg.work().knowing(finalStage.costsOf(leg.finalist()));
+      default -> new Work.Score(task.architectures());
+    };
   }
 
   /** The number of training tasks that are done. The store has applied the push of each of them. */

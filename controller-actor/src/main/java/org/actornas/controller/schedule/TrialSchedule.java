@@ -97,18 +97,14 @@ public final class TrialSchedule implements SearchSchedule {
 
   @Override
   public Effects apply(SearchEvent event) {
-    if (event instanceof SearchEvent.StepSampled sampled) {
-      return planTrial(sampled);
-    } else if (event instanceof SearchEvent.RewardAccepted accepted) {
-      return acceptResult(accepted);
-    } else if (event instanceof SearchEvent.PolicyUpdated updated) {
-      return finishUpdate(updated);
-    } else if (event instanceof SearchEvent.MemoryStored stored) {
-      return progress.finishMemory(stored);
-    } else if (event instanceof SearchEvent.EpochEnded ended) {
-      return endEpoch(ended);
-    }
-    throw progress.impossible(event);
+    return switch (event) {
+      case SearchEvent.StepSampled sampled -> planTrial(sampled);
+      case SearchEvent.RewardAccepted accepted -> acceptResult(accepted);
+      case SearchEvent.PolicyUpdated updated -> finishUpdate(updated);
+      case SearchEvent.MemoryStored stored -> progress.finishMemory(stored);
+      case SearchEvent.EpochEnded ended -> endEpoch(ended);
+      default -> throw progress.impossible(event);
+    };
   }
 
   // ---- starting a trial

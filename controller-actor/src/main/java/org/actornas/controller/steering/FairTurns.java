@@ -33,7 +33,7 @@ public final class FairTurns {
         IntStream.range(0, space.choices(step)).forEach(options::add);
       }
       if (binned.active(bins)[step]) {
-        bins[step] = options.remove(random.nextInt(options.size()));
+        bins[step] = options.remove(/* index */ random.nextInt(options.size()));
       }
     }
     return space.drawIn(binned.architecture(bins), random);

@@ -83,7 +83,7 @@ public final class Repair {
                 .toList());
     Architecture reached = repaired;
     while (!changed.isEmpty()) {
-      int undone = changed.remove(draws.nextInt(changed.size()));
+      int undone = changed.remove(/* index */ draws.nextInt(changed.size()));
       int[] levels = reached.decisions();
       boolean[] active = space.active(levels);
       Arrays.setAll(

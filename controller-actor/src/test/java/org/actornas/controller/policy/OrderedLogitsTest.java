@@ -63,8 +63,7 @@ class OrderedLogitsTest {
         double[] widths = probabilities(policy, 0);
         double[] rates = probabilities(policy, 2);
 
-        var unused =
-            policy.update(List.of(Architecture.of(8, 0, 1)), new float[] {1}, List.of(), 1);
+        var _ = policy.update(List.of(Architecture.of(8, 0, 1)), new float[] {1}, List.of(), 1);
 
         assertThat(probabilities(policy, 0)[0] > widths[0]).isEqualTo(ordered);
         assertThat(probabilities(policy, 2)[2] > rates[2]).isEqualTo(ordered);

@@ -56,7 +56,7 @@ class DriftingRewardsTest {
       search.epochs = 3;
       search.stepsPerUpdate = 3;
       search.isDisturbed = isDisturbed;
-      var unused =
+      var _ =
           search.play(
               (one, epoch) ->
                   one.decision(0) == 0
@@ -117,7 +117,7 @@ class DriftingRewardsTest {
     try (DriftingSearch search = new DriftingSearch(StrategyName.PREDICTOR, LOWEST, 1, 4)) {
       search.epochs = 4;
 
-      var unused = search.play((one, epoch) -> loss(DriftingSearch.flaws(one) + 1.0 / epoch));
+      var _ = search.play((one, epoch) -> loss(DriftingSearch.flaws(one) + 1.0 / epoch));
 
       assertThat(search.history)
           .filteredOn(trial -> DriftingSearch.flaws(trial.architecture()) == 0)

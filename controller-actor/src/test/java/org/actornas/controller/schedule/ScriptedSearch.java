@@ -249,24 +249,26 @@ public final class ScriptedSearch {
   }
 
   private SearchEvent answer(Next next) {
-    if (next instanceof Next.Sample sample) {
-      return drawn(sample);
-    } else if (next instanceof Next.Update update) {
-      policyVersion++;
-      return new SearchEvent.PolicyUpdated(
-          new PolicyUpdate(
-              PolicyUpdate.Outcome.APPLIED,
-              update.counter(),
-              update.remembered() == 0 ? OptionalDouble.empty() : OptionalDouble.of(20),
-              3,
-              1),
-          1,
-          update.results().steps());
-    } else if (next instanceof Next.EndEpoch end) {
-      epochs.add(end.epoch());
-      return new SearchEvent.EpochEnded();
-    }
-    throw new IllegalStateException("nothing answers " + next);
+    return switch (next) {
+      case Next.Sample sample -> drawn(sample);
+      case Next.Update update -> {
+        policyVersion++;
+        yield new SearchEvent.PolicyUpdated(
+            new PolicyUpdate(
+                PolicyUpdate.Outcome.APPLIED,
+                update.counter(),
+                update.remembered() == 0 ? OptionalDouble.empty() : OptionalDouble.of(20),
+                3,
+                1),
+            1,
+            update.results().steps());
+      }
+      case Next.EndEpoch end -> {
+        epochs.add(end.epoch());
+        yield new SearchEvent.EpochEnded();
+      }
+      default -> throw new IllegalStateException("nothing answers " + next);
+    };
   }
 
   private SearchEvent drawn(Next.Sample sample) {

@@ -76,7 +76,7 @@ class TrainedWeightsTest {
     PolicyUpdate update =
         new PolicyUpdate(PolicyUpdate.Outcome.APPLIED, 0, OptionalDouble.empty(), 1, 0);
     schedule.apply(new SearchEvent.PolicyUpdated(update, 1, 1));
-    var unused = schedule.reviewBudget(Effort.NONE, 2);
+    var _ = schedule.reviewBudget(Effort.NONE, 2);
   }
 
   @Test

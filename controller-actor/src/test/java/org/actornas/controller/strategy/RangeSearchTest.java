@@ -107,7 +107,7 @@ class RangeSearchTest {
     SPACE.require(one);
     untried.remove(one);
     Report report = program.apply(one);
-    var unused =
+    var _ =
         strategy.learn(
             new Results(
                 List.of(one),

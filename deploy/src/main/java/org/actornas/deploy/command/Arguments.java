@@ -59,7 +59,7 @@ final class Arguments {
 
   private static GivenRun run(String text) {
     try {
-      var unused = Path.of(text);
+      var _ = Path.of(text);
       return new GivenRun(text);
     } catch (InvalidPathException e) {
       throw new TypeConversionException("expected a name or a folder, but found '" + text + "'");

@@ -60,7 +60,7 @@ abstract class ClusterCommand implements Callable<Integer> {
   }
 
   /** A command that changes one search. */
-  private abstract static class SearchCommand extends ClusterCommand {
+  abstract static class SearchCommand extends ClusterCommand {
     private final String name;
 
     @Mixin private NamedSearch search = new NamedSearch();

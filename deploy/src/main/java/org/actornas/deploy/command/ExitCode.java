@@ -58,29 +58,25 @@ public enum ExitCode {
   }
 
   static ExitCode of(Exception failure) {
-    if (failure instanceof CommandException ended) {
-      return ended.exitCode();
-    } else if (failure instanceof IncomparableRunsException) {
-      return USAGE;
-    } else if (failure instanceof UnreadableRunException) {
-      return UNREADABLE_RUN;
-    } else if (failure instanceof InvalidConfigException
-        || failure instanceof NativeCache.UnusableCacheException) {
-      return CONFIGURATION;
-    } else if (failure instanceof ClusterException cluster) {
-      return switch (cluster.reason()) {
-        case UNREACHABLE -> CLUSTER_UNREACHABLE;
-        case REJECTED -> CLUSTER_REJECTED;
-      };
-    } else if (failure instanceof SearchFailedException search) {
-      return switch (search.reason()) {
-        case CONFIGURATION, COMPLETE -> CONFIGURATION;
-        case FIXED_SETTING -> USAGE;
-        case CORPUS -> CORPUS;
-        case FILES -> UNREADABLE_RUN;
-        case SEARCH -> SEARCH_FAILED;
-      };
-    }
-    return UNEXPECTED;
+    return switch (failure) {
+      case CommandException ended -> ended.exitCode();
+      case IncomparableRunsException _ -> USAGE;
+      case UnreadableRunException _ -> UNREADABLE_RUN;
+      case InvalidConfigException _, NativeCache.UnusableCacheException _ -> CONFIGURATION;
+      case ClusterException cluster ->
+          switch (cluster.reason()) {
+            case UNREACHABLE -> CLUSTER_UNREACHABLE;
+            case REJECTED -> CLUSTER_REJECTED;
+          };
+      case SearchFailedException search ->
+          switch (search.reason()) {
+            case CONFIGURATION, COMPLETE -> CONFIGURATION;
+            case FIXED_SETTING -> USAGE;
+            case CORPUS -> CORPUS;
+            case FILES -> UNREADABLE_RUN;
+            case SEARCH -> SEARCH_FAILED;
+          };
+      default -> UNEXPECTED;
+    };
   }
 }

@@ -173,7 +173,7 @@ record GivenArchitecture(RecurrentCell architecture, Optional<NodeForm> nodeForm
   /** A cell with one node, such as {@code 1}, looks like the name of a run. */
   static boolean isArchitecture(String text) {
     try {
-      var unused = ArchitectureText.parse(text);
+      var _ = ArchitectureText.parse(text);
       return true;
     } catch (InvalidArchitectureException e) {
       return false;

@@ -49,7 +49,7 @@ final class GpuChecks {
               precision,
               DefaultProbe.on(session, text, System::nanoTime),
               DefaultProbe.on(core, text, System::nanoTime)));
-      return checks;
+      return List.copyOf(checks);
     } catch (GpuException e) {
       return List.of(Check.bad(device.text(), String.valueOf(e.getMessage())));
     } catch (RuntimeException e) {

@@ -43,7 +43,7 @@ final class Interruption implements AutoCloseable {
    */
   Interruption(Runnable announce, IntConsumer halt) {
     this.halt = halt;
-    var unused =
+    var _ =
         first.thenAccept(
             cause -> {
               announce.run();

@@ -242,7 +242,7 @@ final class LogsCommand implements Callable<Integer> {
   private Source ofCoreOr(String search, Source own) throws InterruptedException, IOException {
     try {
       Source core = ofCore(search, true);
-      var unused = core.next(1, Instant.MIN, "");
+      var _ = core.next(1, Instant.MIN, "");
       return core;
     } catch (CommandException e) {
       spec.commandLine().getErr().println("Only the run's own log is shown: " + e.getMessage());

@@ -68,7 +68,7 @@ final class Machine {
       for (Split split : Split.values()) {
         tokens += corpus.tokens(split).length;
       }
-      var unused = settings.problem().load();
+      var _ = settings.problem().load();
       String detail =
           "%s, %,d tokens, %,d %s"
               .formatted(
@@ -140,7 +140,7 @@ final class Machine {
           .filter(device -> device.isGpu() || precision == Precision.BFLOAT16)
           .distinct()
           .forEach(device -> checks.addAll(GpuChecks.of(device, config.gpuMath(), precision)));
-      return checks;
+      return List.copyOf(checks);
     } catch (NativeCache.UnusableCacheException e) {
       return List.of(Check.bad("native cache", String.valueOf(e.getMessage())));
     } catch (LinkageError | RuntimeException e) {

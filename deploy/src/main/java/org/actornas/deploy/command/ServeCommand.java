@@ -109,8 +109,7 @@ final class ServeCommand implements Callable<Integer> {
         ModelServer server = new ModelServer(model, given.name(), options);
         Interruption interruption = Interruption.listen(() -> {})) {
       interruption.onInterrupt(cause -> end.countDown());
-      var unused =
-          LineScores.of(model, List.of("a b")); // prepares both graphs before the first request
+      var _ = LineScores.of(model, List.of("a b")); // prepares both graphs before the first request
       print(
           "http://%s:%d"
               .formatted(

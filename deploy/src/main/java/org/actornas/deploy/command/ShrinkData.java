@@ -105,7 +105,7 @@ final class ShrinkData {
 
   private List<String> texts(String name, Consumer<String> doubts) {
     Sample sample = new Sample();
-    var unused =
+    var _ =
         RawText.forEachRow(
             path, name, "--text-field", doubts, row -> pieces(row).forEach(sample::add));
     return sample.rows();

@@ -79,7 +79,7 @@ record SupernetTraining(PrintStream out, PrintStream err, boolean json, boolean 
       (json ? err : out)
           .printf("stopped; %s continues%n", SuggestedCommand.of("resume", folder.toString()));
     } finally {
-      var unused = Thread.interrupted();
+      var _ = Thread.interrupted();
       out.flush();
     }
   }

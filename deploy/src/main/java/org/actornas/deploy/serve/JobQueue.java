@@ -53,7 +53,7 @@ final class JobQueue implements AutoCloseable {
         };
     admitted.add(task);
     threads.execute(task);
-    var unused = end.whenComplete((done, failure) -> task.cancel(true));
+    var _ = end.whenComplete((done, failure) -> task.cancel(true));
     return end;
   }
 

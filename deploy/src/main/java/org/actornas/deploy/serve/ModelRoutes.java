@@ -166,7 +166,7 @@ final class ModelRoutes extends AllDirectives {
         text -> stream.first().offer(ByteString.fromString(text));
     String end = job.delivery() == Delivery.CHUNKS ? "data: [DONE]\n\n" : "";
     try {
-      var unused =
+      var _ =
           start(job, chunk -> send.apply(event(job, chunk)).toCompletableFuture().join())
               .handle(
                   (done, failure) ->
@@ -201,19 +201,20 @@ final class ModelRoutes extends AllDirectives {
   }
 
   private RequestException explained(Throwable failure) {
-    if (failure instanceof RequestException known) {
-      return known;
-    } else if (failure instanceof EntityStreamSizeException) {
-      return new RequestException(
-          413,
-          "The body has more than %,d bytes, which is the limit of this server (--max-request-bytes)."
-              .formatted(options.limits().bytes()));
-    } else if (failure instanceof TimeoutException) {
-      return new RequestException(408, "The body has not arrived within a minute.");
-    }
-    return failure.getCause() != null
-        ? explained(failure.getCause())
-        : new RequestException(500, "The request has failed: " + failure);
+    return switch (failure) {
+      case RequestException known -> known;
+      case EntityStreamSizeException _ ->
+          new RequestException(
+              413,
+              "The body has more than %,d bytes, which is the limit of this server (--max-request-bytes)."
+                  .formatted(options.limits().bytes()));
+      case TimeoutException _ ->
+          new RequestException(408, "The body has not arrived within a minute.");
+      default ->
+          failure.getCause() != null
+              ? explained(failure.getCause())
+              : new RequestException(500, "The request has failed: " + failure);
+    };
   }
 
   /** Akka and the check of the host name answer in plain text. */

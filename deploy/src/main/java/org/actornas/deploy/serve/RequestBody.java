@@ -105,6 +105,6 @@ record RequestBody(JsonNode json) {
 
   /** Rejects a parameter of OpenAI's API, unless its value has no effect. */
   void unsupported(String name, Predicate<JsonNode> hasNoEffect) {
-    var unused = value(name, hasNoEffect, "left out, because this server does not support it");
+    var _ = value(name, hasNoEffect, "left out, because this server does not support it");
   }
 }

@@ -45,7 +45,7 @@ record ResponseRequest(
         .ifPresent(most -> chat.put("max_tokens", most));
     ArrayNode all = chat.putArray("messages").addAll(messages);
     try {
-      var unused = Conversation.lastText(all);
+      var _ = Conversation.lastText(all);
     } catch (IllegalArgumentException e) {
       throw new RequestException(INPUT, "In 'input', " + e.getMessage());
     }

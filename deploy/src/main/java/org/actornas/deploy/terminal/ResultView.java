@@ -92,7 +92,7 @@ final class ResultView {
     }
     excess = shorten(chosen, 7, excess);
     excess = shorten(numbers, 6, excess);
-    var unused = shorten(diagnostics, 3, excess);
+    var _ = shorten(diagnostics, 3, excess);
     return sections.stream().flatMap(List::stream).toList();
   }
 

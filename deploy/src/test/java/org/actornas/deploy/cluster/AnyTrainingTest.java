@@ -24,21 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("integration")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class AnyTrainingTest {
-  private static final String TEXT =
-      """
-      corpus.path = "%s"
-      run.recipe = one-stage
-      evaluation { batch-size = 4, split-streams = 4 }
-      from-scratch { hidden-size = 64, batch-size = 16, bptt-steps = 20, epochs = 100000 }
-      finals.average-gradients = false
-      """;
-
-  private static final String SUPERNET =
-      """
-      search-space.decisions = [{ name = f, choices = [relu, tanh] }]
-      evaluation { kind = supernet, command = ["%s", net.py] }
-      finals.candidates = 1
-      """;
 
   private static final String PROGRAM =
       """
@@ -133,8 +118,20 @@ class AnyTrainingTest {
         """
             .formatted(
                 problem.equals("text")
-                    ? TEXT.formatted(SmallRuns.corpus(cluster.folder()))
-                    : SUPERNET.formatted(python)));
+                    ? """
+      corpus.path = "%s"
+      run.recipe = one-stage
+      evaluation { batch-size = 4, split-streams = 4 }
+      from-scratch { hidden-size = 64, batch-size = 16, bptt-steps = 20, epochs = 100000 }
+      finals.average-gradients = false
+      """
+                        .formatted(SmallRuns.corpus(cluster.folder()))
+                    : """
+      search-space.decisions = [{ name = f, choices = [relu, tanh] }]
+      evaluation { kind = supernet, command = ["%s", net.py] }
+      finals.candidates = 1
+      """
+                        .formatted(python)));
   }
 
   private NodeProcess worker(int number) throws IOException {

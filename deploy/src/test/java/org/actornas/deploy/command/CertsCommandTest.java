@@ -66,7 +66,7 @@ class CertsCommandTest {
         .contains("worker-1.crt");
     for (String node : List.of("core-1", "worker-1")) {
       Path certificate = certs.resolve(node + ".crt");
-      var unused =
+      var _ =
           ClusterTls.check(
               new NodeCertificates(
                   certs.resolve(node + ".key"), certificate, certs.resolve("ca.crt")),

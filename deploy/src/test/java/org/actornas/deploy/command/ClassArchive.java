@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +29,7 @@ final class ClassArchive {
   static {
     try (FileChannel file =
             FileChannel.open(FOLDER.resolveSibling("class-archive.lock"), CREATE, WRITE);
-        FileLock unused = file.lock()) {
+        var _ = file.lock()) {
       Path stamp = FOLDER.resolve("sources.txt");
       String sources = sources();
       if (Files.notExists(stamp) || !Files.readString(stamp).equals(sources)) {

@@ -324,6 +324,6 @@ class ClusterResultTest {
 
   private void endNode() throws Exception {
     node.end();
-    var unused = node.await();
+    var _ = node.await();
   }
 }

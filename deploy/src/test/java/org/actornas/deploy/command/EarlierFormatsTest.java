@@ -57,7 +57,7 @@ class EarlierFormatsTest {
     parts.put("state", Content.of(json.writeValueAsBytes(state)));
     parts.put("policy", Content.of(saved.bytes("policy")));
     parts.put("weights", Content.of(saved.bytes("weights")));
-    var unused = checkpoints.save(parts, FileChanges.unfenced());
+    var _ = checkpoints.save(parts, FileChanges.unfenced());
   }
 
   @Test

@@ -189,7 +189,7 @@ class ExtendedStudyTest {
 
   @Test
   void a_rejected_extension_is_forgotten() throws IOException {
-    var unused = succeed("FILE --strategies=random");
+    var _ = succeed("FILE --strategies=random");
     PrintStream out =
         new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
     SearchRunner rejecting =

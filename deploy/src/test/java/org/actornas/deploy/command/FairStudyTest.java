@@ -69,7 +69,7 @@ public class FairStudyTest {
   @Test
   void single_searches_with_different_selections_get_no_verdict() throws IOException {
     for (String strategy : List.of("random", "evolution")) {
-      var unused =
+      var _ =
           printed(
               SmallSearch.nas(
                   folder,

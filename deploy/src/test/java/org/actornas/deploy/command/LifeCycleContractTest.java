@@ -104,7 +104,7 @@ class LifeCycleContractTest {
   @AfterAll
   static void endNode() throws Exception {
     node.end();
-    var unused = node.await();
+    var _ = node.await();
   }
 
   @Test

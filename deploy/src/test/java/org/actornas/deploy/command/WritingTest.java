@@ -44,18 +44,21 @@ class WritingTest {
     }
     book = trained("book", "lstm", chapters);
     SplittableRandom random = new SplittableRandom(1);
-    String record =
-        """
-        {"messages": [{"role": "user", "content": "Who is the %s?"}, \
-        {"role": "assistant", "content": "A %<s.\\nMore?"}]}
-        """;
+
     chat =
         trained(
             "chat",
             "lstm + copying 32",
             Files.writeString(
                 home.resolve("chat.jsonl"),
-                lines(1000, any -> record.formatted(PEOPLE.get(random.nextInt(5))))),
+                lines(
+                    1000,
+                    any ->
+                        """
+        {"messages": [{"role": "user", "content": "Who is the %s?"}, \
+        {"role": "assistant", "content": "A %<s.\\nMore?"}]}
+        """
+                            .formatted(PEOPLE.get(random.nextInt(5))))),
             "--set=corpus.documents=true",
             "--epochs=10");
   }

@@ -125,7 +125,7 @@ final class Targets {
           if (!serializer.manifest(message).equals(manifest)) {
             throw new AssertionError(message + " was read as " + manifest);
           }
-          var unused = serializer.toBinary(message);
+          var _ = serializer.toBinary(message);
         });
   }
 
@@ -192,7 +192,7 @@ final class Targets {
         Set.of(DamagedFileException.class),
         (kind, bytes) -> {
           Files.write(folder.resolve(name), bytes);
-          var unused = JournalWeights.read(folder, supernet, new StalenessScaling(0.5), 8);
+          var _ = JournalWeights.read(folder, supernet, new StalenessScaling(0.5), 8);
         });
   }
 
@@ -225,7 +225,7 @@ final class Targets {
                   "text",
                   true,
                   Reading.Listing.GIT);
-          var unused =
+          var _ =
               reading.isRaw()
                   ? RawText.read(book, reading).tokenize(reading)
                   : CorpusFolder.load(book, reading);
@@ -243,8 +243,7 @@ final class Targets {
             sampleOfRows("a.jsonl", "", "{'instruction': 'a', 'input': null, 'output': 'b'}\n")),
         Set.of(CorpusException.class),
         (name, bytes) -> {
-          var unused =
-              CorpusFolder.load(Files.write(folder.resolve(name), bytes), Reading.words(5));
+          var _ = CorpusFolder.load(Files.write(folder.resolve(name), bytes), Reading.words(5));
         });
   }
 
@@ -278,7 +277,7 @@ final class Targets {
         (name, bytes) -> {
           model.write(run);
           Files.write(folder.resolve(name), bytes);
-          var unused = BaseModel.read(folder, lexicon.reading());
+          var _ = BaseModel.read(folder, lexicon.reading());
         });
   }
 
@@ -295,7 +294,7 @@ final class Targets {
         Set.of(DamagedFileException.class),
         (kind, bytes) -> {
           Files.write(damaged, bytes);
-          var unused = reader.read(damaged);
+          var _ = reader.read(damaged);
         });
   }
 
@@ -325,7 +324,7 @@ final class Targets {
                 ResultRules.USUAL,
                 new FinalsRules(new FinalsPlan.Limits(1, 0.2f, 8, 1000), Variants.NONE)),
             ScheduleLog.NONE);
-    var unused = search.apply(new SearchEvent.TrainingSampled(CELLS, 1));
+    var _ = search.apply(new SearchEvent.TrainingSampled(CELLS, 1));
     Path manifest;
     try (RunStorage storage = open(run)) {
       manifest =

@@ -109,7 +109,7 @@ public final class CommandPaths {
           && isCode
           && !previous.endsWith(">")
           && !word.startsWith("..")) {
-        var unused = reach(word, "");
+        var _ = reach(word, "");
       }
       previous = word;
     }

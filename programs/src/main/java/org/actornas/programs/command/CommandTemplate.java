@@ -183,7 +183,7 @@ public final class CommandTemplate {
                               .map(spans -> spans.stream().map(shell::unquoted).toList())))
           .forEach(
               words -> {
-                var unused = omitted(words, values, doubts::add);
+                var _ = omitted(words, values, doubts::add);
               });
     }
     return doubts;

@@ -67,7 +67,7 @@ public record ProgramSettings(
    * @throws ProgramMissingException if not
    */
   public void requireProgram(Map<String, String> environment) {
-    var unused = commandLine(environment).resolve(command);
+    var _ = commandLine(environment).resolve(command);
   }
 
   /** Finds commands as a shell would in the start folder, with the program's variables. */

@@ -140,7 +140,7 @@ public final class ScriptHash {
    * Returns a text by which the scripts may leave a copy of the project for the user's own folder.
    */
   public Optional<String> fixedPlace() {
-    var unused = text();
+    var _ = text();
     return Optional.of(fixedPlace).filter(found -> !found.isEmpty());
   }
 

@@ -58,7 +58,7 @@ public final class TrialFiles {
     long bytes = bytes(files);
     try {
       if (bytes != known) {
-        var unused = send(name, folder, files, () -> {});
+        var _ = send(name, folder, files, () -> {});
       }
       return bytes;
     } catch (IOException e) {

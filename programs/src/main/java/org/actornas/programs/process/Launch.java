@@ -169,7 +169,7 @@ public final class Launch {
 
   /** Removes the links, because a copy of the run could otherwise hold the data many times. */
   public void unlink(Path own) throws IOException {
-    var unused = own.resolve(KeptFiles.IN_USE).toFile().delete();
+    var _ = own.resolve(KeptFiles.IN_USE).toFile().delete();
     for (Path path : Stream.concat(paths.links().stream(), paths.ownFolders().stream()).toList()) {
       // From the top down, so that nothing is deleted through a link.
       for (int names = 1; names <= path.getNameCount(); names++) {

@@ -26,9 +26,12 @@ public enum Caller {
    * Stored runs and older packages have a fixed command in its place.
    */
   public static Caller implied(List<String> command) {
-    String released = "eval \"${ACTORNAS_RELAY:?only %s can continue this search}\"";
+
     for (Caller one : List.of(SEARCH_MODEL, SHRINK)) {
-      if (command.contains(one.module) || command.contains(released.formatted(one.function))) {
+      if (command.contains(one.module)
+          || command.contains(
+              "eval \"${ACTORNAS_RELAY:?only %s can continue this search}\""
+                  .formatted(one.function))) {
         return one;
       }
     }

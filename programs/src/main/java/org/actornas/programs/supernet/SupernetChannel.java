@@ -224,7 +224,7 @@ public final class SupernetChannel implements AutoCloseable {
   private OptionalInt stop() {
     OptionalInt exitCode = supervisor.dismiss();
     try {
-      var unused = output != null && output.awaitEnd();
+      var _ = output != null && output.awaitEnd();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

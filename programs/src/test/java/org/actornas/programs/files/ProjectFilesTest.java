@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,7 +58,7 @@ class ProjectFilesTest {
     new Project(dir).with(".git/HEAD").write(".gitignore", "/project/outer.py\n");
     Files.write(
         project.folder().resolve(".gitignore"),
-        "\uFEFF*.tmp\r\n/top.py\r\nbuild/\r\n".getBytes(encoding));
+        "\uFEFF*.tmp\r\n/top.py\r\nbuild/\r\n".getBytes(Charset.forName(encoding)));
     project
         .with(
             "a.tmp", "top.py", "outer.py", "in/top.py", "in/a.tmp", "in/kept.tmp", "in/build/a.py")

@@ -48,7 +48,7 @@ final class CountingProgram {
 
   private void serve() throws Exception {
     JsonMapper json = new JsonMapper();
-    var unused = json.readTree("{}"); // loads the classes before a timeout counts again
+    var _ = json.readTree("{}"); // loads the classes before a timeout counts again
     say("{'type':'hello','protocol':%d,'role':'supernet'}".formatted(has("version") ? 2 : 1));
     StringBuilder line = new StringBuilder();
     for (int next = in.read(); next >= 0; next = in.read()) {

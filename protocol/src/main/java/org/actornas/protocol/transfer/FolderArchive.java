@@ -105,7 +105,7 @@ public final class FolderArchive {
         in.transferTo(OutputStream.nullOutputStream());
       } catch (EOFException e) {
         // A broken connection throws again, whereas a copy that is too short has simply ended.
-        var unused = in.read();
+        var _ = in.read();
         throw new ZipException("the copy is incomplete");
       }
     }

@@ -135,7 +135,7 @@ public final class RemoteStore extends AbstractBehavior<WeightsProtocol> {
 
   private Behavior<WeightsProtocol> send(
       long id, Callable<Answer> request, ActorRef<Answer> replyTo) {
-    var unused = submit(id, request, replyTo);
+    var _ = submit(id, request, replyTo);
     return this;
   }
 

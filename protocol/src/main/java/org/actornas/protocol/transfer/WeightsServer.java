@@ -151,7 +151,7 @@ public final class WeightsServer implements AutoCloseable {
     threads.shutdownNow(); // interrupting the threads also closes their sockets
     try {
       // Until accept() has returned, the port can take a connection that nobody would answer.
-      var unused = threads.awaitTermination(1, TimeUnit.SECONDS);
+      var _ = threads.awaitTermination(1, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

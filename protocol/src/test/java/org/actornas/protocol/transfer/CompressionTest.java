@@ -100,7 +100,7 @@ class CompressionTest {
   void a_worker_of_an_open_supernet_gets_back_all_blocks_that_it_has_dropped() {
     Compression open = new Compression(new OpenSupernet());
     Pull all = new Pull(1, Map.of(OpenSupernet.EVERY_BLOCK, BlockValue.ABSENT), NOBODY);
-    var unused = open.received(all, new Pulled(1, List.of(UNTRAINED), 0));
+    var _ = open.received(all, new Pulled(1, List.of(UNTRAINED), 0));
 
     assertThat(open.sent(all).known()).containsEntry(A, 0L);
     assertThat(open.received(all, new Pulled(2, List.of(), 0)).changed())

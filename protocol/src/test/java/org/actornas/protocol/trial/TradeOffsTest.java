@@ -92,12 +92,12 @@ class TradeOffsTest {
     for (int step = 0; step < rewards.length; step++) {
       Trial trial =
           Trial.of(step, Architecture.of(step == 1 ? 1 : 0), Report.of(rewards[step], List.of()));
-      var unused = ranking.add(step > 1 ? trial.asConfirmation() : trial);
+      var _ = ranking.add(step > 1 ? trial.asConfirmation() : trial);
     }
     assertThat(ranking.bestValue()).isEqualTo(2);
     assertThat(ranking.standardError(ranking.best().orElseThrow())).isEqualTo(1);
 
-    var unused = ranking.add(Trial.of(4, Architecture.of(2), Report.of(5, List.of())));
+    var _ = ranking.add(Trial.of(4, Architecture.of(2), Report.of(5, List.of())));
     assertThat(ranking.bestValue()).isEqualTo(5);
   }
 }

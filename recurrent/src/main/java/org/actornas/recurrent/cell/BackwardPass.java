@@ -81,11 +81,11 @@ final class BackwardPass {
     InputGradient dPrevious = backpropagate(0);
     List<Operand<TFloat32>> terms = new ArrayList<>(dPrevious.viaHighway());
     if (dMemory != null) {
-      var unused = dMemory.update(terms.remove(0));
+      var _ = dMemory.update(terms.remove(0));
     }
     this.dRead = dPrevious.through();
     terms.add(0, forward.previousState().apply(loop, dRead));
-    var unused = fromNext.update(body.math.addN(terms));
+    var _ = fromNext.update(body.math.addN(terms));
   }
 
   /**

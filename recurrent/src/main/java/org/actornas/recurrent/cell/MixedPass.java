@@ -156,11 +156,11 @@ final class MixedPass implements Unrolling {
           gradient(0, cell.hasMemory() ? body.math.add(dValues, fromNext.get(1).value()) : dValues);
       Operand<TFloat32> dPrevious = previousState.apply(back, single(body, through(0, first)));
       if (cell.hasMemory()) {
-        var unused = fromNext.get(1).update(single(body, first.viaHighway().orElseThrow()));
+        var _ = fromNext.get(1).update(single(body, first.viaHighway().orElseThrow()));
       } else if (first.viaHighway().isPresent()) {
         dPrevious = body.math.add(dPrevious, single(body, first.viaHighway().get()));
       }
-      var unused = fromNext.get(0).update(dPrevious);
+      var _ = fromNext.get(0).update(dPrevious);
       TimeLoop.Sequences<TFloat32> allDz = back.collect(dz);
       return new BackwardPass.Gradients(
           ofMatrices(allDz),

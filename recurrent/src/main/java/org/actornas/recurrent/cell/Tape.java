@@ -44,7 +44,7 @@ final class Tape {
     LoopVariable<TType> unread = backward.variable(full);
     Operation popped =
         listOperation(backward.tf(), "TensorListPopBack", unread.value(), backward.invariant(any));
-    var unused = unread.update(popped.output(0));
+    var _ = unread.update(popped.output(0));
     this.replayed =
         backward
             .tf()

@@ -85,7 +85,7 @@ final class TimeLoop {
     this.time = step.value();
     // This dependency puts operations without inputs into the loop, and stops them at its end.
     this.body = tf.withControlDependencies(tf.identity(time));
-    var unused = step.update(body.math.add(time, invariant(stride)));
+    var _ = step.update(body.math.add(time, invariant(stride)));
   }
 
   /** Returns the builder that adds operations to the body. */

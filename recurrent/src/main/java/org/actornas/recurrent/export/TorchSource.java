@@ -280,6 +280,6 @@ final class TorchSource {
       lines.add((from == 0 ? "total = " : "total += ") + String.join(" + ", part));
     }
     lines.add("output = total / " + terms.size());
-    return lines;
+    return List.copyOf(lines);
   }
 }

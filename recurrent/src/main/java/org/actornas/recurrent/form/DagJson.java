@@ -144,7 +144,7 @@ final class DagJson {
                       text, new TypeReference<TreeMap<Integer, List<Reader>>>() {}))
               .orElseThrow(() -> new InvalidArchitectureException("a dag.json is not null"));
       readers.replaceAll(
-          (node, those) -> those.stream().sorted(Comparator.comparing(Reader::node)).toList());
+          (node, those) -> those.stream().sorted(Comparator.comparingInt(Reader::node)).toList());
       return readers;
     } catch (JsonProcessingException e) {
       throw new InvalidArchitectureException(

@@ -26,7 +26,7 @@ final class KnownWords {
 
   static KnownWords of(String text) {
     Set<String> words = new HashSet<>();
-    var unused = addFinished(text + "\n", words);
+    var _ = addFinished(text + "\n", words);
     return new KnownWords(words);
   }
 
@@ -47,6 +47,7 @@ final class KnownWords {
   }
 
   /** Returns the end of the text in which a word may go on. */
+  @SuppressWarnings("JdkObsolete") // hitEnd tells whether more text could extend the word
   private static String addFinished(String text, Set<String> words) {
     for (Matcher word = WORD.matcher(text); word.find(); words.add(word.group())) {
       if (word.hitEnd()) {

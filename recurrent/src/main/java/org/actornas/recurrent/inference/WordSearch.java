@@ -120,6 +120,7 @@ public final class WordSearch {
     return found.values().stream().filter(probability -> probability >= bound).count() < count;
   }
 
+  @SuppressWarnings("JdkObsolete") // hitEnd tells whether more text could extend the word
   private void extend(String before, double logProbability, Prompt next) {
     Matcher word = NEXT.matcher("");
     for (int i = 0; i < next.logProbabilities.length; i++) {

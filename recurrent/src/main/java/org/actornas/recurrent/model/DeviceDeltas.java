@@ -40,7 +40,7 @@ public final class DeviceDeltas {
     // plan.
     Map<Variable, BlockOps> built = new HashMap<>();
     for (BlockName block : shape.blocks().keySet()) {
-      blocks.put(block, built.computeIfAbsent(weights.variable(block), unused -> build(tf, block)));
+      blocks.put(block, built.computeIfAbsent(weights.variable(block), _ -> build(tf, block)));
     }
     base.initialize(session);
   }

@@ -56,7 +56,7 @@ public record ProbeStep(double loss, List<float[]> changes, double tokensPerSeco
       }
       long begun = nanoTime.getAsLong();
       for (int i = 0; i < TIMED_STEPS; i++) {
-        var unused = model.train(CELL, text, state, 0, 0);
+        var _ = model.train(CELL, text, state, 0, 0);
       }
       double seconds = (nanoTime.getAsLong() - begun) / 1e9;
       return new ProbeStep(loss, changes, TIMED_STEPS * BATCH * STEPS / seconds);

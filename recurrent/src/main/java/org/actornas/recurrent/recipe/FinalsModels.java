@@ -22,8 +22,6 @@ import org.actornas.runs.FinalsResult.Model;
 /** Describes the finalists and the LSTMs of finals that have tried several settings. */
 public abstract class FinalsModels {
   static final String NONE = "-";
-  private static final String CAPTION =
-      "Each row is a model of the finals, and * marks %s. Early ppl is the perplexity on a part of the validation split, after the same short training for all. Batches counts the minibatches until the model left the finals.";
 
   /** A number of a model, with its short name for the table and its full name for a sentence. */
   public record Column(String key, String head, String name, DoubleFunction<String> format) {
@@ -98,7 +96,8 @@ public abstract class FinalsModels {
   }
 
   protected String caption() {
-    return CAPTION.formatted(words.starred());
+    return "Each row is a model of the finals, and * marks %s. Early ppl is the perplexity on a part of the validation split, after the same short training for all. Batches counts the minibatches until the model left the finals."
+        .formatted(words.starred());
   }
 
   /** Returns a model with the numbers that can be compared with those of the others. */

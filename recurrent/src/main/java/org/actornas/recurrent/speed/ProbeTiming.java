@@ -46,7 +46,7 @@ final class ProbeTiming {
       probes.add(probe(cells, siblings, Activation.IDENTITY));
     }
     int whole = probes.size();
-    var unused = round(probes, 0, watch); // the first calls prepare the graph
+    var _ = round(probes, 0, watch); // the first calls prepare the graph
     List<double[]> rounds = new ArrayList<>();
     double spent = 0;
     while (rounds.size() < (spent < BUDGET_MICROSECONDS ? MOST_ROUNDS : FEWEST_ROUNDS)) {

@@ -65,7 +65,7 @@ class GroupMatrixTest {
   }
 
   private static boolean copies(GraphScope scope) {
-    var unused =
+    var _ =
         new GroupMatrix(
             scope, scope.factor(scope.tf().placeholder(TFloat32.class)), GroupMatrix.LARGE);
     return scope.graph().toGraphDef().getNodeList().stream()

@@ -77,7 +77,7 @@ class LazyAdamTest {
       float[] broken = new float[CARRY.length];
       Arrays.fill(broken, Float.NaN);
       assertThat(adam.train(CELL, Drawn.minibatch(4), broken, RATE, 0).applied()).isFalse();
-      var unused = adam.train(CELL, Drawn.minibatch(4), CARRY, RATE, 0);
+      var _ = adam.train(CELL, Drawn.minibatch(4), CARRY, RATE, 0);
       assertThat(adam.evaluate(CELL, Drawn.minibatch(4), CARRY).perplexity()).isFinite();
     }
   }

@@ -188,7 +188,7 @@ class MixedPrecisionTest {
     try (Graph graph = new Graph()) {
       GraphScope scope = GraphScope.of(graph, session(precision));
       CellWeights weights = shape.tensors(name -> scope.tf().placeholder(TFloat32.class));
-      var unused =
+      var _ =
           new LanguageModel(scope, shape.sizes(), 25, weights, new FixedArchitecture(shape.cell()))
               .predict(TextInput.create(scope.tf(), shape.sizes()))
               .gradients(Penalties.NONE, 1);

@@ -66,7 +66,7 @@ class TimeLoopTest {
     TimeLoop loop = TimeLoop.backward(scope, tf.constant(3));
     LoopVariable<TFloat32> number = loop.variable(zero);
     Operand<TFloat32> next = append(loop, number, loop.current(digits));
-    var unused = number.update(next);
+    var _ = number.update(next);
     TimeLoop.Sequences<TFloat32> collected = loop.collect(List.of(number.value(), next));
 
     assertThat(value(collected.get(tf, 0))).containsExactly(32, 3, 0);

@@ -51,7 +51,7 @@ class TokenTimesTest {
 
   @Test
   void a_slow_model_is_timed_in_few_rounds() {
-    var unused = ProbeTiming.measure(CELLS, 10, (cell, whole) -> 1e7 + calls++);
+    var _ = ProbeTiming.measure(CELLS, 10, (cell, whole) -> 1e7 + calls++);
 
     assertThat(calls).isEqualTo(6 * 9);
   }

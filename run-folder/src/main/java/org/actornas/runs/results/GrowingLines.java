@@ -97,7 +97,7 @@ public final class GrowingLines<T> {
         }
       }
     } catch (IllegalArgumentException e) {
-      var unused = read(); // throws an exception that has the number of the line
+      var _ = read(); // throws an exception that has the number of the line
       throw new DamagedFileException(file, String.valueOf(e.getMessage()), e);
     }
   }

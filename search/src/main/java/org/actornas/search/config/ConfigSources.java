@@ -483,7 +483,7 @@ public final class ConfigSources {
       messages.report("", e);
     }
     layers.file = ConfigFactory.empty();
-    var unused = resolve();
+    var _ = resolve();
     return ConfigText.of(NodeKeys.without(layers.stored));
   }
 

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigResolver;
 import com.typesafe.config.ConfigValue;
 import java.net.MalformedURLException;
+import java.net.URI;
 import java.net.URL;
 import java.util.ArrayList;
 import java.util.Map;
@@ -33,7 +34,8 @@ final class Reference {
    */
   private static URL location() {
     try {
-      return new URL(Reference.class.getResource("/local-akka.conf"), "reference.conf");
+      String sibling = String.valueOf(Reference.class.getResource("/local-akka.conf"));
+      return URI.create(sibling.replaceFirst("local-akka\\.conf$", "reference.conf")).toURL();
     } catch (MalformedURLException e) {
       throw new IllegalStateException("the class path has no local-akka.conf", e);
     }

@@ -490,7 +490,7 @@ final class SearchKeys {
   /** Returns the names of all keys that {@link #read} reads. */
   static Set<String> names(Config config) {
     SettingsReader reader = new SettingsReader(config.resolve(), new ArrayList<>());
-    var unused = ALL.read(reader);
+    var _ = ALL.read(reader);
     return reader.knownKeys();
   }
 }

@@ -99,7 +99,7 @@ final class StartWith {
       return;
     }
     try {
-      var unused = points(config);
+      var _ = points(config);
     } catch (InvalidValueException e) {
       keys.reject(KEY.path(), String.valueOf(e.getMessage()));
     }
@@ -114,7 +114,7 @@ final class StartWith {
       return;
     }
     try {
-      var unused = config.yardstickPoint();
+      var _ = config.yardstickPoint();
     } catch (IllegalArgumentException e) {
       keys.reject(YARDSTICK.path(), Printable.of(String.valueOf(e.getMessage())));
     }

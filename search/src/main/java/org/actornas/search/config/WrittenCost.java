@@ -61,7 +61,7 @@ record WrittenCost(String constraint, int number, ConfigValue term) implements W
           .casesOf(cost)
           .forEach(conditions -> terms.add(new CostTable.Term(value, conditions)));
     }
-    return terms;
+    return List.copyOf(terms);
   }
 
   /**

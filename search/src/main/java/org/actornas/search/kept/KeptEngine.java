@@ -108,7 +108,7 @@ final class KeptEngine {
           calls
               .call(engine -> unlessStopped(engine).evaluate(work, 0, new Relay()))
               .toCompletableFuture();
-      var unused = result.whenComplete((outcome, failure) -> wake());
+      var _ = result.whenComplete((outcome, failure) -> wake());
       running = Optional.of(new Running(work, result));
     }
     return running.orElseThrow().result();

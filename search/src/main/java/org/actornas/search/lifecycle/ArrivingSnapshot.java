@@ -75,7 +75,7 @@ final class ArrivingSnapshot implements Closeable {
     Path own = folder.resolve("snapshot.zip");
     if (!kind.isSent(search)) {
       try (OutputStream out = Files.newOutputStream(own)) {
-        var unused = new SnapshotArchive(Map.of()).write(out);
+        var _ = new SnapshotArchive(Map.of()).write(out);
       }
       return own;
     }

@@ -114,7 +114,7 @@ public final class FinishedRun {
 
   private void exportLatest() throws SearchFailedException {
     try {
-      var unused = new LatestModel(fence.run(), problem).export();
+      var _ = new LatestModel(fence.run(), problem).export();
     } catch (IOException e) {
       // A command that needs the model tries again, and says why it fails.
     }

@@ -129,7 +129,7 @@ public final class LifeCycle {
       throws SearchFailedException, IOException {
     ResolvedConfig config = WarmStart.among(runs, submitted).absolute();
     SearchConfig settings = onNode.apply(config.settings());
-    var unused = loader.load(settings);
+    var _ = loader.load(settings);
     OwnStrategy.require(settings);
     WarmStart.require(settings);
     RunDirectory.named(runs, id)
@@ -302,7 +302,7 @@ public final class LifeCycle {
     ResolvedConfig stored = stored(run.path());
     ResolvedConfig wanted =
         new ConfigSources().amending(RunFile.CONFIG.in(run.path()), changes).resolve();
-    var unused =
+    var _ =
         requireResumable(
             run, stored, wanted, here(allowed(run, stored, wanted, OF_A_NEW_RUN)).settings());
   }

@@ -60,7 +60,7 @@ public record LocalRun(
         directory.write(config);
       } catch (IOException e) {
         search.stop("config.conf can't be written");
-        var unused = search.await();
+        var _ = search.await();
         throw e;
       }
     }

@@ -169,7 +169,7 @@ public record RunDirectory(String id, Path path) {
    */
   public static RunDirectory existing(Path directory) throws SearchFailedException {
     Path path = directory.toAbsolutePath().normalize();
-    var unused = config(path);
+    var _ = config(path);
     if (SearchBook.isHosted(path)) {
       throw new SearchFailedException(
           Reason.FILES,

@@ -71,7 +71,7 @@ public record LocalTraining(Path folder, SearchConfig config, Architecture archi
       }
       config = config.on(Runtime.getRuntime().availableProcessors());
       SearchProgram.require(config.settings());
-      var unused = config.settings().problem().load();
+      var _ = config.settings().problem().load();
     }
     if (!exists) {
       RunDirectory.create(

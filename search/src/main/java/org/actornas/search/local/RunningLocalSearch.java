@@ -56,7 +56,7 @@ final class RunningLocalSearch implements RunningSearch {
     this.preparing = preparing;
     this.started = Instant.now().minus(preparing);
     // unblocks waiting callers if the actor system ends unexpectedly
-    var unused =
+    var _ =
         system
             .getWhenTerminated()
             .thenRun(

@@ -128,7 +128,7 @@ public final class LogFile {
     for (Path other : newestFirst) {
       room -= (double) other.toFile().length();
       if (room < 0 && other.toFile().lastModified() < past) {
-        var unused = other.toFile().delete(); // another user's file may have to stay
+        var _ = other.toFile().delete(); // another user's file may have to stay
       }
     }
   }

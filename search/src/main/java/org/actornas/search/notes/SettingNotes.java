@@ -185,16 +185,20 @@ public final class SettingNotes {
   /** Returns a note if TensorFlow is to compute on a GPU for which it has no kernels. */
   static Optional<Diagnostic> tooNewGpu(
       SearchConfig config, Function<Device, Optional<CudaDriver.Model>> models) {
-    String text =
-        "%s is a %s, but this TensorFlow has kernels only for 6.0 to 9.0. The training may start"
-            + " slowly or fail. Test this GPU with nas doctor";
+
     return config.tensorFlowDevices().stream()
         .flatMap(
             gpu ->
                 models
                     .apply(gpu)
                     .filter(CudaDriver.Model::isTooNew)
-                    .map(model -> warning(DEVICES, text.formatted(gpu, model)))
+                    .map(
+                        model ->
+                            warning(
+                                DEVICES,
+                                ("%s is a %s, but this TensorFlow has kernels only for 6.0 to 9.0. The training may start"
+                                        + " slowly or fail. Test this GPU with nas doctor")
+                                    .formatted(gpu, model)))
                     .stream())
         .findFirst();
   }

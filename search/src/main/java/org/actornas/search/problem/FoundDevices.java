@@ -51,7 +51,7 @@ public final class FoundDevices {
 
   /** Loads TensorFlow, and checks that it has the devices. */
   public static void open(SearchConfig config) throws SearchFailedException {
-    var unused = Gpus.loadTensorFlow();
+    var _ = Gpus.loadTensorFlow();
     for (Device device : new LinkedHashSet<>(config.tensorFlowDevices())) {
       if (device.isGpu()) {
         requireGpu(config, device);
@@ -73,7 +73,7 @@ public final class FoundDevices {
   private static void requireGpu(SearchConfig config, Device gpu) throws SearchFailedException {
     try {
       // a program opens its GPU itself, and may need it exclusively
-      var unused =
+      var _ =
           SearchProgram.settings(config, gpu).command().isEmpty()
               ? Gpus.open(config.session(gpu), config.gpuMath())
               : Gpus.prepare(gpu, config.gpuMath());

@@ -68,7 +68,7 @@ public final class OwnStrategy {
     Path scratch = Files.createTempDirectory("nas-strategy-");
     PythonStrategy strategy = new PythonStrategy(config, scratch);
     try {
-      var unused = strategy.started();
+      var _ = strategy.started();
     } catch (ExplainedFailureException | IllegalArgumentException | UncheckedIOException e) {
       String deleted = ". Its output is in " + RunFile.STRATEGY_OUTPUT.in(scratch);
       throw unfit(

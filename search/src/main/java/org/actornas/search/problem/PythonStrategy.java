@@ -137,8 +137,7 @@ final class PythonStrategy implements Explorer {
     channel = python;
     python.start();
     String source = reference.file().map(code::file).orElse(reference.source());
-    var unused =
-        ask(python, messages.setup().put("source", source).put("member", reference.member()));
+    var _ = ask(python, messages.setup().put("source", source).put("member", reference.member()));
     return python;
   }
 

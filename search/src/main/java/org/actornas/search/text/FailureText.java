@@ -34,18 +34,14 @@ public final class FailureText {
   }
 
   private static String reason(FileSystemException file) {
-    if (file instanceof AccessDeniedException) {
-      return "permission denied";
-    } else if (file instanceof NoSuchFileException) {
-      return "does not exist";
-    } else if (file instanceof FileAlreadyExistsException) {
-      return "exists, but is not a folder";
-    } else if (file instanceof NotDirectoryException) {
-      return "is not a folder";
-    } else if (file instanceof DirectoryNotEmptyException) {
-      return "is not empty";
-    }
-    return file.getReason() == null ? "cannot be used" : oneLine(file.getReason());
+    return switch (file) {
+      case AccessDeniedException _ -> "permission denied";
+      case NoSuchFileException _ -> "does not exist";
+      case FileAlreadyExistsException _ -> "exists, but is not a folder";
+      case NotDirectoryException _ -> "is not a folder";
+      case DirectoryNotEmptyException _ -> "is not empty";
+      default -> file.getReason() == null ? "cannot be used" : oneLine(file.getReason());
+    };
   }
 
   private static String oneLine(String text) {

@@ -106,7 +106,7 @@ public final class EarlierResults {
       }
       // the earlier search may have had another main objective
       Report rewarded = report.hasFailed() ? report : objectives.rewarded(report);
-      var unused = ranking.add(Trial.of(used++, architecture, rewarded));
+      var _ = ranking.add(Trial.of(used++, architecture, rewarded));
     } catch (InvalidArchitectureException e) {
       misfits.merge(String.valueOf(e.getMessage()), 1, Integer::sum);
     }

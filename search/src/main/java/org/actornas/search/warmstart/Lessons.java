@@ -42,7 +42,7 @@ public final class Lessons {
           IntStream.range(update * size, (update + 1) * size)
               .mapToObj(i -> i % entries.size())
               .toList();
-      var unused =
+      var _ =
           strategy.learn(
               new Results(
                   some.stream().map(i -> entries.get(i).architecture()).toList(),

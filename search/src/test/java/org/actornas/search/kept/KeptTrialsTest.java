@@ -101,7 +101,7 @@ class KeptTrialsTest {
 
   private void keepTrial(long number) throws Exception {
     NativeCalls<Engine> first = worker("first");
-    var unused = run(first, number);
+    var _ = run(first, number);
     started.acquire();
     trials.keep();
     first.close().toCompletableFuture().get();

@@ -50,7 +50,7 @@ class FittedDefaultsTest {
             .assignment("budget.time=15s")
             .assignment("from-scratch.parameters=" + parameters);
 
-    var unused = FittedDefaults.of(sources.resolve(), 2, first -> lines.addAll(first.lines()));
+    var _ = FittedDefaults.of(sources.resolve(), 2, first -> lines.addAll(first.lines()));
 
     assertThat(lines.toString().contains("several times as long as --time")).isEqualTo(warns);
   }

@@ -184,7 +184,7 @@ class LifeCycleTest {
 
   @Test
   void a_former_host_changes_no_setting() throws Exception {
-    var unused = SearchBook.open(runs);
+    var _ = SearchBook.open(runs);
 
     assertThatThrownBy(() -> amend(new ConfigChanges("nas.budget.evaluations = 9", "")))
         .hasCauseInstanceOf(FencedOffException.class);

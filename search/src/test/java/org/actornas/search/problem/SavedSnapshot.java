@@ -14,7 +14,7 @@ public final class SavedSnapshot {
   public static CodeVersion in(Path folder, SnapshotArchive archive) throws IOException {
     CodeVersion version = CodeVersion.of(archive.write(OutputStream.nullOutputStream()));
     try (OutputStream out = Files.newOutputStream(version.in(Files.createDirectories(folder)))) {
-      var unused = archive.write(out);
+      var _ = archive.write(out);
     }
     return version;
   }

@@ -11,6 +11,7 @@ final class InvariantViolation extends AssertionError {
   }
 
   /** Throws the error unless a condition holds. */
+  @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
   static void unless(boolean holds, String format, Object... values) {
     if (!holds) {
       throw new InvariantViolation(String.format(Locale.ROOT, format, values));

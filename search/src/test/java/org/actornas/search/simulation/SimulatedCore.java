@@ -182,7 +182,7 @@ final class SimulatedCore {
       policyVersion++;
       answer(c -> c.onLearned(learned(), world.now()));
     } else if (action instanceof ControllerAction.MergeRound<SimulatedWorker>) {
-      var unused = weights.mergeRound();
+      var _ = weights.mergeRound();
     } else if (action instanceof ControllerAction.Wake<SimulatedWorker> wake) {
       later(wake.delay().toNanos(), () -> tell(c -> c.onTick(world.now())));
     } else if (action instanceof ControllerAction.RecordHistory<SimulatedWorker> record) {

@@ -255,7 +255,7 @@ final class StepwiseSearch implements AutoCloseable {
     } else if (action instanceof ControllerAction.Learn<String> learn) {
       controller.onLearned(learn(learn), ++now);
     } else if (action instanceof ControllerAction.MergeRound<String>) {
-      var unused = weights.mergeRound();
+      var _ = weights.mergeRound();
     } else if (action instanceof ControllerAction.RecordHistory<String> record) {
       storage.files().history(record.lines());
     } else if (action instanceof ControllerAction.RecordEpoch<String> record) {

@@ -23,10 +23,6 @@ import org.actornas.text.chat.Turns;
 public final class Conversation {
   private static final String MESSAGES = "messages";
   private static final List<String> ROLES = List.of(SYSTEM, "developer", USER, ASSISTANT, "tool");
-  private static final String UNREAD =
-      "the field '%s' has no place in the conversation, and is left out. To keep it, add its text to a question or a message.";
-  private static final String UNKNOWN_ROLE =
-      "the role '%.40s' becomes a speaker of its own, which a chat never uses. The usual roles are system, user, assistant and tool.";
 
   // The fields of a pair in the extended formats.
   private static final List<String> QUESTIONS = List.of("instruction", "prompt");
@@ -113,10 +109,21 @@ public final class Conversation {
               .filter(one -> !one.isEmpty())
               .findFirst()
               .orElse(MissingNode.getInstance());
-      List<Turn> turns = Turns.of(record, list, field -> doubts.accept(UNREAD.formatted(field)));
+      List<Turn> turns =
+          Turns.of(
+              record,
+              list,
+              field ->
+                  doubts.accept(
+                      "the field '%s' has no place in the conversation, and is left out. To keep it, add its text to a question or a message."
+                          .formatted(field)));
       turns.stream()
           .filter(turn -> !ROLES.contains(turn.role()))
-          .forEach(turn -> doubts.accept(UNKNOWN_ROLE.formatted(turn.role())));
+          .forEach(
+              turn ->
+                  doubts.accept(
+                      "the role '%.40s' becomes a speaker of its own, which a chat never uses. The usual roles are system, user, assistant and tool."
+                          .formatted(turn.role())));
       return Optional.of(turns.stream().map(Turn::line).collect(Collectors.joining()));
     } else if (lists.isEmpty()) {
       return Optional.of(ofPair(record));

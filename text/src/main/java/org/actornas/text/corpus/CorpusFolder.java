@@ -116,6 +116,6 @@ public final class CorpusFolder {
    * @throws CorpusException if the check fails. The message names the folder or the file
    */
   public static void requireFiles(Path path) {
-    var unused = SplitFiles.of(path);
+    var _ = SplitFiles.of(path);
   }
 }

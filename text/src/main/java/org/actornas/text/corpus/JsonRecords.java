@@ -98,7 +98,7 @@ final class JsonRecords implements Records {
       if (!json.hasToken(JsonToken.START_OBJECT)) {
         return false;
       }
-      var unused = text(json);
+      var _ = text(json);
       return hasRecord(start, true);
     } catch (JsonProcessingException | CorpusException e) {
       return false;

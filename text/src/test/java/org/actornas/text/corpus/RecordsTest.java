@@ -432,13 +432,19 @@ class RecordsTest {
   @Test
   void a_prompt_of_messages_means_the_same_in_a_record_and_in_a_cell() throws IOException {
     String prompt = "[{'role': 'system', 'content': 'S'}, {'role': 'user', 'content': 'Q'}]";
-    String record = "{'system': 'S', 'history': [['q', 'a']], 'prompt': %s, 'completion': 'A'}";
-    String table = "system,history,prompt,completion\nS,\"[['q', 'a']]\",\"%s\",A\n";
-    Path ofPandas = Files.writeString(folder.resolve("a.csv"), table.formatted(prompt));
+
+    Path ofPandas =
+        Files.writeString(
+            folder.resolve("a.csv"),
+            "system,history,prompt,completion\nS,\"[['q', 'a']]\",\"%s\",A\n".formatted(prompt));
 
     assertThat(RawFile.named(ofPandas, READING, doubts::add).bytes())
         .asString(UTF_8)
-        .isEqualTo(text("a.jsonl", record.formatted(prompt)))
+        .isEqualTo(
+            text(
+                "a.jsonl",
+                "{'system': 'S', 'history': [['q', 'a']], 'prompt': %s, 'completion': 'A'}"
+                    .formatted(prompt)))
         .isEqualTo("System: S\nUser: q\nAssistant: a\nUser: Q\nAssistant: A\n");
     assertThat(doubts).isEmpty();
   }

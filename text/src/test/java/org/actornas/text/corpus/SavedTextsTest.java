@@ -212,9 +212,13 @@ class SavedTextsTest {
   @ValueSource(ints = {8165, 8166, 8167, 8168, 8169, 8170, 8171, 8172, 8173, 8174, 20_000})
   void a_long_first_record_is_json_wherever_the_look_at_its_start_ends(int length)
       throws IOException {
-    String json = "{\"id\": \"%s\", \"ok\": [false, 1.5], \"text\": \"a\"}";
 
-    assertThat(tokens(json.formatted("x".repeat(length)), WORDS)).isEqualTo("a <eos>");
+    assertThat(
+            tokens(
+                "{\"id\": \"%s\", \"ok\": [false, 1.5], \"text\": \"a\"}"
+                    .formatted("x".repeat(length)),
+                WORDS))
+        .isEqualTo("a <eos>");
   }
 
   @Test

@@ -86,7 +86,7 @@ class CompressedRoundsTest {
     for (int round = 0; round < 100; round++) {
       // as from a worker on the core node, so that only the change of the round is rounded
       for (SharedWeights each : List.of(store, exact)) {
-        var unused = each.push(push(each, each == store, delta));
+        var _ = each.push(push(each, each == store, delta));
         assertThat(each.mergeRound()).isPresent();
       }
     }
@@ -111,7 +111,7 @@ class CompressedRoundsTest {
   void the_push_of_an_overtaken_worker_is_ignored_after_its_cursor_has_gone_on() {
     Push stale = push(store, true, noise());
     Push later = push(store, true, noise());
-    var unused =
+    var _ =
         store.push(new Push(0, later.source(), later.deltas(), List.of(), stale.outcome(), NOBODY));
     assertThat(store.mergeRound()).isPresent();
 
@@ -132,7 +132,7 @@ class CompressedRoundsTest {
   }
 
   private void pull(Compression by) {
-    var unused = by.received(PULL, store.pull(by.sent(PULL)));
+    var _ = by.received(PULL, store.pull(by.sent(PULL)));
   }
 
   private void round(SharedWeights weights, boolean compressed, float[]... deltas) {
@@ -141,7 +141,7 @@ class CompressedRoundsTest {
     for (float[] delta : deltas) {
       Push push = sender.sent(push(weights, compressed, delta));
       assertThat(weights.faultOf(push)).isEmpty();
-      var unused = weights.push(push);
+      var _ = weights.push(push);
     }
     assertThat(weights.mergeRound()).isPresent();
   }

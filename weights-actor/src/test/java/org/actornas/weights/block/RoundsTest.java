@@ -109,7 +109,7 @@ class RoundsTest {
     round(4, 1);
     weights.push(push(1, 1, 4, 2));
     WeightsSnapshot saved = weights.snapshot();
-    var unused = weights.mergeRound();
+    var _ = weights.mergeRound();
     WeightsSnapshot expected = weights.snapshot();
 
     weights = restored(saved);

@@ -54,7 +54,7 @@ public final class Replica {
       }
       values.add(block);
     }
-    return values;
+    return List.copyOf(values);
   }
 
   /**

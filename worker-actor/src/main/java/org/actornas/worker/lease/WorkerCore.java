@@ -143,33 +143,36 @@ public final class WorkerCore {
 
   /** Handles a message from the controller. */
   public void onMessage(WorkerProtocol message) {
-    if (message instanceof LeaseGranted granted) {
-      onGranted(granted.lease());
-    } else if (message instanceof LeaseRevoked revoked) {
-      tasks.removeIf(
-          task -> task.stage == Stage.WAITING && task.lease.id().equals(revoked.lease()));
-      if (currentLease().equals(Optional.of(revoked.lease()))) {
-        // If the engine finishes the task anyway, the worker reports the result. The controller
-        // accepts only the first result of each task.
-        tasks.get(0).isRevoked = true;
-        actions.add(new WorkerAction.Interrupt());
+    switch (message) {
+      case LeaseGranted granted -> onGranted(granted.lease());
+      case LeaseRevoked revoked -> {
+        tasks.removeIf(
+            task -> task.stage == Stage.WAITING && task.lease.id().equals(revoked.lease()));
+        if (currentLease().equals(Optional.of(revoked.lease()))) {
+          // If the engine finishes the task anyway, the worker reports the result. The controller
+          // accepts only the first result of each task.
+          tasks.get(0).isRevoked = true;
+          actions.add(new WorkerAction.Interrupt());
+        }
       }
-    } else if (message instanceof StopEvaluation stop) {
-      if (currentLease().equals(Optional.of(stop.lease()))) {
-        tasks.get(0).isStopped = true;
-        actions.add(new WorkerAction.Interrupt());
+      case StopEvaluation stop -> {
+        if (currentLease().equals(Optional.of(stop.lease()))) {
+          tasks.get(0).isStopped = true;
+          actions.add(new WorkerAction.Interrupt());
+        }
       }
-    } else if (message instanceof WorkerProtocol.EndLease end) {
-      if (currentLease().equals(Optional.of(end.lease()))) {
-        endEarly(tasks.get(0));
+      case WorkerProtocol.EndLease end -> {
+        if (currentLease().equals(Optional.of(end.lease()))) {
+          endEarly(tasks.get(0));
+        }
       }
-    } else if (message instanceof Dismissed) {
-      isRequestOpen = false;
-      endIfIdle();
-    } else if (message instanceof WorkerRejected rejected) {
-      actions.add(new WorkerAction.End(Optional.of(rejected.reason())));
-    } else {
-      end();
+      case Dismissed _ -> {
+        isRequestOpen = false;
+        endIfIdle();
+      }
+      case WorkerRejected rejected ->
+          actions.add(new WorkerAction.End(Optional.of(rejected.reason())));
+      default -> end();
     }
   }
 

@@ -120,7 +120,7 @@ public record FurtherRecipe(Recipe first, RecurrentCell model, Path base) implem
       throws SearchFailedException {
     TrainingChecks.requireModel(training(), model, cells().nodeForm(), text);
     try {
-      var unused = BaseModel.weights(base, shape(text.vocabulary().size()));
+      var _ = BaseModel.weights(base, shape(text.vocabulary().size()));
     } catch (IOException e) {
       throw BaseModel.unreadable(base, e);
     }

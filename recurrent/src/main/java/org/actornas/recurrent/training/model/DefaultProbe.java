@@ -60,7 +60,7 @@ public final class DefaultProbe {
       for (int i = 1; i <= TIMED_STEPS; i++) {
         int position = POSITION + i * STEPS;
         model.announce(() -> text.at(position + STEPS, STEPS));
-        var unused = model.train(text.at(position, STEPS), state, 0, POSITION);
+        var _ = model.train(text.at(position, STEPS), state, 0, POSITION);
       }
       double seconds = (nanoTime.getAsLong() - begun) / 1e9;
       return new ProbeStep(loss, changes, TIMED_STEPS * BATCH * STEPS / seconds);

@@ -128,7 +128,7 @@ class OneStageModelTest {
       }
       float[] before = model.weightsOf(ALL).get("w_input").values();
       float[] carry = inNewLease ? model.resume(model.suspend(state)) : state;
-      var unused = model.train(ALL.cell(), STREAMS.at(90, 6), carry, 1, 15);
+      var _ = model.train(ALL.cell(), STREAMS.at(90, 6), carry, 1, 15);
       float[] after = model.weightsOf(ALL).get("w_input").values();
       return IntStream.range(0, after.length)
           .mapToDouble(i -> Math.abs(after[i] - before[i]))
