@@ -48,7 +48,7 @@ worker_node() {
 
 # Prints the stages of the cluster and of its searches, one per line.
 stages() {
-  "$nas" status --json 2>/dev/null | grep -o '"stage":"[^"]*"' | cut -d '"' -f 4
+  "$nas" status --token-file "$token" --json 2>/dev/null | grep -o '"stage":"[^"]*"' | cut -d '"' -f 4
 }
 
 # Unlike a plain sleep, this lets a signal end the script at once.
@@ -59,7 +59,7 @@ pause() {
 
 # Prints the number of worker nodes that have joined.
 joined() {
-  "$nas" status --json 2>/dev/null | grep -o '"devices":\["' | wc -l
+  "$nas" status --token-file "$token" --json 2>/dev/null | grep -o '"devices":\["' | wc -l
 }
 
 # Waits for the worker nodes, because a model is sized for their kind of device and their smallest GPU.
@@ -94,6 +94,7 @@ nas=$NAS_HOME/bin/nas
 [[ -x $nas ]] || fail "$nas does not exist. Set NAS_HOME to the folder of the distribution."
 folder=$PWD/$SLURM_JOB_NAME
 submitted=$folder/submitted
+token=$folder/cluster/http-token
 if [[ -f $submitted && $(<"$submitted") != "$*" ]]; then
   fail "$folder has a search with the options '$(<"$submitted")'. Repeat them, or choose another --job-name."
 fi
@@ -134,7 +135,7 @@ workers=$!
 if [[ ! -f $submitted ]]; then
   await_workers
   [[ $* != *--expect-workers* ]] || expected=
-  "$nas" submit --token-file "$folder/cluster/http-token" ${expected:+"$expected"} "$@"
+  "$nas" submit --token-file "$token" ${expected:+"$expected"} "$@"
   printf '%s\n' "$*" >"$submitted"
 fi
 
@@ -147,7 +148,7 @@ until now=$(stages) && ! grep -qvxE 'none|finished|stopped|failed' <<<"$now"; do
   fi
   pause 10
 done
-"$nas" status
+"$nas" status --token-file "$token"
 case $now in
   none) fail "$NAS_RUNS has lost its search. To start again, delete $folder." ;;
   *failed*) exit 5 ;;

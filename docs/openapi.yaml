@@ -5,7 +5,7 @@ info:
   version: "1"
   description: >-
     Searches for neural network architectures. nas web answers only the requests in /api/, a core node of a cluster
-    all requests, and a worker node only /status, /metrics, /alive and /ready. Keys are only ever added. A number
+    all requests, and a worker node only /metrics, /alive and /ready. Keys are only ever added. A number
     that is unknown or infinite is null. Times are in seconds, entropies in nats per cell.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
@@ -13,6 +13,7 @@ servers:
     description: a node on this machine
   - url: http://127.0.0.1:8700
     description: nas web
+security: [{token: []}]
 paths:
   /status:
     get:
@@ -28,7 +29,6 @@ paths:
   /search:
     post:
       summary: Submit a search
-      security: [{token: []}]
       requestBody:
         required: true
         content:
@@ -52,7 +52,6 @@ paths:
   /search/pause:
     post:
       summary: Lease no more tasks
-      security: [{token: []}]
       requestBody:
         content:
           application/json: {schema: {type: object, properties: {run: {$ref: "#/components/schemas/SearchName"}}}}
@@ -60,7 +59,6 @@ paths:
   /search/resume:
     post:
       summary: Continue a paused search, or a stopped or failed search that the body names
-      security: [{token: []}]
       requestBody:
         content:
           application/json: {schema: {type: object, properties: {run: {$ref: "#/components/schemas/SearchName"}}}}
@@ -68,7 +66,6 @@ paths:
   /search/amend:
     post:
       summary: Continue a stopped, failed or finished search with other settings
-      security: [{token: []}]
       requestBody:
         required: true
         content:
@@ -84,7 +81,6 @@ paths:
   /search/stop:
     post:
       summary: End a search and save its results so far
-      security: [{token: []}]
       requestBody:
         content:
           application/json: {schema: {type: object, properties: {run: {$ref: "#/components/schemas/SearchName"}}}}
@@ -92,7 +88,6 @@ paths:
   /search/remove:
     post:
       summary: Delete an ended search with all its files, also on the worker nodes
-      security: [{token: []}]
       requestBody:
         required: true
         content:
@@ -105,7 +100,6 @@ paths:
         The message is the start of the body's SHA-256. It is the value for nas.run.code or nas.run.data in a search that is
         submitted or amended within an hour. The files may have 4 GiB together, and those of code 50 MiB. An entry with the
         comment "executable" gets that permission. A request without a body asks for room, and gets 400 if there is enough.
-      security: [{token: []}]
       parameters:
         - {name: bytes, in: query, schema: {type: integer}, description: The size of the files. The status is 409 if the node cannot take them.}
         - {name: path, in: query, schema: {type: string}, description: "If the node has this file, it answers with an empty message in place of that 409."}
@@ -119,7 +113,6 @@ paths:
   /search/priority:
     post:
       summary: Change the priority of a search
-      security: [{token: []}]
       requestBody:
         required: true
         content:
@@ -132,7 +125,6 @@ paths:
   /search/weight:
     post:
       summary: Change the weight of a search
-      security: [{token: []}]
       requestBody:
         required: true
         content:
@@ -145,16 +137,17 @@ paths:
   /nodes/{node}/drain:
     post:
       summary: Let a worker node finish its leases and leave
-      security: [{token: []}]
       parameters: [{name: node, in: path, required: true, schema: {type: string}, description: name or address}]
       responses: {"200": {$ref: "#/components/responses/Message"}, "409": {$ref: "#/components/responses/Message"}}
   /metrics:
     get:
       summary: Metrics for Prometheus
+      security: []
       responses: {"200": {description: OK, content: {text/plain: {}}}}
   /alive:
     get:
       summary: Answers while the process works
+      security: []
       responses: {"200": {description: OK}}
   /cluster/members:
     get:
@@ -163,6 +156,7 @@ paths:
   /ready:
     get:
       summary: Whether the node is a member of the cluster, and the disk of its runs answers
+      security: []
       responses: {"200": {description: OK}, "503": {$ref: "#/components/responses/Message"}}
   /api/place:
     get:
@@ -711,7 +705,12 @@ paths:
       responses: {"200": {description: OK, content: {text/event-stream: {}}}}
 components:
   securitySchemes:
-    token: {type: http, scheme: bearer, description: nas.cluster.http.token or the file http-token of the core node}
+    token:
+      type: http
+      scheme: bearer
+      description: >-
+        nas.cluster.http.token or the file http-token of the core node, or the token in the address that nas web prints.
+        A request without it gets 401. A POST of a form with the field token, and without this header, counts as a GET.
   parameters:
     run:
       name: run

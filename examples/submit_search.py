@@ -15,12 +15,12 @@ import urllib.parse
 import urllib.request
 
 
-def request(url, token=None, body=None, missing=None):
+def request(url, token, body=None, missing=None):
     """Sends a request and returns the JSON answer, or `missing` if the status is 404 or 422.
 
     Ends the program if the cluster rejects the request.
     """
-    headers = {"Authorization": f"Bearer {token}"} if token else {}
+    headers = {"Authorization": f"Bearer {token}"}
     data = json.dumps(body).encode() if body is not None else None
     try:
         with urllib.request.urlopen(urllib.request.Request(url, data, headers)) as answer:
@@ -31,14 +31,15 @@ def request(url, token=None, body=None, missing=None):
         sys.exit(json.load(error)["message"])
 
 
-def follow(core, run):
+def follow(core, token, run):
     """Prints each epoch when it has ended. Returns the run when the search is over."""
     url = f"{core}/api/run?run={urllib.parse.quote(run)}"
     printed = 0
     starting = {"state": "queued", "curve": [], "epochs_planned": 0}
-    with urllib.request.urlopen(f"{core}/api/changes") as changes:
+    events = urllib.request.Request(f"{core}/api/changes", headers={"Authorization": f"Bearer {token}"})
+    with urllib.request.urlopen(events) as changes:
         while True:
-            state = request(url, missing=starting)
+            state = request(url, token, missing=starting)
             curve = state["curve"]
             for epoch in range(printed, len(curve)):
                 print(f"epoch {epoch + 1} of {state['epochs_planned']}: mean perplexity {curve[epoch]}")
@@ -66,7 +67,7 @@ def main():
         f"{given.core}/search", token, {"run": given.run, "config": given.config.read_text()}
     )["message"]
     print("submitted", run)
-    best = follow(given.core, run)["best"]
+    best = follow(given.core, token, run)["best"]
     if best is None:
         sys.exit("the search ended without a cell")
     print(f"best cell: {best['text']}, perplexity {best['perplexity']:.2f}")

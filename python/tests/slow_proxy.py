@@ -11,7 +11,7 @@ from pathlib import Path
 
 import actornas
 from actornas._client.launcher import call, find
-from cluster_case import ClusterCase, free_ports
+from cluster_case import TOKEN, ClusterCase, free_ports
 
 MANUAL = Path(__file__).resolve().parents[2] / "docs/cluster-reference.md"
 
@@ -72,7 +72,9 @@ class ProxyTest(ClusterCase):
             self.assertIn("status 502", call("status", f"--core={address}").stderr)
 
     def test_the_page_gets_each_event_at_once(self):
-        with urllib.request.urlopen(self.proxy(self.cluster) + "/api/changes", timeout=10) as events:
+        address = self.proxy(self.cluster) + "/api/changes"
+        request = urllib.request.Request(address, headers={"Authorization": f"Bearer {TOKEN}"})
+        with urllib.request.urlopen(request, timeout=10) as events:
             self.search()
 
             self.assertIn(b"runs", next(line for line in events if line.startswith(b"event:")))

@@ -20,6 +20,7 @@ import akka.cluster.typed.JoinSeedNodes;
 import akka.cluster.typed.SingletonActor;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.ServerBinding;
+import akka.http.javadsl.server.Directives;
 import akka.http.javadsl.server.Route;
 import akka.io.Tcp;
 import akka.management.cluster.bootstrap.ClusterBootstrap;
@@ -54,7 +55,9 @@ import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.WorkFolders;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.Gpus;
+import org.actornas.web.AccessToken;
 import org.actornas.web.KnownHosts;
+import org.actornas.web.PageFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -111,7 +114,7 @@ public final class ClusterNode {
    * @param akka the user's Akka settings
    * @param code the version and commit of the program
    * @param pages a function that creates the routes that a core node serves in addition to {@link
-   *     HttpApi}
+   *     HttpApi}. They need the token
    * @throws SearchFailedException if an address or a port cannot be used
    */
   public static ClusterNode start(
@@ -323,11 +326,13 @@ public final class ClusterNode {
     ClusterConfig.Http http = settings.cluster().access().http();
     try {
       HttpApi api = new HttpApi(system, host, token(), this::missing, metrics, disk);
+      Route health = AkkaManagement.get(system).getRoutes();
       Route all =
-          (settings.cluster().isCore()
-                  ? api.route().orElse(api.upload(uploads)).orElse(pages.apply(system))
-                  : api.route())
-              .orElse(AkkaManagement.get(system).getRoutes());
+          settings.cluster().isCore()
+              ? api.route(
+                  health.orElse(new PageFiles(system).route()),
+                  api.upload(uploads).orElse(pages.apply(system)))
+              : api.route(health, Directives.reject());
       return Http.get(system)
           .newServerAt(http.host(), http.port())
           .bind(
@@ -350,14 +355,14 @@ public final class ClusterNode {
     return Membership.missing(settings.cluster(), Cluster.get(system).selfMember().status());
   }
 
-  private Optional<HttpToken> token() throws IOException {
+  private Optional<AccessToken> token() throws IOException {
     ClusterConfig cluster = settings.cluster();
-    if (!cluster.access().http().token().isEmpty()) {
-      return Optional.of(HttpToken.of(cluster.access().http().token()));
+    if (!cluster.isCore()) {
+      return Optional.empty();
     }
-    return cluster.isCore()
-        ? Optional.of(HttpToken.kept(cluster.storage().directory()))
-        : Optional.empty();
+    String given = cluster.access().http().token();
+    return Optional.of(
+        given.isEmpty() ? HttpToken.kept(cluster.storage().directory()) : new AccessToken(given));
   }
 
   /** Makes the node leave the cluster and end. Returns at once. */

@@ -52,6 +52,7 @@ import org.actornas.runs.json.JsonText;
 import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.search.logging.RunLogging;
 import org.actornas.search.text.FailureText;
+import org.actornas.web.AccessToken;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,14 +79,14 @@ import org.slf4j.LoggerFactory;
  *
  * {@code run} is optional. A command may omit it if exactly one search is open.
  *
- * <p>POST requests need the token: {@code Authorization: Bearer ...}. The status is 401 for a wrong
- * token, 409 for a rejected command, and 503 if the node is not in a cluster or no node hosts the
- * searches at the moment. A command with the header {@code Idempotency-Key} gets 202 while it takes
- * longer, and the same request then waits for its answer again.
+ * <p>All but the last three need the token: {@code Authorization: Bearer ...}, and only a core node
+ * answers them. The status is 401 for a wrong token, 409 for a rejected command, and 503 if the
+ * node is not in a cluster or no node hosts the searches at the moment. A command with the header
+ * {@code Idempotency-Key} gets 202 while it takes longer, and the same request then waits for its
+ * answer again.
  */
 final class HttpApi extends AllDirectives {
   private static final Logger LOG = LoggerFactory.getLogger(HttpApi.class);
-  private static final String BEARER = "Bearer ";
 
   /** How long one request waits for the answer to a command. */
   private static final Duration PATIENCE = Duration.ofSeconds(25);
@@ -100,7 +101,7 @@ final class HttpApi extends AllDirectives {
 
   private final ActorSystem<?> system;
   private final ActorRef<HostProtocol> host;
-  private final Optional<HttpToken> token;
+  private final Optional<AccessToken> token;
   private final Supplier<Optional<String>> outside;
   private final NodeMetrics metrics;
   private final RunsDisk disk;
@@ -112,14 +113,14 @@ final class HttpApi extends AllDirectives {
   private final Map<String, CompletableFuture<HttpResponse>> commands = new ConcurrentHashMap<>();
 
   /**
-   * @param token the token that POST requests must present. If it is empty, they are all rejected
+   * @param token the token that requests must present; empty unless this is a core node
    * @param outside a supplier of the reason why this node is not a member of a cluster; empty if it
    *     is a member
    */
   HttpApi(
       ActorSystem<?> system,
       ActorRef<HostProtocol> host,
-      Optional<HttpToken> token,
+      Optional<AccessToken> token,
       Supplier<Optional<String>> outside,
       NodeMetrics metrics,
       RunsDisk disk) {
@@ -131,7 +132,24 @@ final class HttpApi extends AllDirectives {
     this.token = token;
   }
 
-  Route route() {
+  /**
+   * @param open further routes that need no token
+   * @param guarded further routes that need the token
+   */
+  Route route(Route open, Route guarded) {
+    Route noCore =
+        complete(
+            rejection(
+                StatusCodes.FORBIDDEN,
+                "this is a worker node, which serves only health and metrics. Ask a core node"));
+    return concat(
+        path("metrics", () -> get(this::metrics)),
+        path("ready", () -> get(() -> asMember(this::ready))),
+        open,
+        token.map(known -> known.only(ofCluster().orElse(guarded))).orElse(noCore));
+  }
+
+  private Route ofCluster() {
     return concat(
         path("status", () -> get(this::status)),
         pathPrefix(
@@ -140,33 +158,28 @@ final class HttpApi extends AllDirectives {
                 path(
                     "members",
                     () -> get(() -> complete(json(StatusCodes.OK, MemberList.of(system)))))),
-        path("metrics", () -> get(this::metrics)),
-        path("ready", () -> get(() -> asMember(this::ready))),
         pathPrefix(
             "search",
             () ->
                 post(
                     () ->
-                        allowed(
-                            () ->
-                                concat(
-                                    pathEndOrSingleSlash(
-                                        () ->
-                                            extractRequest(
-                                                request -> body(body -> submit(body, request)))),
-                                    search("pause", HostProtocol.Pause::new),
-                                    search("resume", HostProtocol.Continue::new),
-                                    search("stop", HttpApi::stop),
-                                    search("remove", HostProtocol.Remove::new),
-                                    path("amend", () -> body(this::amend)),
-                                    path("priority", () -> body(this::prioritize)),
-                                    path("weight", () -> body(this::weigh)))))),
+                        concat(
+                            pathEndOrSingleSlash(
+                                () ->
+                                    extractRequest(request -> body(body -> submit(body, request)))),
+                            search("pause", HostProtocol.Pause::new),
+                            search("resume", HostProtocol.Continue::new),
+                            search("stop", HttpApi::stop),
+                            search("remove", HostProtocol.Remove::new),
+                            path("amend", () -> body(this::amend)),
+                            path("priority", () -> body(this::prioritize)),
+                            path("weight", () -> body(this::weigh))))),
         pathPrefix(
             "nodes",
             () ->
                 path(
                     akka.http.javadsl.server.PathMatchers.segment().slash("drain"),
-                    name -> post(() -> allowed(() -> drain(name))))));
+                    name -> post(() -> drain(name)))));
   }
 
   /** The route by which a core node takes snapshots. */
@@ -178,10 +191,7 @@ final class HttpApi extends AllDirectives {
         () ->
             post(
                 () ->
-                    allowed(
-                        () ->
-                            withSizeLimit(
-                                most, () -> extractRequest(request -> save(uploads, request))))));
+                    withSizeLimit(most, () -> extractRequest(request -> save(uploads, request)))));
   }
 
   private Route save(Uploads uploads, HttpRequest request) {
@@ -265,30 +275,6 @@ final class HttpApi extends AllDirectives {
     return path(name, () -> body(body -> command(name, to -> command.apply(body.run(), to))));
   }
 
-  private Route allowed(Supplier<Route> inner) {
-    return optionalHeaderValueByName(
-        "Authorization",
-        header -> {
-          if (token.isEmpty()) {
-            return complete(
-                rejection(StatusCodes.FORBIDDEN, "this node takes no changes; ask a core node"));
-          }
-          boolean known =
-              header
-                  .filter(value -> value.startsWith(BEARER))
-                  .filter(value -> token.get().is(value.substring(BEARER.length())))
-                  .isPresent();
-          return known
-              ? inner.get()
-              : complete(
-                  rejection(
-                      StatusCodes.UNAUTHORIZED,
-                      header.isPresent()
-                          ? "the token is not this node's"
-                          : "this needs the token of the node"));
-        });
-  }
-
   /** Runs a route only if this node is a member of a cluster. */
   private Route asMember(Supplier<Route> inner) {
     return outside
@@ -326,7 +312,7 @@ final class HttpApi extends AllDirectives {
 
   /**
    * Serves this node's metrics. The search metrics are the same on every node. To limit duplicates
-   * in Prometheus, only nodes that have an HTTP token (normally the core nodes) include them.
+   * in Prometheus, only the core nodes include them.
    */
   private Route metrics() {
     CompletionStage<Optional<Overview>> overview =

@@ -53,6 +53,10 @@ final class NodeAkka {
     keys.put(
         BOOTSTRAP + "contact-point-discovery.required-contact-point-nr",
         cluster.joining().coreNodes());
+    if (cluster.joining().discovery() == ClusterConfig.Discovery.SEEDS) {
+      // this route lists the members' addresses without a token, and only pods need it
+      keys.put("akka.management.http.routes.cluster-bootstrap", "");
+    }
     return tls(cluster.access().tls())
         .withFallback(VersionCheck.identity(name, code))
         .withFallback(own)

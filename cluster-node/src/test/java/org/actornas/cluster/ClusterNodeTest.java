@@ -166,6 +166,8 @@ class ClusterNodeTest {
       }
       assertThat(answer(port, "proxy.example:443", "/metrics")).startsWith("HTTP/1.1 200");
       assertThat(answer(port, "localhost", "/metrics")).startsWith("HTTP/1.1 200");
+      assertThat(answer(port, "localhost", "/alive")).startsWith("HTTP/1.1 200");
+      assertThat(answer(port, "localhost", "/bootstrap/seed-nodes")).startsWith("HTTP/1.1 403");
     } finally {
       worker.end();
       worker.await();

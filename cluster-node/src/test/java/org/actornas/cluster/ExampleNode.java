@@ -5,6 +5,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.http.javadsl.Http;
+import akka.http.javadsl.server.Directives;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Lease.LeaseId;
 import org.actornas.protocol.work.Report;
 import org.actornas.runs.results.Metric;
+import org.actornas.web.AccessToken;
 
 /**
  * Serves the real {@link HttpApi} for an example cluster in which every optional value is known.
@@ -52,14 +54,14 @@ public final class ExampleNode {
         new HttpApi(
             system,
             host,
-            Optional.of(HttpToken.of(token)),
+            Optional.of(new AccessToken(token)),
             Optional::empty,
             new NodeMetrics(),
             new RunsDisk(Path.of(""), System::nanoTime));
     int port =
         Http.get(system)
             .newServerAt("127.0.0.1", 0)
-            .bind(api.route())
+            .bind(api.route(Directives.reject(), Directives.reject()))
             .toCompletableFuture()
             .join()
             .localAddress()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.http.javadsl.Http;
+import akka.http.javadsl.server.Directives;
 import com.typesafe.config.ConfigFactory;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,6 +23,7 @@ import org.actornas.protocol.HostProtocol.Answered;
 import org.actornas.protocol.HostProtocol.Overview;
 import org.actornas.protocol.HostProtocol.SearchStatus;
 import org.actornas.protocol.cluster.SearchStage;
+import org.actornas.web.AccessToken;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -54,7 +56,7 @@ class HttpApiTest {
   @BeforeEach
   void listen() {
     host = kit.createTestProbe();
-    node = listen(Optional.of(HttpToken.of(TOKEN)));
+    node = listen(Optional.of(new AccessToken(TOKEN)));
     nodeWithoutToken = listen(Optional.empty());
   }
 
@@ -63,13 +65,13 @@ class HttpApiTest {
     host.stop();
   }
 
-  private URI listen(Optional<HttpToken> token) {
+  private URI listen(Optional<AccessToken> token) {
     int port =
         Http.get(kit.system())
             .newServerAt("127.0.0.1", 0)
             .bind(
                 new HttpApi(kit.system(), host.ref(), token, () -> outside, new NodeMetrics(), disk)
-                    .route())
+                    .route(Directives.reject(), Directives.complete("a page")))
             .toCompletableFuture()
             .join()
             .localAddress()
@@ -82,6 +84,11 @@ class HttpApiTest {
   }
 
   private CompletableFuture<HttpResponse<String>> get(String path) {
+    return send(
+        HttpRequest.newBuilder(node.resolve(path)).header("Authorization", "Bearer " + TOKEN));
+  }
+
+  private CompletableFuture<HttpResponse<String>> withoutToken(String path) {
     return send(HttpRequest.newBuilder(node.resolve(path)));
   }
 
@@ -103,7 +110,7 @@ class HttpApiTest {
     disk.logs().execute(repaired::join);
     Awaitility.await().until(() -> now.addAndGet(20_000_000_000L) > 0 && disk.stall().isPresent());
 
-    require(get("/ready").join(), 503, "the disk of the folder /runs has not answered");
+    require(withoutToken("/ready").join(), 503, "the disk of the folder /runs has not answered");
     CompletableFuture<HttpResponse<String>> status = get("/status");
     host.expectMessageClass(HostProtocol.GetOverview.class)
         .replyTo()
@@ -111,7 +118,7 @@ class HttpApiTest {
     require(status.join(), 200, "\"disk\":\"the disk of the folder /runs");
 
     repaired.complete(null);
-    Awaitility.await().until(() -> get("/ready").join().statusCode() == 200);
+    Awaitility.await().until(() -> withoutToken("/ready").join().statusCode() == 200);
   }
 
   @Test
@@ -132,7 +139,29 @@ class HttpApiTest {
   }
 
   @Test
-  void anybody_can_read_the_status() {
+  void reading_needs_the_token_and_a_core_node() {
+    for (String path : List.of("/status", "/cluster/members", "/api/runs")) {
+      require(withoutToken(path).join(), 401, "token");
+      require(
+          send(HttpRequest.newBuilder(nodeWithoutToken.resolve(path))).join(), 403, "core node");
+    }
+    require(get("/api/runs").join(), 200, "a page");
+    host.expectNoMessage();
+  }
+
+  @Test
+  void a_form_with_the_token_changes_nothing() {
+    HttpRequest.Builder form =
+        HttpRequest.newBuilder(node.resolve("/nodes/worker-1/drain"))
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .POST(HttpRequest.BodyPublishers.ofString("token=" + TOKEN));
+
+    require(send(form).join(), 200, "a page");
+    host.expectNoMessage();
+  }
+
+  @Test
+  void the_status_has_the_stage_of_a_search() {
     CompletableFuture<HttpResponse<String>> response = get("/status");
 
     host.expectMessageClass(HostProtocol.GetOverview.class)
@@ -158,7 +187,7 @@ class HttpApiTest {
 
   @Test
   void prometheus_can_read_the_metrics_of_every_node() {
-    CompletableFuture<HttpResponse<String>> response = get("/metrics");
+    CompletableFuture<HttpResponse<String>> response = withoutToken("/metrics");
     host.expectMessageClass(HostProtocol.GetOverview.class)
         .replyTo()
         .tell(
@@ -268,11 +297,11 @@ class HttpApiTest {
 
   @Test
   void a_node_outside_a_cluster_is_not_ready_and_says_why() {
-    require(get("/ready").join(), 200, "ready");
+    require(withoutToken("/ready").join(), 200, "ready");
 
     outside = Optional.of("this node is not in a cluster yet");
 
-    require(get("/ready").join(), 503, "not in a cluster yet");
+    require(withoutToken("/ready").join(), 503, "not in a cluster yet");
     require(get("/status").join(), 503, "not in a cluster yet");
   }
 }

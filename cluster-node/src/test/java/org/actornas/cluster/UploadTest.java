@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.http.javadsl.Http;
+import akka.http.javadsl.server.Directives;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -27,6 +28,7 @@ import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SnapshotKind;
+import org.actornas.web.AccessToken;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -59,14 +61,14 @@ class UploadTest {
         new HttpApi(
             kit.system(),
             kit.system().ignoreRef(),
-            Optional.of(HttpToken.of(TOKEN)),
+            Optional.of(new AccessToken(TOKEN)),
             Optional::empty,
             new NodeMetrics(),
             new RunsDisk(dir, System::nanoTime));
     int port =
         Http.get(kit.system())
             .newServerAt("127.0.0.1", 0)
-            .bind(api.upload(uploads))
+            .bind(api.route(Directives.reject(), api.upload(uploads)))
             .toCompletableFuture()
             .join()
             .localAddress()

@@ -192,8 +192,10 @@ class SupernetResultsTest {
   }
 
   @Test
-  void fetch_names_the_weights(@TempDir Path out) {
-    assertThat(nas("fetch", "won", "--core", server.address(), "--out=" + out))
+  void fetch_names_the_weights(@TempDir Path out) throws Exception {
+    String token = WebClient.tokenOption(server, folder);
+
+    assertThat(nas("fetch", "won", "--core", server.address(), token, "--out=" + out))
         .contains("the trained weights are in " + out.resolve("weights.safetensors"))
         .doesNotContainPattern(OF_CELLS);
   }
@@ -222,7 +224,7 @@ class SupernetResultsTest {
   @EnabledIf(value = "org.actornas.web.Browser#isInstalled", disabledReason = Browser.MISSING)
   void the_page_has_the_model_the_front_and_the_output() {
     try (Browser browser = Browser.open()) {
-      browser.show(server.address() + "/#/run/won/overview");
+      browser.show(server, "#/run/won/overview");
       browser.awaitTexts("a[href*='state=front']", "3 architectures");
       assertThat(browser.find("main").getText())
           .contains("validation reward", "test reward\n12.5", "Download the model")
@@ -230,14 +232,14 @@ class SupernetResultsTest {
       browser.link("output").click();
       browser.awaitTexts(".output pre", "<b>ready</b>");
 
-      browser.show(server.address() + "/#/run/untrained/overview?line=1");
+      browser.show(server, "#/run/untrained/overview?line=1");
       browser.awaitTexts("dialog .figures div:nth-child(2) dd", "shared");
       browser.awaitPart("main", "Training loss");
       assertThat(browser.find("main").getText())
           .contains("best perplexity", "with shared weights", "Download the result")
           .doesNotContain("baseline");
 
-      browser.show(server.address() + "/#/compare?run=won&run=untrained");
+      browser.show(server, "#/compare?run=won&run=untrained");
       browser.awaitTexts(".compared td:last-child", "12.5", "–");
       assertThat(browser.console()).isEmpty();
     }

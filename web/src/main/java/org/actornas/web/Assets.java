@@ -16,7 +16,7 @@ public final class Assets {
    */
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self'"
-          + " data: blob:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors"
+          + " data: blob:; connect-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors"
           + " 'none'";
 
   private static final Map<String, String> TYPES =

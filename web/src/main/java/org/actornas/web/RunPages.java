@@ -5,7 +5,6 @@ import akka.http.javadsl.marshalling.sse.EventStreamMarshalling;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
 import akka.http.javadsl.server.AllDirectives;
-import akka.http.javadsl.server.PathMatchers;
 import akka.http.javadsl.server.Route;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,8 +36,8 @@ import org.actornas.search.logging.RecordedLog;
 import org.actornas.web.Requests.MissingException;
 
 /**
- * Serves the web page at {@code /}, its files in {@code /assets/} and its data in {@code /api/}. No
- * endpoint changes a search. docs/openapi.yaml describes the requests.
+ * Serves the data of the web page in {@code /api/}. The caller puts the route behind an {@link
+ * AccessToken}. No endpoint changes a search. docs/openapi.yaml describes the requests.
  */
 public final class RunPages extends AllDirectives {
 
@@ -86,12 +85,7 @@ public final class RunPages extends AllDirectives {
   }
 
   public Route route() {
-    return get(
-        () ->
-            concat(
-                pathEndOrSingleSlash(() -> asset("index.html")),
-                path(PathMatchers.segment("assets").slash(PathMatchers.segment()), this::asset),
-                pathPrefix("api", this::data)));
+    return get(() -> pathPrefix("api", this::data));
   }
 
   private Route data() {
@@ -343,12 +337,5 @@ public final class RunPages extends AllDirectives {
       folders.add(run(name).folder());
     }
     return Requests.file("text/html; charset=UTF-8", ReportPage.of(folders));
-  }
-
-  private Route asset(String name) {
-    return requests.response(
-        parameters ->
-            Assets.response(name)
-                .orElseThrow(() -> new MissingException("the page has no file " + name)));
   }
 }

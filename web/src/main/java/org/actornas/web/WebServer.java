@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.ServerBinding;
+import akka.http.javadsl.server.Route;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,14 +15,16 @@ import org.actornas.search.lifecycle.LatestModel;
 public final class WebServer implements AutoCloseable {
   private final ActorSystem<Void> system;
   private final String address;
+  private final AccessToken token;
 
-  private WebServer(ActorSystem<Void> system, String address) {
+  private WebServer(ActorSystem<Void> system, String address, AccessToken token) {
+    this.token = token;
     this.system = system;
     this.address = address;
   }
 
   /**
-   * Starts a server.
+   * Starts a server with a random token.
    *
    * @param runs the folder of the runs
    * @param port the port; 0 for any free port
@@ -47,27 +50,39 @@ public final class WebServer implements AutoCloseable {
             folder,
             new RunPages.Place(folder.toString(), version, false),
             LatestModel::of);
+    AccessToken token = AccessToken.random();
+    Route all = new PageFiles(system).route().orElse(token.only(pages.route()));
     try {
       ServerBinding binding =
           Http.get(system)
               .newServerAt(host, port)
-              .bind(new KnownHosts(host, allowedHosts, "--allowed-host").only(pages.route()))
+              .bind(new KnownHosts(host, allowedHosts, "--allowed-host").only(all))
               .toCompletableFuture()
               .get();
       return new WebServer(
           system,
           "http://%s:%d"
               .formatted(
-                  host.contains(":") ? "[" + host + "]" : host, binding.localAddress().getPort()));
+                  host.contains(":") ? "[" + host + "]" : host, binding.localAddress().getPort()),
+          token);
     } catch (ExecutionException | InterruptedException e) {
       system.terminate();
       throw e;
     }
   }
 
-  /** The address for browsers. */
+  /** The address of the server, without its token. */
   public String address() {
     return address;
+  }
+
+  public AccessToken token() {
+    return token;
+  }
+
+  /** The address for browsers. They send its fragment, which has the token, to no server. */
+  public String link() {
+    return address + "/#token=" + token.text();
   }
 
   /** Stops the server and waits until it has ended. */

@@ -1,8 +1,9 @@
 /* The shell of the page: it shows the view that the address names. */
 import { html, render, useEffect, useRef, useState } from './preact.js';
-import { url, useAnswer, useConnected } from './server.js';
+import { url, useAnswer, useConnection } from './server.js';
 import { address, route } from './route.js';
 import { State, Waiting } from './parts.js';
+import { TokenForm } from './token-form.js';
 import { Runs } from './runs.js';
 import { isSupernet, Overview } from './overview.js';
 import { Architectures } from './architectures.js';
@@ -23,7 +24,7 @@ const RUN_VIEWS = {
 function App() {
   const [{ path, query }, setRoute] = useState(route());
   const { answer: place, error } = useAnswer('api/place');
-  const connected = useConnected();
+  const connection = useConnection();
   const main = useRef();
   useEffect(() => {
     const change = () => setRoute(route());
@@ -40,6 +41,7 @@ function App() {
     scrollTo(0, 0);
     main.current.querySelector('h1')?.focus({ preventScroll: true }); // a screen reader reads the new view
   }, [where]);
+  if (connection === 'rejected') return html`<main ref=${main}><${TokenForm} /></main>`;
   const skip = event => {
     event.preventDefault(); // the address must keep the name of the view
     main.current.focus();
@@ -56,9 +58,11 @@ function App() {
       </nav>
       <span class="soft place" title=${place?.version}>${place?.folder}</span>
     </header>
-    ${!connected && html`
-      <p class="gone" role="alert">The server does not answer, so the page shows its last data.
-        Start ${place?.cluster ? 'the node' : html`<code>nas web</code>`} again, and the page continues by itself.</p>`}
+    ${connection === 'lost' && html`
+      <p class="gone" role="alert">The server does not answer, so the page shows its last data.${' '}
+        ${place?.cluster
+          ? 'Start the node again, and the page continues by itself.'
+          : html`Start <code>nas web</code> again, and open its new address.`}</p>`}
     ${place?.cluster && html`<${DiskTrouble} />`}
     <main id="main" ref=${main} tabindex="-1">
       ${place

@@ -1,7 +1,7 @@
 /* An architecture: its choices, its drawing if it has one, and files to save. Each function takes the
    answer of api/run as detail, and an architecture as {decisions, choices}. */
 import { html, useState } from './preact.js';
-import { url } from './server.js';
+import { url, useDrawing } from './server.js';
 import { decimal, short, trialTime } from './format.js';
 import { columnOf, numberOf, stageName, valueText, words } from './objective.js';
 import { Headings } from './parts.js';
@@ -78,7 +78,12 @@ export function Picture({ detail, architecture }) {
   if (!detail.has_drawings) return html`<${Choices} ...${{ detail, architecture }} />`;
   const chosen = active(detail, architecture).map(([name, choice]) => `${name} ${choice}`).join(', ');
   const drawing = url('api/drawing', { run: detail.run, decisions: decisions.join(',') });
-  return html`<img class="drawing" src=${drawing} alt=${`The ${detail.noun} with ${chosen}`} />`;
+  return html`<${Drawing} path=${drawing} alt=${`The ${detail.noun} with ${chosen}`} />`;
+}
+
+function Drawing({ path, alt }) {
+  const source = useDrawing(path);
+  return source && html`<img class="drawing" src=${source} alt=${alt} />`;
 }
 
 /* The architecture as text, with a button to copy it. Browsers offer the clipboard only to pages of this

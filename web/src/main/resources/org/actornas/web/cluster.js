@@ -9,29 +9,18 @@ import { Headings, State, Waiting } from './parts.js';
 const INTERVAL_MS = 2000;
 const OPEN = ['queued', 'starting', 'running', 'paused', 'broken'];
 const LISTED = [...OPEN, 'stopped', 'failed']; // a stopped or failed search can be selected and resumed
-const TOKEN = 'actor-nas-token';
 
 export function Cluster() {
   const [chosen, setChosen] = useState(''); // the search that is shown; empty for the first one
   const { answer, error } = useAnswer(`status?run=${encodeURIComponent(chosen)}`, { interval: INTERVAL_MS });
   const [message, setMessage] = useState(null); // {text, failed}
-  const [waiting, setWaiting] = useState(null); // a command that waits until the user has entered a token
   const [submitting, setSubmitting] = useState(false);
 
   async function send(command) {
-    const token = sessionStorage.getItem(TOKEN);
-    if (!token) {
-      setWaiting(command);
-      return;
-    }
     try {
-      const reply = await post(command.path, token, command.body);
+      const reply = await post(command.path, command.body);
       setMessage({ text: command.body?.config ? `The cluster accepts the search as ${reply.message}.` : reply.message });
     } catch (problem) {
-      if (problem.status === 401) {
-        sessionStorage.removeItem(TOKEN);
-        setWaiting(command);
-      }
       setMessage({ text: problem.message, failed: true });
     }
   }
@@ -47,11 +36,6 @@ export function Cluster() {
     if (confirm(`Drain ${node}? Its workers finish their leases, then the node leaves.`)) {
       send({ path: `nodes/${encodeURIComponent(node)}/drain` });
     }
-  };
-  const authorize = token => {
-    sessionStorage.setItem(TOKEN, token);
-    setWaiting(null);
-    send(waiting);
   };
 
   if (!answer) return html`<h1 tabindex="-1">Cluster</h1><${Waiting} error=${error} />`;
@@ -74,7 +58,6 @@ export function Cluster() {
     <//>
     <${Nodes} nodes=${answer.nodes} search=${answer.search} drain=${drain} />
     ${answer.workers?.length > 0 && html`<${Workers} workers=${answer.workers} />`}
-    ${waiting && html`<${TokenDialog} use=${authorize} close=${() => setWaiting(null)} />`}
     ${submitting && html`<${SubmitDialog} close=${() => setSubmitting(false)}
       submit=${fields => {
         setSubmitting(false);
@@ -235,15 +218,6 @@ function Form({ title, action, use, close, children }) {
           <button type="button" onClick=${() => dialog.current.close()}>Cancel</button></p>
       </form>
     </dialog>`;
-}
-
-function TokenDialog({ use, close }) {
-  return html`
-    <${Form} title="Token" action="Continue" use=${fields => use(fields.token.trim())} close=${close}>
-      <p>Commands need the cluster's token: <code>nas.cluster.http.token</code>, or the file <code>http-token</code>
-        in the core node's folder. This tab remembers it until it is closed.</p>
-      <label>Token <input type="password" name="token" required autocomplete="off" /></label>
-    <//>`;
 }
 
 function SubmitDialog({ submit, close }) {

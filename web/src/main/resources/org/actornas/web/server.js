@@ -1,7 +1,9 @@
 /* Requests to the server, and its news about changed runs. */
 import { useEffect, useState } from './preact.js';
 import { asShown } from './objective.js';
+import { token } from './token.js';
 
+const UNAUTHORIZED = 401;
 const RETRY_MS = 2000;
 const LONGEST_REST_MS = 5000;
 const REST = 4; // after a request, a view waits this many times as long, so that it does not slow a large search
@@ -18,11 +20,15 @@ export function url(path, parameters) {
   return String(search) ? path + '?' + search : path;
 }
 
+function send(path, { headers, ...options } = {}) {
+  return fetch(path, { ...options, headers: { ...headers, Authorization: 'Bearer ' + token() } });
+}
+
 /* Sends a request and returns the text of the answer. If the server reports an error, throws its message. */
 async function text(path, options) {
   let response;
   try {
-    response = await fetch(path, options);
+    response = await send(path, options);
   } catch {
     throw new Error('The server does not answer.');
   }
@@ -37,39 +43,56 @@ async function text(path, options) {
   throw Object.assign(new Error(message), { status: response.status });
 }
 
-export async function post(path, token, body) {
-  const headers = { Authorization: 'Bearer ' + token, 'Content-Type': 'application/json' };
+export async function post(path, body) {
+  const headers = { 'Content-Type': 'application/json' };
   return JSON.parse(await text(path, { method: 'POST', headers, body: JSON.stringify(body) }));
 }
 
 const listeners = new Set();
-let connected = true;
-let source;
+let connection = 'open'; // or 'lost', or 'rejected' if the server does not accept the token
+let listening;
 
 /* Tells the listeners which runs have changed. Without a list of runs, any run may have changed. */
 function tell(runs) {
   listeners.forEach(listener => listener(runs));
 }
 
-function connect() {
-  source = new EventSource('api/changes');
-  source.addEventListener('runs', event => tell(JSON.parse(event.data)));
-  source.onopen = () => {
-    if (connected) return;
-    connected = true;
-    tell();
-  };
-  source.onerror = () => {
-    connected = false;
-    tell([]);
-    if (source.readyState === EventSource.CLOSED && !document.hidden) setTimeout(connect, RETRY_MS);
-  };
+function setConnection(state) {
+  if (state === connection) return;
+  connection = state;
+  tell(state === 'open' ? undefined : []);
+}
+
+/* Reads the server's events until they end. An EventSource could not send the token. */
+async function readEvents(response) {
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+  let rest = '';
+  for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
+    const lines = (rest + piece.value).split('\n');
+    rest = lines.pop();
+    lines.filter(line => line.startsWith('data:[')).forEach(line => tell(JSON.parse(line.slice('data:'.length))));
+  }
+}
+
+async function connect() {
+  listening = new AbortController();
+  const { signal } = listening;
+  while (!signal.aborted) {
+    const response = await send('api/changes', { signal }).catch(() => null);
+    if (response?.ok) {
+      setConnection('open');
+      await readEvents(response).catch(() => null); // the server has ended, or the page is hidden
+    }
+    if (signal.aborted) return;
+    setConnection(response?.status === UNAUTHORIZED ? 'rejected' : 'lost');
+    await new Promise(resolve => setTimeout(resolve, RETRY_MS));
+  }
 }
 connect();
 
 /* Browsers open at most six connections to a server, so hidden pages close theirs. */
 document.addEventListener('visibilitychange', () => {
-  source.close();
+  listening.abort();
   if (document.hidden) return;
   connect();
   tell();
@@ -85,11 +108,12 @@ export function onChange(run, action) {
   return () => listeners.delete(listener);
 }
 
-export function useConnected() {
-  const [now, setNow] = useState(connected);
+export function useConnection() {
+  const [now, setNow] = useState(connection);
   useEffect(() => {
-    const listener = () => setNow(connected);
+    const listener = () => setNow(connection);
     listeners.add(listener);
+    listener();
     return () => listeners.delete(listener);
   }, []);
   return now;
@@ -143,6 +167,20 @@ export function useAnswers(paths, { run, interval } = {}) {
 export function useAnswer(path, options) {
   const { answers, paths, error } = useAnswers([path], options);
   return { answer: answers?.[0], path: paths?.[0], error };
+}
+
+/* Loads an SVG drawing, and returns an address for an image, which could not send the token itself. */
+export function useDrawing(path) {
+  const [drawing, setDrawing] = useState({});
+  useEffect(() => {
+    let shown = true;
+    const show = source => shown && setDrawing({ path, source });
+    text(path).then(svg => show('data:image/svg+xml,' + encodeURIComponent(svg)), () => show(undefined));
+    return () => {
+      shown = false;
+    };
+  }, [path]);
+  return drawing.path === path ? drawing.source : undefined;
 }
 
 /* Loads the list of runs, and from then on only the runs that change. Returns {runs, error}. An unchanged run

@@ -3,9 +3,13 @@ package org.actornas.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.logging.Level;
 import org.actornas.search.TestMachine;
 import org.openqa.selenium.By;
@@ -23,6 +27,7 @@ public final class Browser implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final ChromeDriver driver;
+  private final Set<WebServer> entered = new HashSet<>();
 
   private Browser(ChromeDriver driver) {
     this.driver = driver;
@@ -52,6 +57,44 @@ public final class Browser implements AutoCloseable {
   public void show(String address) {
     driver.get("about:blank"); // forces a full page load
     driver.get(address);
+  }
+
+  /** Opens an address with a token, which the browser then remembers. */
+  public void enter(String link) {
+    show(link);
+    await().atMost(PATIENCE).until(() -> !String.valueOf(driver.getCurrentUrl()).contains("token"));
+  }
+
+  /** Shows a view of a server's page, such as {@code #/runs}. */
+  public void show(WebServer server, String view) {
+    if (entered.add(server)) {
+      enter(server.link());
+    }
+    show(server.address() + "/" + view);
+  }
+
+  /** Clicks a link, and returns the file that the browser saves in an empty folder. */
+  Path download(WebElement link, Path folder, String name) {
+    driver.executeCdpCommand(
+        "Browser.setDownloadBehavior",
+        Map.of("behavior", "allow", "downloadPath", folder.toString()));
+    link.click();
+    Path file = folder.resolve(name);
+    await().atMost(PATIENCE).until(() -> Files.exists(file) && Files.size(file) > 0);
+    return file;
+  }
+
+  /** Clicks a link that opens another tab, waits for a part of its title, and closes the tab. */
+  void awaitTab(WebElement link, String title) {
+    String first = driver.getWindowHandle();
+    link.click();
+    await().atMost(PATIENCE).until(() -> driver.getWindowHandles().size() > 1);
+    driver.getWindowHandles().stream()
+        .filter(tab -> !tab.equals(first))
+        .forEach(driver.switchTo()::window);
+    await().atMost(PATIENCE).untilAsserted(() -> assertThat(driver.getTitle()).contains(title));
+    driver.close();
+    driver.switchTo().window(first);
   }
 
   public WebElement find(String selector) {

@@ -52,7 +52,7 @@ class OverviewInBrowserTest {
   }
 
   private static void show(String run, String tab) {
-    browser.show(server.address() + "/#/run/" + run + "/" + tab);
+    browser.show(server, "#/run/" + run + "/" + tab);
     await()
         .atMost(Browser.PATIENCE)
         .until(
@@ -119,7 +119,7 @@ class OverviewInBrowserTest {
 
   @Test
   void the_list_has_the_time_of_all_phases() {
-    browser.show(server.address() + "/#/runs?filter=cell-finished");
+    browser.show(server, "#/runs?filter=cell-finished");
 
     browser.awaitPart(".runs tbody", "1m 44s");
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -70,13 +69,13 @@ class PageInBrowserTest {
   }
 
   @Test
-  void the_overview_offers_the_result_as_a_download() throws Exception {
+  void the_overview_offers_the_result_as_a_download(@TempDir Path downloads) throws Exception {
     show("#/run/run-program/overview");
     String button = "a.button[download][href$=run-program]";
     browser.awaitTexts(button, "Download the result (ZIP)");
-    URI address = URI.create(String.valueOf(browser.find(button).getDomProperty("href")));
+    Path file = browser.download(browser.find(button), downloads, "run-program-best.zip");
 
-    try (ZipInputStream zip = new ZipInputStream(address.toURL().openStream())) {
+    try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(file))) {
       assertThat(zip.getNextEntry().getName()).isEqualTo("best/");
       assertThat(zip.getNextEntry().getName()).isEqualTo("best/architecture.json");
     }
@@ -194,7 +193,8 @@ class PageInBrowserTest {
   }
 
   @Test
-  void cells_that_were_trained_from_scratch_are_drawn_and_exported() throws Exception {
+  void cells_that_were_trained_from_scratch_are_drawn_and_exported(@TempDir Path downloads)
+      throws Exception {
     Path run = WrittenRuns.fromScratch(folder.resolve("scratch"), List.of("0,0,1 -4", "1,0,2 -3"));
     try {
       show("#/run/scratch/overview");
@@ -207,12 +207,37 @@ class PageInBrowserTest {
       browser.find(".architectures tbody a").sendKeys(Keys.ENTER);
       awaitDrawing("dialog img.drawing");
       browser.find("dialog summary").click();
-      String file = browser.link("integers (ENAS)").getDomProperty("href");
-      assertThat(URI.create(file).toURL().openStream()).hasContent("1 0 2\n");
+      assertThat(browser.download(browser.link("integers (ENAS)"), downloads, "cell-ints.txt"))
+          .hasContent("1 0 2\n");
     } finally {
       browser.show("about:blank");
       Disk.deleteAll(run);
     }
+  }
+
+  @Test
+  void the_report_opens_in_another_tab() {
+    show("#/compare?run=run-enas-memory");
+    browser.awaitTexts("a[href^='api/report']", "Open the report");
+
+    browser.awaitTab(browser.link("Open the report"), "Report on run");
+  }
+
+  @Test
+  void each_server_of_a_host_asks_for_its_own_token() throws Exception {
+    show("#/runs");
+    try (WebServer other = WebServer.start(folder, "127.0.0.1", 0, List.of(), "test")) {
+      browser.show(other.address() + "/#/run/live/overview");
+      browser.awaitTexts("h1", "Token");
+      browser.find("input").sendKeys(server.token().text(), Keys.ENTER);
+      browser.awaitPart(".problem", "rejects the token");
+      browser.find("input").sendKeys(other.token().text(), Keys.ENTER);
+      browser.awaitPart("h1", "live");
+
+      show("#/run/live/overview");
+      browser.awaitPart("h1", "live");
+    }
+    assertThat(browser.console()).isNotEmpty().allMatch(line -> line.getMessage().contains("401"));
   }
 
   private static void awaitDrawing(String selector) {
@@ -223,6 +248,6 @@ class PageInBrowserTest {
   }
 
   private static void show(String address) {
-    browser.show(server.address() + "/" + address);
+    browser.show(server, address);
   }
 }

@@ -43,9 +43,7 @@ class RunPagesTest {
   }
 
   private static HttpResponse<String> get(String path) throws IOException, InterruptedException {
-    return CLIENT.send(
-        HttpRequest.newBuilder(URI.create(server.address() + path)).build(),
-        BodyHandlers.ofString());
+    return CLIENT.send(WebClient.request(server, path), BodyHandlers.ofString());
   }
 
   private static JsonNode json(String path) throws IOException, InterruptedException {
@@ -230,6 +228,40 @@ class RunPagesTest {
   }
 
   @Test
+  void only_the_files_of_the_page_are_served_without_the_token() throws Exception {
+    String query = "?run=run-enas&token=" + server.token().text();
+    for (String path : ApiDescription.read().paths()) {
+      assertThat(status(anonymous(path + query))).as(path).isEqualTo(401);
+    }
+    assertThat(status(anonymous("/"))).isEqualTo(200);
+    assertThat(status(anonymous("/assets/app.js"))).isEqualTo(200);
+  }
+
+  @Test
+  void only_the_exact_token_is_accepted_in_a_header_or_a_form() throws Exception {
+    String right = server.token().text();
+    for (String token : List.of(right, "", right.substring(1), right + "0")) {
+      int expected = token.equals(right) ? 200 : 401;
+      HttpRequest.Builder form =
+          anonymous("/api/runs")
+              .header("Content-Type", "application/x-www-form-urlencoded")
+              .POST(HttpRequest.BodyPublishers.ofString("token=" + token));
+
+      assertThat(status(form)).isEqualTo(expected);
+      assertThat(status(anonymous("/api/runs").header("Authorization", "Bearer " + token)))
+          .isEqualTo(expected);
+    }
+  }
+
+  private static HttpRequest.Builder anonymous(String path) {
+    return HttpRequest.newBuilder(URI.create(server.address() + path));
+  }
+
+  private static int status(HttpRequest.Builder request) throws IOException, InterruptedException {
+    return CLIENT.send(request.build(), BodyHandlers.discarding()).statusCode();
+  }
+
+  @Test
   void wrong_requests_are_answered_in_words() throws Exception {
     assertThat(message("/api/run?run=../run-enas", 404)).contains("has no run '../run-enas'");
     assertThat(message("/api/run", 400)).isEqualTo("run is missing");
@@ -250,8 +282,7 @@ class RunPagesTest {
 
   @Test
   void a_browser_learns_which_run_has_changed() throws Exception {
-    HttpRequest changes =
-        HttpRequest.newBuilder(URI.create(server.address() + "/api/changes")).build();
+    HttpRequest changes = WebClient.request(server, "/api/changes");
     HttpResponse<Stream<String>> events = CLIENT.send(changes, BodyHandlers.ofLines());
     Path other = Files.createDirectories(folder.resolve("study").resolve("new"));
     Files.writeString(other.resolve("history.jsonl"), "", StandardOpenOption.CREATE);

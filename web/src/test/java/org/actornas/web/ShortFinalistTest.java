@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
+import java.net.http.HttpClient;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,14 +46,17 @@ class ShortFinalistTest {
     server.close();
   }
 
-  private static String get(String path) throws IOException {
-    try (InputStream in = URI.create(server.address() + "/" + path).toURL().openStream()) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+  private static String get(String path) throws Exception {
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      HttpResponse<String> answer =
+          client.send(WebClient.request(server, "/" + path), HttpResponse.BodyHandlers.ofString());
+      assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+      return answer.body();
     }
   }
 
   @Test
-  void the_winner_is_drawn_and_described() throws IOException {
+  void the_winner_is_drawn_and_described() throws Exception {
     assertThat(get("api/drawing?run=a&decisions=0")).contains("<svg");
     assertThat(new JsonMapper().readTree(get("api/cell?run=a&decisions=0")).path("names"))
         .hasSize(1);
@@ -67,7 +68,7 @@ class ShortFinalistTest {
   }
 
   @Test
-  void a_filter_on_a_later_decision_leaves_the_winner_out() throws IOException {
+  void a_filter_on_a_later_decision_leaves_the_winner_out() throws Exception {
     assertThat(get("api/cells?run=a&choice=2:1")).contains("derivation").doesNotContain("finals");
   }
 
@@ -91,7 +92,7 @@ class ShortFinalistTest {
   @EnabledIf(value = "org.actornas.web.Browser#isInstalled", disabledReason = Browser.MISSING)
   void the_overview_has_the_table_and_both_charts() {
     try (Browser browser = Browser.open()) {
-      browser.show(server.address() + "/#/run/a/overview");
+      browser.show(server, "#/run/a/overview");
       browser.awaitTexts(".finals tbody th", "1 node*", "LSTM");
       browser.awaitTexts(
           ".finals figure h2",

@@ -3,7 +3,6 @@ package org.actornas.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -61,7 +60,7 @@ class TrialFilesTest {
   }
 
   private static HttpRequest request(String path) {
-    return HttpRequest.newBuilder(URI.create(server.address() + "/api/" + path)).build();
+    return WebClient.request(server, "/api/" + path);
   }
 
   private static List<String> files(String path) throws Exception {

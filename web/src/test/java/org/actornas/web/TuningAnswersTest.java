@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -41,11 +40,10 @@ class TuningAnswersTest {
   }
 
   private static String get(String request, int status) throws Exception {
-    URI address = URI.create(server.address() + "/api/" + request);
-    HttpResponse<String> answer =
-        CLIENT.send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString());
+    HttpRequest asked = WebClient.request(server, "/api/" + request);
+    HttpResponse<String> answer = CLIENT.send(asked, HttpResponse.BodyHandlers.ofString());
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
-    ApiDescription.read().require(address.getPath(), status, answer.body());
+    ApiDescription.read().require(asked.uri().getPath(), status, answer.body());
     return answer.body();
   }
 

@@ -49,7 +49,7 @@ class TuningInBrowserTest {
   }
 
   private static void show(String address) {
-    browser.show(server.address() + "/#/" + address);
+    browser.show(server, "#/" + address);
   }
 
   @Test

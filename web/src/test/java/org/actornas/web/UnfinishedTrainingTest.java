@@ -75,7 +75,7 @@ class UnfinishedTrainingTest {
   void the_overview_begins_with_the_training() throws Exception {
     try (WebServer server = WebServer.start(folder, "127.0.0.1", 0, List.of(), "test");
         Browser browser = Browser.open()) {
-      browser.show(server.address() + "/#/run/a/overview");
+      browser.show(server, "#/run/a/overview");
       browser.awaitTexts(".panels > figure h2", "Training loss");
       browser.awaitTexts(".key-numbers dt + dd", "31.00", "1,000", "1,000 of 2,000", "1s");
       assertThat(browser.find(".progress").getText()).contains("nas resume");
@@ -100,7 +100,7 @@ class UnfinishedTrainingTest {
         JsonText.write(new TrainingPoint("7", 9, 2000, 3, 0.1, 9, Double.NaN, 12)) + "\n");
     try (WebServer server = WebServer.start(folder, "127.0.0.1", 0, List.of(), "test");
         Browser browser = Browser.open()) {
-      browser.show(server.address() + "/#/run/b/overview");
+      browser.show(server, "#/run/b/overview");
 
       browser.awaitTexts(".best h2", "Chosen model");
       assertThat(browser.find(".best a").getDomAttribute("href")).endsWith("line=1");

@@ -135,9 +135,7 @@ public final class ClusterClient {
 
   /** Returns the raw JSON of {@link #status}, including keys added by newer versions. */
   public String statusJson(String run) throws ClusterException, InterruptedException {
-    return send(
-        HttpRequest.newBuilder(
-            address("/status?run=" + URLEncoder.encode(run, StandardCharsets.UTF_8))));
+    return send(request(address("/status?run=" + URLEncoder.encode(run, StandardCharsets.UTF_8))));
   }
 
   /**
@@ -155,7 +153,7 @@ public final class ClusterClient {
   /** Returns the answer to {@code GET /api/PATH}, which only core nodes give. */
   public <T extends Record> T get(String path, List<Map.Entry<String, String>> query, Class<T> type)
       throws ClusterException, InterruptedException {
-    return read(send(HttpRequest.newBuilder(api(path, query))), type);
+    return read(send(request(api(path, query))), type);
   }
 
   private URI api(String path, List<Map.Entry<String, String>> query) {
@@ -219,7 +217,7 @@ public final class ClusterClient {
       throws ClusterException, IOException, InterruptedException {
     Future<HttpResponse<Path>> response =
         http.sendAsync(
-            HttpRequest.newBuilder(address).build(),
+            request(address).build(),
             HttpResponse.BodyHandlers.ofFile(file, StandardOpenOption.WRITE));
     try {
       while (true) {
@@ -413,11 +411,11 @@ public final class ClusterClient {
   }
 
   private HttpRequest.Builder posting(String path, String type, HttpRequest.BodyPublisher body) {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(address(path))
-            .header("User-Agent", PROGRAM)
-            .header("Content-Type", type)
-            .POST(body);
+    return request(address(path)).header("Content-Type", type).POST(body);
+  }
+
+  private HttpRequest.Builder request(URI address) {
+    HttpRequest.Builder request = HttpRequest.newBuilder(address).header("User-Agent", PROGRAM);
     token.value().ifPresent(known -> request.header("Authorization", "Bearer " + known));
     return request;
   }

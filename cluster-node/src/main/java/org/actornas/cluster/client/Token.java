@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * The bearer token for requests that change the cluster's state.
+ * The bearer token for requests to a core node.
  *
  * @param value the token; empty if none was found
  * @param source the file or environment variable that supplied the token. If no token was found,
@@ -18,7 +18,7 @@ public record Token(Optional<String> value, String source) {
                 + " file http-token in its nas.cluster.directory. --token-file FILE or NAS_TOKEN"
                 + " gives it")
             .formatted(node, source)
-        : ("%s needs a token for this, but there is no file %s, and NAS_TOKEN is not set. A core"
+        : ("%s needs its token, but there is no file %s, and NAS_TOKEN is not set. A core"
                 + " node has its token in the file http-token in its nas.cluster.directory."
                 + " --token-file FILE names such a file")
             .formatted(node, source);

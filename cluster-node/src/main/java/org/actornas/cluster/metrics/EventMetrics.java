@@ -141,7 +141,7 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
     return Gauge.builder()
         .name(PrometheusNaming.sanitizeMetricName("actornas_result_" + objective))
         .help(meaning + " of the last search that this node finished.")
-        .labelNames("architecture")
+        .labelNames("run")
         .register(registry);
   }
 
@@ -174,7 +174,7 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
         checkpoint.labelValues(RunLogging.runOf(line)).set(line.getTimeStamp() / 1000.0);
         checkpointSeconds.observe(number(values(line), "seconds"));
       }
-      case SEARCH_FINISHED -> finished(values(line));
+      case SEARCH_FINISHED -> finished(RunLogging.runOf(line), values(line));
       case NODE_LOST -> lost.put(String.valueOf(values(line).get("name")), line.getInstant());
       case NODE_LEFT -> lost.remove(String.valueOf(values(line).get("name")));
       default -> {
@@ -188,7 +188,7 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
         .collect(toUnmodifiableMap(pair -> pair.key, pair -> pair.value));
   }
 
-  private void finished(Map<String, Object> end) {
+  private void finished(String run, Map<String, Object> end) {
     results.values().forEach(Gauge::clear); // removes the result of an earlier search
     end.forEach(
         (key, value) -> {
@@ -196,7 +196,7 @@ final class EventMetrics extends UnsynchronizedAppenderBase<ILoggingEvent> {
             results
                 .computeIfAbsent(
                     PrometheusNaming.sanitizeMetricName(key), name -> result(name, "Best " + name))
-                .labelValues(String.valueOf(end.get("architecture")))
+                .labelValues(run)
                 .set(best.doubleValue());
           }
         });

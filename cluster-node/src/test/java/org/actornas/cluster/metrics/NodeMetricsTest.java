@@ -201,18 +201,18 @@ class NodeMetricsTest {
   }
 
   @Test
-  void only_the_last_search_has_a_result() {
+  void only_the_last_search_has_a_result_and_its_architecture_stays_secret() {
     LogEvent.SEARCH_FINISHED.log(log, 41.5, "0 0 1", 60.0, "none", "none", Optional.empty());
     LogEvent.SEARCH_FINISHED.log(log, 40.5, "1 0 1", 60.0, "none", "none", Optional.empty());
 
     assertThat(text(Optional.empty(), ""))
-        .contains("actornas_result_perplexity{architecture=\"1 0 1\"} 40.5")
-        .doesNotContain("0 0 1");
+        .contains("actornas_result_perplexity{run=\"\"} 40.5")
+        .doesNotContain("41.5", "1 0 1");
 
     LogEvent.SEARCH_FINISHED.log(log, "none", "1 2", 60.0, 0.75, "{}", Optional.empty());
     assertThat(text(Optional.empty(), ""))
-        .contains("actornas_result_reward{architecture=\"1 2\"} 0.75")
-        .doesNotContain("1 0 1");
+        .contains("actornas_result_reward{run=\"\"} 0.75")
+        .doesNotContain("actornas_result_perplexity{");
 
     LogEvent.SEARCH_FINISHED.log(
         log,
@@ -224,7 +224,7 @@ class NodeMetricsTest {
         Optional.empty());
 
     assertThat(text(Optional.empty(), ""))
-        .contains("actornas_result_error{architecture=\"2 2\"} 0.125")
+        .contains("actornas_result_error{run=\"\"} 0.125")
         .doesNotContain("actornas_result_reward", "perplexity");
   }
 

@@ -41,14 +41,10 @@ final class ClusterOptions {
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
-      description =
-          "File with the token that allows changes (default: NAS_TOKEN, else cluster/http-token).")
+      description = "File with the cluster's token (default: NAS_TOKEN, else cluster/http-token).")
   private @Nullable Path tokenFile;
 
-  /**
-   * Creates a client for the core node. Without a token, the node rejects requests that change
-   * something.
-   */
+  /** Creates a client for the core node. Without a token, it learns only whether that is ready. */
   ClusterClient client() throws CommandException {
     return client(token());
   }
@@ -142,14 +138,14 @@ final class ClusterOptions {
   private Token token() throws CommandException {
     String given = System.getenv(TOKEN);
     if (tokenFile == null && given != null && !given.isBlank()) {
-      return new Token(Optional.of(given), TOKEN);
+      return checked(given, TOKEN);
     }
     Path file = tokenFile == null ? DEFAULT_TOKEN : tokenFile;
     try {
-      return new Token(Optional.of(Files.readString(file).strip()), file.toString());
+      return checked(Files.readString(file), file.toString());
     } catch (NoSuchFileException missing) {
       if (tokenFile == null) {
-        // continue without a token; the node rejects the request if a token is required
+        // the node's answer says whether it is missing, or only the token
         return new Token(Optional.empty(), file.toAbsolutePath().toString());
       }
       throw new CommandException(
@@ -158,5 +154,15 @@ final class ClusterOptions {
       throw new CommandException(
           ExitCode.USAGE, "the token can't be read: %s".formatted(FailureText.of(e)), e);
     }
+  }
+
+  /** A header cannot carry other characters, and Java's error would quote the token. */
+  private static Token checked(String text, String source) throws CommandException {
+    String token = text.strip();
+    if (!token.matches("[ -~]*")) {
+      throw new CommandException(
+          ExitCode.USAGE, "%s has no token. A token is one line of ASCII".formatted(source));
+    }
+    return new Token(Optional.of(token), source);
   }
 }

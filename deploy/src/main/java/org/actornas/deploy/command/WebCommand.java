@@ -43,9 +43,7 @@ final class WebCommand implements Callable<Integer> {
       names = "--host",
       paramLabel = "HOST",
       defaultValue = "127.0.0.1",
-      description =
-          "Address to listen at (${DEFAULT-VALUE}: this machine only). Anybody who reaches another"
-              + " one can read the runs.")
+      description = "Address to listen at (${DEFAULT-VALUE}: this machine only).")
   private String host = "";
 
   @Option(
@@ -70,7 +68,7 @@ final class WebCommand implements Callable<Integer> {
     try (Interruption interruption = Interruption.listen(() -> {});
         WebServer server = WebServer.start(folder, host, port, allowedHosts, Version.current())) {
       interruption.onInterrupt(cause -> end.countDown());
-      console.println("runs in %s: %s".formatted(folder, server.address()));
+      console.println("runs in %s: %s".formatted(folder, server.link()));
       console.flush();
       end.await();
     } catch (ExecutionException e) {

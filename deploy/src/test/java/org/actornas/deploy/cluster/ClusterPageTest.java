@@ -29,6 +29,8 @@ class ClusterPageTest {
 
     try (Browser browser = Browser.open()) {
       browser.show(core.http().orElseThrow() + "/#/cluster");
+      browser.awaitTexts("h1", "Token");
+      browser.find("input").sendKeys(TestCluster.TOKEN, Keys.ENTER);
       Awaitility.await("the share of time in which a worker computes")
           .atMost(1, TimeUnit.MINUTES)
           .ignoreExceptions()
@@ -46,9 +48,6 @@ class ClusterPageTest {
                       .getText()
                       .matches("The workers compute \\d+ % of the time.*Another worker would.*"));
       browser.press("Pause");
-      browser.find("dialog input").sendKeys("another-token", Keys.ENTER);
-      browser.awaitTexts("p.problem[role=status]", "the token is not this node's");
-      browser.find("dialog input").sendKeys(TestCluster.TOKEN, Keys.ENTER);
       browser.awaitTexts(STATE, "paused");
       awaitStage("paused");
       browser.press("Resume");

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.actornas.cluster.client.ClusterClient;
 
 /**
  * Simulates the pods of an example manifest and registers them with a {@link KubernetesApi}. Each
@@ -258,13 +257,6 @@ final class KubernetesPods implements AutoCloseable {
   void lose(Pod pod) throws InterruptedException {
     pod.node().kill();
     api.remove(pod.name());
-  }
-
-  /** Creates a client of a core pod, with the pod's own token. */
-  ClusterClient client(Pod core) throws IOException {
-    String token =
-        Files.readString(core.volumes().get("/data").resolve("cluster/http-token")).strip();
-    return TestCluster.client(core.node().http().orElseThrow(), Optional.of(token));
   }
 
   @Override

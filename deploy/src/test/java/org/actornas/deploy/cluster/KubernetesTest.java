@@ -61,7 +61,8 @@ class KubernetesTest {
       pods.worker();
       pods.worker();
       cluster.awaitWorkerNodes(2);
-      pods.client(lost).submit(TestCluster.RUN, SEARCH.config(cluster.folder()), 0, 1);
+      TestCluster.client(lost.node())
+          .submit(TestCluster.RUN, SEARCH.config(cluster.folder()), 0, 1);
       cluster.awaitEpoch(2);
 
       Instant loss = Instant.now();

@@ -226,7 +226,7 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
 
   /** Creates a client with the token of the cluster. */
   static ClusterClient client(NodeProcess node) {
-    return client(node.http().orElseThrow(), Optional.of(TOKEN));
+    return client(node.http().orElseThrow());
   }
 
   /** Runs a command in a user's folder, checks its exit code, and returns its output. */
@@ -245,8 +245,8 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
     }
   }
 
-  static ClusterClient client(URI http, Optional<String> token) {
-    return new ClusterClient(http, new Token(token, "the test"), reason -> {});
+  private static ClusterClient client(URI http) {
+    return new ClusterClient(http, new Token(Optional.of(TOKEN), "the test"), reason -> {});
   }
 
   /** Returns the status from the first core node that answers. */
@@ -255,7 +255,7 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
       Optional<URI> http = core.canAnswer() ? core.http() : Optional.empty();
       if (http.isPresent()) {
         try {
-          return Optional.of(tree(client(http.get(), Optional.empty()).statusJson("")));
+          return Optional.of(tree(client(http.get()).statusJson("")));
         } catch (ClusterException e) {
           // try the next node
         }

@@ -22,6 +22,7 @@ import org.actornas.runs.RunFacts;
 import org.actornas.runs.SearchBook;
 import org.actornas.runs.Summary;
 import org.actornas.search.config.Runs;
+import org.actornas.web.WebClient;
 import org.actornas.web.WebServer;
 import org.actornas.web.WrittenRuns;
 import org.junit.jupiter.api.AfterAll;
@@ -38,6 +39,7 @@ import picocli.CommandLine;
 class ClusterRunsTest {
   @TempDir private static Path runs;
   private static WebServer server;
+  private static String token;
   private static final Map<String, String> SUMMARIES = new HashMap<>();
 
   @TempDir private Path home;
@@ -73,6 +75,7 @@ class ClusterRunsTest {
     SearchBook.open(runs).save(HostedSearch.accepted("open", 0, "2026-01-01T00:00:00Z", ""));
     Files.createDirectory(runs.resolve("open/checkpoints"));
     server = WebServer.start(runs, "127.0.0.1", 0, List.of(), "test");
+    token = WebClient.tokenOption(server, runs);
   }
 
   @AfterAll
@@ -82,7 +85,7 @@ class ClusterRunsTest {
 
   private static Ended remote(String... arguments) {
     return SmallSearch.plain(
-        Stream.concat(Stream.of(arguments), Stream.of("--core=" + server.address()))
+        Stream.concat(Stream.of(arguments), Stream.of("--core=" + server.address(), token))
             .toArray(String[]::new));
   }
 
@@ -111,7 +114,8 @@ class ClusterRunsTest {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     try (ClusterRuns remote =
         new ClusterRuns(
-            CommandLine.populateCommand(new ClusterOptions(), "--core=" + server.address()))) {
+            CommandLine.populateCommand(
+                new ClusterOptions(), "--core=" + server.address(), token))) {
       Path copy = remote.download(run);
       new WaitScreen(
               new PrintStream(printed, true, StandardCharsets.UTF_8),
@@ -154,7 +158,11 @@ class ClusterRunsTest {
     try (WebServer core = WebServer.start(home, "127.0.0.1", 0, List.of(), "test")) {
       Ended ended =
           SmallSearch.plain(
-              "report", "s", "--core=" + core.address(), "--out=" + home.resolve("r"));
+              "report",
+              "s",
+              "--core=" + core.address(),
+              WebClient.tokenOption(core, home),
+              "--out=" + home.resolve("r"));
 
       assertThat(ended.err()).contains("s-twin has the settings of s-b");
       assertThat(home.resolve("r/report.html")).content().contains("Report on 2 runs");

@@ -22,6 +22,7 @@ import org.actornas.runs.HostedSearch;
 import org.actornas.runs.SearchBook;
 import org.actornas.runs.UnfinishedModel;
 import org.actornas.search.SmallRuns;
+import org.actornas.web.WebClient;
 import org.actornas.web.WebServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,6 +37,7 @@ class FetchCommandTest {
 
   @TempDir private static Path runs;
   private static WebServer server;
+  private static String token;
   @TempDir private Path home;
 
   @BeforeAll
@@ -52,6 +54,7 @@ class FetchCommandTest {
     Files.createSymbolicLink(best.resolve("folder-link"), runs);
     Files.createSymbolicLink(best("linked", SearchStage.STOPPED), best);
     server = WebServer.start(runs, "127.0.0.1", 0, List.of(), "test");
+    token = WebClient.tokenOption(server, runs);
   }
 
   private static Path best(String run, SearchStage stage) throws IOException {
@@ -66,7 +69,7 @@ class FetchCommandTest {
   }
 
   private static Ended fetch(String run, Path out) {
-    return SmallSearch.plain("fetch", run, "--core", server.address(), "--out=" + out);
+    return SmallSearch.plain("fetch", run, "--core", server.address(), token, "--out=" + out);
   }
 
   @Test
@@ -119,10 +122,32 @@ class FetchCommandTest {
   }
 
   @Test
+  void nothing_is_fetched_without_the_token() {
+    Path out = home.resolve("best");
+
+    Ended ended = SmallSearch.plain("fetch", "done", "--core", server.address(), "--out=" + out);
+
+    assertThat(ended.code()).isNotZero();
+    assertThat(ended.err()).contains("NAS_TOKEN", "--token-file");
+    assertThat(out).doesNotExist();
+  }
+
+  @Test
+  void a_token_of_several_lines_is_rejected_and_not_quoted() throws IOException {
+    Path file = Files.writeString(home.resolve("token"), "first-line\nsecond-line");
+
+    Ended ended =
+        SmallSearch.plain("fetch", "done", "--core", server.address(), "--token-file=" + file);
+
+    assertThat(ended.code()).isEqualTo(ExitCode.USAGE.code());
+    assertThat(ended.err()).contains(file.toString()).doesNotContain("first-line");
+  }
+
+  @Test
   void the_result_takes_the_place_of_an_unfinished_model_which_is_kept() throws Exception {
     Files.createFile(
         Files.createDirectories(home.resolve("done/best")).resolve(UnfinishedModel.FILE));
-    List<String> command = List.of("fetch", "done", "--core", server.address());
+    List<String> command = List.of("fetch", "done", "--core", server.address(), token);
 
     assertThat(
             SmallSearch.process(home.resolve("output"), List.of(), command, home, Map.of())

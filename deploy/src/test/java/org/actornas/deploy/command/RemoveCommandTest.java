@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.actornas.protocol.cluster.SearchStage;
 import org.actornas.runs.HostedSearch;
 import org.actornas.runs.SearchBook;
+import org.actornas.web.WebClient;
 import org.actornas.web.WebServer;
 import org.actornas.web.WrittenRuns;
 import org.awaitility.Awaitility;
@@ -57,9 +58,12 @@ class RemoveCommandTest {
     InputStream keyboard = System.in;
     System.setIn(new ByteArrayInputStream(new byte[] {'n'}));
     try (WebServer server = WebServer.start(runs, "127.0.0.1", 0, List.of(), "test")) {
+      String token = WebClient.tokenOption(server, runs);
       CompletableFuture<Integer> code =
           CompletableFuture.supplyAsync(
-              () -> rm.setOut(new PrintWriter(out)).execute("first", "--core=" + server.address()));
+              () ->
+                  rm.setOut(new PrintWriter(out))
+                      .execute("first", "--core=" + server.address(), token));
       Awaitility.await()
           .atMost(Duration.ofMinutes(1))
           .until(err::toString, text -> text.contains("first is stopping"));

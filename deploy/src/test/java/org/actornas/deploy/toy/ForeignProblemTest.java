@@ -106,7 +106,9 @@ class ForeignProblemTest {
       await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> Files.readString(output).matches("(?s).*http://\\S+\\n"));
-      String address = Files.readString(output).replaceFirst("(?s).*(http://\\S+)\\n", "$1");
+      String link = Files.readString(output).replaceFirst("(?s).*(http://\\S+)\\n", "$1");
+      browser.enter(link);
+      String address = link.substring(0, link.indexOf('#'));
       browser.show(address + "#/run/killed/architectures");
       await()
           .atMost(Duration.ofMinutes(1))
