@@ -66,6 +66,12 @@ public final class ScriptHash {
     return text;
   }
 
+  /** The script, and the source files of the project that it imports or names. */
+  public List<Path> sources() {
+    var _ = text();
+    return List.copyOf(seen.keySet());
+  }
+
   private static List<Long> stamp(Path file) {
     return List.of(file.toFile().length(), file.toFile().lastModified());
   }
