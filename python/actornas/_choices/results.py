@@ -75,7 +75,8 @@ class FoundModel:
     def load(self, device: Any = "cpu") -> Any:
         """Returns a new module of the model's class, in evaluation mode.
 
-        It warns if your code now builds another model.
+        Raises:
+            ConfigurationError: Your code has changed, and computes something else than the trained model.
         """
         from . import files
 

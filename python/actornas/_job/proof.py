@@ -47,7 +47,7 @@ class Proof:
         """Returns None if the loss does not repeat in this process, as with a generator of the user's own."""
         try:
             loss = _loss(job, device)
-            with _Precision() as precision:
+            with Precision() as precision:
                 again = _loss(job, device)
             is_random = not _agree(loss, _loss(job, device, seed=1), _EXACT)
         except Exception:  # noqa: BLE001 - the search reports a fault of the user's code with its choices
@@ -78,7 +78,9 @@ def _agree(loss: float, other: float, share: float) -> bool:
     return math.isclose(loss, other, rel_tol=share, abs_tol=share / 100)
 
 
-class _Precision(TorchFunctionMode):
+class Precision(TorchFunctionMode):
+    """Notes whether a result within this context has had only 16 bits."""
+
     has_16_bits = False
 
     def __torch_function__(

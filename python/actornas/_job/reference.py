@@ -10,28 +10,31 @@ import contextlib
 import itertools
 import json
 import math
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 import torch
 
-from .._client.diagnostics import warn
+from .._client.launcher import ConfigurationError
 from .._client.wording import relative
 from .._runtime.randomness import seed_all
 from .._supernet.learner import type_name
-from .._supernet.torch_tensors import has_coarse_weights, tensors_of
+from .._supernet.torch_tensors import tensors_of
 from .calls import Call, calls_of
-from .copies import member, on_cpu, own_generators, without_fast_path, working_copy
+from .copies import copy_of, member, on_cpu, own_generators, without_fast_path, working_copy
 from .folder import GRAPH, OUTPUTS
+from .proof import Precision
 
 _MOST_ROWS, _INPUT_NUMBERS, _STORED_NUMBERS, _MOST_CALLS = 8, 128, 64, 64
-# An output may differ by these shares of the range and of the size of its values. Weights of 16 bits allow more.
+# An output may differ by these shares of the range and of the size of its values. Numbers of 16 bits allow more.
 _ROUNDING, _COARSE_ROUNDING = (2e-3, 2e-5), (0.1, 0.03)
+# A model may amplify rounding. So many copies show that, whose weights differ by about this share.
+_TWINS, _NOISE = 8, 1e-6
 _PRIME = 65521
 
 _Entry = dict[str, Any]
-"""The JSON of one module: its `call` and its `outputs`."""
+"""The JSON of one module: its `call`, its `outputs`, and some `draws` of the random generators."""
 _Output = dict[str, Any]
 """The JSON of one output: its `shape` and some of its `values`."""
 
@@ -54,26 +57,65 @@ def write(folder: Path, model: torch.nn.Module, use: Callable[[torch.nn.Module],
 
 
 def check(folder: Path, model: torch.nn.Module) -> None:
-    """Warns if a loaded module computes something else. A folder without the file passes."""
+    """Raises ConfigurationError if a loaded module computes something else. A folder without the file passes."""
     if not (folder / OUTPUTS).exists():
         return
-    module, share = on_cpu(working_copy(model)), _COARSE_ROUNDING if has_coarse_weights(model) else _ROUNDING
     for path, entry in json.loads((folder / OUTPUTS).read_bytes()).items():
         try:
             with own_generators(), torch.no_grad():
-                found = _outputs(member(module, path), entry)
-            fault = "" if _are_among(entry["outputs"], found, share) else "gives other outputs"
+                fault = "" if _computes(model, path, entry) else "gives other outputs"
         except Exception as error:  # noqa: BLE001 - a changed forward may raise anything
             fault = f"fails with {error!r:.200}"
         if fault:
-            warn(
-                f"The loaded model is not the one that was trained: {path or 'it'} {fault}. So the numbers of "
-                f"{relative(folder)} do not hold for it. "
-                "Its function or class has changed, or a variable that they read."
-                + f" {GRAPH} in that folder has the trained model."
-                * (folder / GRAPH).exists()
+            text = (
+                f"Your code no longer builds the model that was trained in {relative(folder)}: {path or 'it'} {fault}. "
+                "Its function or class has changed, or a variable that they read. Use the code of that call."
             )
-            return
+            if (folder / GRAPH).exists():
+                text += f" Or load {GRAPH} in that folder with torch.export.load, which needs no code."
+            raise ConfigurationError(text)
+
+
+def _computes(model: torch.nn.Module, path: str, entry: _Entry) -> bool:
+    """Whether the outputs differ from the stored ones by no more than another processor or PyTorch explains."""
+    with Precision() as precision:
+        found = _outputs(member(on_cpu(working_copy(model)), path), entry)
+    is_coarse = precision.has_16_bits or torch.get_float32_matmul_precision() == "medium"
+    share = _COARSE_ROUNDING if is_coarse else _ROUNDING
+    return _are_among(entry["outputs"], found, share) or _are_among(
+        entry["outputs"], found, share, _spreads(found, _outputs_of_twins(model, path, entry))
+    )
+
+
+def _outputs_of_twins(model: torch.nn.Module, path: str, entry: _Entry) -> Iterator[list[_Output]]:
+    """Yields the outputs with other rounding, and with other random numbers if this machine draws others."""
+    generator, has_same_draws = torch.Generator(), entry.get("draws") == _draws()
+
+    def disturbed(tensor: torch.Tensor) -> torch.Tensor:
+        if not tensor.is_floating_point() or tensor.layout != torch.strided:
+            return tensor
+        noise = torch.randn(tensor.shape, generator=generator, device="cpu")
+        return tensor * (1 + max(_NOISE, torch.finfo(tensor.dtype).eps / 4) * noise).to(tensor)
+
+    for seed in range(1, _TWINS + 1):
+        twin = on_cpu(working_copy(copy_of(model, disturbed)))
+        yield _outputs(member(twin, path), entry, 0 if has_same_draws else seed)
+
+
+def _spreads(found: list[_Output], twins: Iterator[list[_Output]]) -> list[float]:
+    """Returns for each output how far those of the twins lie from it."""
+    spreads = [0.0] * len(found)
+    for outputs in twins:
+        spreads = [max(spread, _distance(*pair)) for spread, *pair in zip(spreads, found, outputs)]
+    return spreads
+
+
+def _draws() -> list[int]:
+    """Describes the generators, of which those for masks differ between processors."""
+    seed_all(0)
+    with torch.device("cpu"):
+        drawn = torch.rand(16), torch.randn(16), torch.empty(16).bernoulli_(0.5), torch.randperm(16)
+    return [round(float((values.double() * torch.arange(16, device="cpu")).sum())) for values in drawn]
 
 
 def _first_calls(
@@ -97,7 +139,7 @@ def _entry(module: torch.nn.Module, call: Call) -> _Entry | None:
             entry = {"call": _described((call.args, call.kwargs), rows, integer)}
             first, second = (_outputs(module, entry) for _ in range(2))
             if first and _are_among(first, second, (_ROUNDING[0] / 10, _ROUNDING[1] / 10)):
-                return entry | {"outputs": first}
+                return entry | {"outputs": first, "draws": _draws()}
     return None
 
 
@@ -146,10 +188,10 @@ class _Fields(dict[str, object]):
         return self[name]
 
 
-def _outputs(module: torch.nn.Module, entry: _Entry) -> list[_Output]:
+def _outputs(module: torch.nn.Module, entry: _Entry, seed: int = 0) -> list[_Output]:
     """Returns the shape and some values of each finite output of floats."""
     args, kwargs = _invented(entry["call"])
-    seed_all(0)
+    seed_all(seed)
     with without_fast_path(), torch.autocast("cpu", enabled=False):
         tensors = [
             tensor for tensor in tensors_of(module(*args, **kwargs)) if tensor.is_floating_point() and tensor.numel()
@@ -164,17 +206,19 @@ def _outputs(module: torch.nn.Module, entry: _Entry) -> list[_Output]:
     ][:_MOST_CALLS]
 
 
-def _are_among(expected: list[_Output], found: list[_Output], share: tuple[float, float]) -> bool:
-    """A class may have got further outputs."""
+def _are_among(
+    expected: list[_Output], found: list[_Output], share: tuple[float, float], spreads: Sequence[float] = ()
+) -> bool:
+    """A class may have got further outputs. Each found one may also differ by twice its spread."""
 
-    def agree(output: _Output, other: _Output) -> bool:
-        most = (
-            share[0] * (max(output["values"]) - min(output["values"]))
-            + share[1] * max(map(abs, output["values"]))
-            + 1e-5
-        )
-        return output["shape"] == other["shape"] and all(
-            abs(a - b) <= most for a, b in zip(output["values"], other["values"])
-        )
+    def agree(output: _Output, other: _Output, spread: float) -> bool:
+        values = output["values"]
+        most = share[0] * (max(values) - min(values)) + share[1] * max(map(abs, values)) + 2 * spread + 1e-5
+        return bool(output["shape"] == other["shape"] and _distance(output, other) <= most)
 
-    return all(any(agree(output, other) for other in found) for output in expected)
+    others = [*zip(found, itertools.chain(spreads, itertools.repeat(0.0)))]
+    return all(any(agree(output, *other) for other in others) for output in expected)
+
+
+def _distance(output: _Output, other: _Output) -> float:
+    return float(max(abs(a - b) for a, b in zip(output["values"], other["values"])))
