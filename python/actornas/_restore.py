@@ -25,7 +25,8 @@ def restore(
         space: That of the function. It is needed only if a choice is no JSON value, such as a class or a tuple.
 
     Raises:
-        ConfigurationError: The run has no such model, or `model` differs from the original.
+        ConfigurationError: The run has no such model, or `model` differs from the original or computes something
+            else.
     """
     from ._choices import files
     from ._job import front, unfinished
@@ -35,7 +36,9 @@ def restore(
     run = unfinished.newest_copy(Path(run))
     if latest := unfinished.folder_of(Path(run), bound):
         run, bound = latest, None
-    if folder := folder_of(Path(run)):
-        folder = front.within(folder, bound, Path(run))
+    if best := folder_of(Path(run)):
+        folder = front.within(best, bound, Path(run))
+        if not Path(run).is_file():
+            folder = files.result_folder(best, folder)
         return files.read(folder, files.builder(folder, unwrapped(model), space), device)
     return restoring.restore(Path(run), model, bound, device)

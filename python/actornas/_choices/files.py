@@ -28,6 +28,7 @@ from .space import ModelSpace
 
 # The arguments from which a model of transformers computes its loss.
 _TARGETS = {"labels", "start_positions", "end_positions", "next_sentence_label"}
+_BEATEN = "beaten.json"
 
 
 def write_module(folder: Path, space: ModelSpace, choices: Choices, facts: Mapping[str, Any]) -> Any:
@@ -106,6 +107,22 @@ def _export(module: Any, call: Call, file: Path, is_moved: bool) -> str:
     finally:
         logging.disable(disabled)
     return ""
+
+
+def mark_beaten(best: Path, folders: list[Path]) -> None:
+    """Notes the models whose place the baseline model takes."""
+    with contextlib.suppress(OSError):  # a stored run may be read-only
+        if folders:
+            names = [folder.relative_to(best).as_posix() for folder in folders]
+            (best / _BEATEN).write_text(json.dumps(names) + "\n", encoding="utf-8")
+        else:
+            (best / _BEATEN).unlink(missing_ok=True)
+
+
+def result_folder(best: Path, winner: Path) -> Path:
+    """Returns the folder of a winner of the finals, or that of the baseline model if this has beaten it."""
+    beaten = json.loads((best / _BEATEN).read_bytes()) if (best / _BEATEN).exists() else []
+    return best / "yardstick" if winner.relative_to(best).as_posix() in beaten else winner
 
 
 def choices_in(folder: Path) -> Any:

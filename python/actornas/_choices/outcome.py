@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import contextlib
 import functools
+import math
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -28,7 +29,7 @@ from .results import FoundModel, FoundModels
 from .setup import Setup
 
 SCALED = "your design, scaled"
-_BASELINE = "best/yardstick"
+_BASELINE, _BASELINE_ORIGIN = "best/yardstick", "baseline model"
 _HARDLY_TRAINED = 200
 _OVERFITTED = 5
 
@@ -61,7 +62,7 @@ class Outcome:
             title = "baseline model" if name == _BASELINE else "chosen model"
             self._numbers[name] = measurement.corrected(title, functools.partial(read, folder), self._numbers[name])
         self._warnings = measurement.warnings
-        # An overconfident model may be good by another objective. A model that does not load has its own warning.
+        # An overconfident model may be good by another objective.
         with contextlib.suppress(Exception):
             if (
                 job.objective == "loss"
@@ -76,7 +77,10 @@ class Outcome:
             for numbers, time in zip(self._numbers.values(), prepared.milliseconds([*folders.values()], read)):
                 numbers[LATENCY] = time
 
-    def result(self, baseline_note: str, has_time: bool) -> FoundModel | FoundModels:
+    def result(
+        self, baseline_note: str, has_time: bool, constraints: Sequence[Mapping[str, Any]] = ()
+    ) -> FoundModel | FoundModels:
+        """`constraints` are those that the user has set besides the bounds."""
         baseline = self._model(_BASELINE) if _BASELINE in self._numbers else None
         models = [self._model(one["folder"]) for one in self._winners]
         for found, entrant in zip(models, self._winners):
@@ -86,12 +90,15 @@ class Outcome:
                 write_latency(found.path.parent, rows, (baseline or found).numbers[LATENCY], found.numbers[LATENCY])
         for found, bound in zip(models, self._bounds.stated.front):
             found.bound = bound
+        beaten = [one for one in models if baseline and self._is_better_choice(baseline, one, constraints)]
+        files.mark_beaten(self._best, [one.path.parent for one in beaten])
+        models = [self._in_place_of(one) if one in beaten else one for one in models]
         notes = self._notes_on_front(models) if self._bounds.front else self._notes_on_one(models[0], has_time)
         warnings = list(self._warnings)
         if has_time and (steps := models[0].minibatches) < _HARDLY_TRAINED:
             warnings.append(f"The time has allowed only {counted(steps, 'minibatch')}. Give the call more time.")
         if baseline and not self._is_unrivalled(models[0]):
-            self._compare(models, baseline, baseline_note, notes, warnings)
+            notes.append(baseline_note + self._verdict(models, baseline))
         if change := next(filter(None, (one._description.get("reload_failure") for one in models)), None):
             warnings.append(
                 f"After save_pretrained and from_pretrained, the model {change}. Use actornas.restore or torch.save."
@@ -123,8 +130,9 @@ class Outcome:
         return not self._bounds.front and self._finals["finalists"] == 1 and found.origin in ("your design", SCALED)
 
     def _notes_on_one(self, found: FoundModel, has_time: bool) -> list[str]:
+        worth = "" if found.origin == _BASELINE_ORIGIN else self._trials._shown.get("worth") or ""
         # A long note would be cut off.
-        notes = [*filter(None, re.split(r"(?<=\.) (?=After )", self._trials._shown.get("worth") or ""))]
+        notes = [*filter(None, re.split(r"(?<=\.) (?=After )", worth))]
         if has_time and found.minibatches >= max(_HARDLY_TRAINED, _OVERFITTED * found.kept):
             notes.append("Longer training has not helped. Try more data or more regularization.")
         if self._is_unrivalled(found):
@@ -148,28 +156,29 @@ class Outcome:
     def _beats(self, one: FoundModel, other: FoundModel) -> bool:
         return self._sign * one.numbers[self._job.objective] < self._sign * other.numbers[self._job.objective]
 
-    def _compare(
-        self, models: list[FoundModel], baseline: FoundModel, note: str, notes: list[str], warnings: list[str]
-    ) -> None:
-        """Compares the baseline model with the chosen models whose bounds it meets."""
-        rivals = [one for one in models if load(baseline.numbers, self._bounds_of(one)) <= 1]
+    def _is_better_choice(
+        self, baseline: FoundModel, found: FoundModel, constraints: Sequence[Mapping[str, Any]]
+    ) -> bool:
+        """The finals compare early, so the baseline model may have overtaken the winner since."""
+        is_within = load(baseline.numbers, self._bounds_of(found)) <= 1
+        meets_constraints = all(
+            one.get("min", -math.inf) <= baseline.numbers.get(one["name"], math.nan) <= one.get("max", math.inf)
+            for one in constraints
+        )
+        return is_within and meets_constraints and self._beats(baseline, found)
+
+    def _in_place_of(self, beaten: FoundModel) -> FoundModel:
+        found = self._model(_BASELINE)
+        found._is_baseline, found.origin = False, _BASELINE_ORIGIN
+        found.baseline, found.bound = beaten.baseline, beaten.bound
+        return found
+
+    def _verdict(self, models: list[FoundModel], baseline: FoundModel) -> str:
         if all(one._description["choices"] == baseline._description["choices"] for one in models):
-            note += " The search has found nothing better."
-        elif not rivals:
-            note += " It is beyond the bounds."
-        elif beaten := [
-            one
-            for one in rivals
-            if self._beats(baseline, one) and one._description["choices"] != baseline._description["choices"]
-        ]:
-            name = self._job.objective
-            model = f"model within {short(beaten[0].bound)}" if beaten[0].bound else "chosen model"
-            warnings.append(
-                f"The baseline model has a {'higher' if self._sign < 0 else 'lower'} {name} than the {model}: "
-                f"{baseline.numbers[name]:#.4g} against {beaten[0].numbers[name]:#.4g}. "
-                "Use the result's baseline.load(), or search for longer."
-            )
-        notes.append(note)
+            return " The search has found nothing better."
+        if all(load(baseline.numbers, self._bounds_of(one)) > 1 for one in models):
+            return " It is beyond the bounds."
+        return ""
 
     def _bounds_of(self, found: FoundModel) -> Mapping[str, float]:
         bounds = self._bounds
