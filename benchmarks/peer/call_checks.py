@@ -32,11 +32,11 @@ from torch import nn
 CHECKS = [
     (Measurement, "corrected"),
     (FirstStep, "check"),
-    (Effects, "warn_of_idle"),
+    (Effects, "require_read"),
     (reference, "write"),
     (reference, "check"),
     (training_check, "check_data"),
-    (training_check, "warn_of_outer_weights"),
+    (training_check, "require_own_weights"),
 ]
 
 

@@ -1,7 +1,9 @@
 """Draws calls of search_model() and shrink(), and compares their numbers with those of a plain loop."""
 
 import random
+import statistics
 import warnings
+from pathlib import Path
 
 import actornas
 import torch
@@ -13,10 +15,8 @@ from torch.utils.data import DataLoader, TensorDataset
 
 # The numbers of the search and of a loop differ by this share, because their sums have another order.
 ROUNDING = 1e-4
-ABOUT_NUMBERS = "when it is loaded|only the numbers of the search|for all rows at once|not the one that was trained"
-ABOUT_QUALITY = (
-    "baseline model has a|slower than the original|probably ruined|no better than chance|It overfits|share of only"
-)
+ADVICE = "The result has the mean over batches"
+ABOUT_QUALITY = "slower than the original|probably ruined|no better than chance|It overfits|share of only"
 
 
 class Drifting(nn.Module):
@@ -85,6 +85,8 @@ class DrawnCalls(SearchCase):
         layers = [name for name in LAYERS if kind != "shrink" or name in ("plain", "norm", "dropout")]
         layer, loss, metric, form, dtype = map(draws.choice, (layers, [*LOSSES], [*METRICS], [*FORMS], TYPES))
         size, is_sorted = draws.choice([16, 24, 50]), draws.random() < 0.5
+        is_declared = draws.random() < 0.5
+        is_undeclared_count = metric != "accuracy" and not is_declared
         with self.subTest(f"{seed} {kind} {layer} {loss} {metric} {form} {dtype} {size} {is_sorted}"):
             torch.manual_seed(seed)
             parts = {}
@@ -97,29 +99,41 @@ class DrawnCalls(SearchCase):
                 return nn.Sequential(nn.Linear(6, width), LAYERS[layer](width), nn.Linear(width, 3)).to(dtype)
 
             functions = {"loss": LOSSES[loss], metric: METRICS[metric]}
-            usual = {"loss": functions["loss"], "evaluate": lambda *both: {metric: functions[metric](*both)}}
+
+            def evaluate(model, batch):
+                value = float(functions[metric](model, batch))
+                return {metric: (statistics.fmean, [value] * len(batch[0])) if is_declared else value}
+
+            usual = {"loss": functions["loss"], "evaluate": evaluate}
             usual |= parts | {"batch_size": size, "minibatches": 40, "learning_rate": 0.01, "quiet": True}
+
+            def call():
+                if kind == "shrink":
+                    return actornas.shrink(mlp(32).eval(), flops=0.5, settings={"search.epochs": 1}, **usual)
+                if kind == "choices":
+                    return [actornas.search_model(LayerChoice([mlp(4), mlp(16)]), strategy="random", **usual)]
+                return [actornas.search_model(lambda own: mlp(**own), space={"width": [4, 16]}, **usual)]
+
+            earlier = set(Path().glob("runs/*"))
+            may_depend_on_order = is_sorted and (loss != "classes" or layer == "statistics of a batch")
             with warnings.catch_warnings(record=True) as raised:
                 warnings.simplefilter("always")
                 warnings.filterwarnings("ignore", f".*({ABOUT_QUALITY})")
-                if is_sorted and (loss != "classes" or layer == "statistics of a batch"):
-                    warnings.filterwarnings("ignore", ".*if its rows are mixed")
-                if kind == "shrink":
-                    models = actornas.shrink(mlp(32).eval(), flops=0.5, settings={"search.epochs": 1}, **usual)
-                elif kind == "choices":
-                    models = [actornas.search_model(LayerChoice([mlp(4), mlp(16)]), strategy="random", **usual)]
-                else:
-                    models = [actornas.search_model(lambda own: mlp(**own), space={"width": [4, 16]}, **usual)]
+                try:
+                    models = call()
+                except actornas.ConfigurationError as error:
+                    reasons = ["valid is sorted by class"] if may_depend_on_order else []
+                    reasons += ["register_buffer"] if layer == "drifting" else []
+                    self.assertTrue(any(reason in str(error) for reason in reasons), error)
+                    self.assertEqual(set(Path().glob("runs/*")), earlier, "the refusal precedes the search")
+                    return
                 loaded = [(one, one.load()) for one in [*models, *filter(None, [getattr(models[0], "baseline", None)])]]
 
             for (found, module), name in ((pair, name) for pair in loaded for name in ("valid", "test")):
                 for key, value in looped(module, parts[name], size, functions).items():
                     reported = found.numbers[key if name == "valid" else f"test_{key}"]
                     self.assertAlmostEqual(reported, value, delta=ROUNDING * abs(value) + 1e-7, msg=f"{key} of {name}")
+            self.assertNotEqual(layer, "drifting")
             said = [str(one.message) for one in raised if one.category is UserWarning]
-            if layer == "drifting":
-                self.assertRegex(" ".join(said), f"{ABOUT_NUMBERS}|differs from the supernet")
-            elif dtype.itemsize > 2 or kind != "shrink":
-                self.assertEqual(
-                    [text for text in said if metric == "accuracy" or "depends on their size" not in text], []
-                )
+            if dtype.itemsize > 2 or kind != "shrink":  # shrink searches with 32 bits, and says what 16 have changed
+                self.assertEqual([text for text in said if not (is_undeclared_count and ADVICE in text)], [])

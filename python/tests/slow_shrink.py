@@ -25,8 +25,7 @@ class SlowShrinkTest(SearchCase):
     def test_a_language_model_learns_with_half_of_its_parameters_on_two_workers(self):
         model, loss, data = shrink_models.llama()
 
-        with warnings.catch_warnings(record=True) as raised:
-            warnings.simplefilter("always")
+        with mock.patch("actornas._supernet.leakage.require_apart"):  # random tokens can only be memorized
             models = shrink(
                 model,
                 loss=loss,
@@ -39,7 +38,6 @@ class SlowShrinkTest(SearchCase):
                 distill=None,
             )
 
-        self.assertIn("also in train", " ".join(str(one.message) for one in raised))
         self.assertLessEqual(models[0].numbers["parameters_share"], 0.5)
         self.assertLess(models[0].numbers["loss"], models.original["loss"] / 2)
         self.assertEqual(models[0].load()(data["input_ids"]).logits.shape, (48, 9, 20))

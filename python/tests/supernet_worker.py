@@ -1,5 +1,6 @@
 """Plays the worker and the store for a supernet in this process."""
 
+import contextlib
 import json
 import os
 from unittest import mock
@@ -9,12 +10,14 @@ from actornas._supernet import server
 
 
 class Worker:
-    def __init__(self, seed=1, **arguments):
+    def __init__(self, seed=1, checks_rows=False, **arguments):
+        """Most tests measure a model on its training rows."""
         self.store, self.sent, self.messages = {}, [], []
         with (
             mock.patch.dict(os.environ, NAS_CHANNEL="unused"),
             mock.patch.object(server, "Channel"),
             mock.patch.object(server, "Server") as constructor,
+            contextlib.nullcontext() if checks_rows else mock.patch.object(server.leakage, "require_apart"),
         ):
             actornas.supernet(**arguments)
         self.server = server.Server(self, *constructor.call_args.args[1:])

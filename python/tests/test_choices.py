@@ -56,7 +56,8 @@ def job_of(model, rows=X, loss=loss):
 
 
 def prepared(model, rows=X, loss=loss, is_local=True, **bounds):
-    return Preparation(job_of(model, rows, loss), torch.device("cpu"), bounds, is_local)
+    with mock.patch("actornas._supernet.leakage.require_apart"):  # these tests compare no models
+        return Preparation(job_of(model, rows, loss), torch.device("cpu"), bounds, is_local)
 
 
 def conditions(model):
@@ -162,7 +163,7 @@ class CostsTest(unittest.TestCase):
         )
 
     def test_a_loss_that_uses_other_methods_is_counted_as_a_whole(self):
-        ready = prepared(Nested(), loss=lambda model, batch: model.body(batch).mean())
+        ready = prepared(Nested(), loss=lambda model, batch: model.join([model.body(batch), batch]).mean())
 
         self.assertEqual(ready.estimates["flops"].of(ready.space.architecture({})), 32)
 
@@ -244,7 +245,7 @@ class MistakesTest(unittest.TestCase):
     def test_each_mistake_is_named_before_a_search(self):
         def search(model=None, **arguments):
             return lambda: actornas.search_model(
-                model or Nested(), **{"loss": loss, "train": X, "valid": X, **arguments}
+                model or Nested(), **{"loss": loss, "train": X, "valid": -X, **arguments}
             )
 
         narrow = nn.Sequential(wide(8), LayerChoice({"ok": nn.Identity(), "narrow": nn.Linear(4, 3)}), wide(8))
@@ -264,7 +265,9 @@ class MistakesTest(unittest.TestCase):
             "Each receives the model": search(loss=lambda output, target: output - target),
             "has no gradient": search(loss=lambda *given: loss(*given).detach()),
             "sets its own rate": search(optimizer=torch.optim.Adam, learning_rate=0.1),
-            "astype\\('float32'": search(train=X.double().numpy(), valid=X.double().numpy()),
+            "astype\\('float32'": search(train=X.double().numpy(), valid=-X.double().numpy()),
+            "rows of valid are also in train": search(valid=X.clone()),
+            "baseline is a dict": search(baseline={"body": 2}),
             "design 'deep' has .* beyond the bounds": search(parameters=45, designs={"deep": {"body": 2}}),
             "choices by name": search(designs={"body": 2}),
             "objectives is 'f1'": search(objectives="f1"),

@@ -3,7 +3,7 @@
 import math
 import random
 import unittest
-import warnings
+from unittest import mock
 
 import actornas
 import optuna
@@ -22,15 +22,14 @@ from search_case import SearchCase
 from torch import nn
 
 
-def prepared(function, space, rows=(X, Y), loss=loss, own=None, **bounds):
+def prepared(function, space, rows=(X, Y), loss=loss, own=None, optimizer=torch.optim.Adam, **bounds):
     factory = Factory(function)
     decisions = Decisions(factory.declare(space))
     data = Data({"train": rows, "valid": rows}, 8, None)
-    job = BuiltJob(
-        factory, Task(loss, None, None), data, torch.optim.Adam, None, None, bounds=Bounds.of(bounds), screened={}
-    )
+    job = BuiltJob(factory, Task(loss, None, None), data, optimizer, None, None, bounds=Bounds.of(bounds), screened={})
     job.cost = own and OwnCost(own)
-    return BuiltPreparation(job, decisions, None, job.bounds.each(), math.inf)
+    with mock.patch("actornas._supernet.leakage.require_apart"):  # these tests compare no models
+        return BuiltPreparation(job, decisions, None, job.bounds.each(), math.inf)
 
 
 class DecisionsTest(unittest.TestCase):
@@ -142,7 +141,11 @@ class ScalingTest(unittest.TestCase):
             seen.append(model.width)
             return 1 / (model.width < 32)
 
-        ready = prepared(lambda own: Mlp(own["width"]), {"width": [8, 16, 32], "momentum": [0, 0.9]}, own=cost, cost=2)
+        def optimizer(parameters, choices):
+            return torch.optim.SGD(parameters, 0.1, choices["momentum"])
+
+        space = {"width": [8, 16, 32], "momentum": [0, 0.9]}
+        ready = prepared(lambda own: Mlp(own["width"]), space, own=cost, optimizer=optimizer, cost=2)
 
         self.assertEqual((ready.scaled[0]["width"], ready.fault_of({"width": 8, "momentum": 0.9})), (16, ""))
         self.assertEqual(sorted(seen), [8, 16, 32])
@@ -193,10 +196,3 @@ class MistakesTest(SearchCase):
                 search(**arguments)
             self.assertLessEqual(len(TRAINED), "big" in message, "only the timing of a step may precede an error")
         self.assertEqual([*self.folder.iterdir()], [])
-
-    def test_a_rate_under_another_name_gets_a_warning(self):
-        with warnings.catch_warnings(record=True) as caught, self.assertRaises(actornas.ConfigurationError):
-            warnings.simplefilter("always")
-            search(lambda choices: Mlp(8), space={"lr": [0.1, 0.2]}, parameters=2)
-
-        self.assertRegex(str(caught[0].message), "name it learning_rate")

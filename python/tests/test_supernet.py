@@ -123,7 +123,9 @@ class SupernetTest(unittest.TestCase):
         ):
             channel().__enter__().__iter__.return_value = requests
             channel().__enter__().is_over = False
-            actornas.supernet(model=lambda: {"a": 0.5, "count": 0}, step=step, evaluate=max, train=DATA, valid=DATA)
+            actornas.supernet(
+                model=lambda: {"a": 0.5, "count": 0}, step=step, evaluate=max, train=DATA, valid=-1 - DATA
+            )
         self.assertIn("with the choices {'x': 2}", stderr.getvalue())
 
     def test_mistakes_are_explained(self):

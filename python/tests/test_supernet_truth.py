@@ -1,5 +1,6 @@
 """What a supernet reports, and PyTorch as people write it."""
 
+import contextlib
 import dataclasses
 import os
 import tempfile
@@ -18,6 +19,7 @@ from torch.utils.data import (
     Dataset,
     Subset,
     SubsetRandomSampler,
+    TensorDataset,
     WeightedRandomSampler,
 )
 
@@ -59,8 +61,12 @@ class SavedModelTest(unittest.TestCase):
             self.assertAlmostEqual(answer["saved"]["loss"], program.evaluate()["loss"], places=5)
             self.assertNotIn("doubts", answer)
 
-    def test_a_wrong_extract_is_named_before_the_first_step_and_gives_the_numbers(self):
-        program = honest(model=Wide, extract=lambda *given: narrow(*given, False), test=(X + 1,))
+    def test_an_extract_that_changes_the_model_is_refused_before_the_first_step_unless_that_is_meant(self):
+        changes = {"model": Wide, "extract": lambda *given: narrow(*given, False), "test": (X + 1,)}
+        self.assertRaisesRegex(
+            ValueError, "differs from the supernet in loss.*evaluate_saved", honest(**changes).train, 0
+        )
+        program = honest(**changes, evaluate_saved=lambda saved, batch: {"loss": saved(batch[0]).square().mean()})
         self.assertIn("differs from the supernet in loss", program.train(0)["doubts"][0])
         saved = nn.Linear(4, 2)
         saved.load_state_dict(exported(program))
@@ -82,21 +88,36 @@ class SavedModelTest(unittest.TestCase):
 
         torch.testing.assert_close(exported(honest(model=build))["backbone.bias"], backbone.bias)
 
-    def test_state_outside_the_file_is_named(self):
+    def test_state_outside_the_file_fails_the_export(self):
         def counting(model, choices, batch):
             model.scale += 1
             return loss(model, choices, batch)
 
         program = honest(model=Wide, loss=counting)
         program.train(0)
-        self.assertIn("Keep all state", export(program)["doubts"][0])
+        self.assertRaisesRegex(ValueError, "Keep all state", export, program)
 
     def test_a_saved_model_that_evaluate_does_not_call_needs_a_function_of_its_own(self):
         changes = {"model": Wide, "extract": narrow, "evaluate": lambda model, _, b: {"x": model.layer(b[0]).mean()}}
-        self.assertIn("Pass evaluate_saved", doubts(honest(**changes)))
-        self.assertEqual(export(honest(**changes))["saved"], {})
+        self.assertRaisesRegex(ValueError, "Pass evaluate_saved", honest(**changes).train, 0)
         own = honest(**changes, evaluate_saved=lambda saved, _: {"x": saved.out_features})
         self.assertEqual(export(own)["saved"], {"x": 2})
+
+    def test_weights_that_nothing_would_train_are_refused(self):
+        outer = nn.Linear(4, 1)
+
+        def hiding():
+            model = Wide()
+            model.further = [nn.Linear(3, 7)]
+            return model
+
+        def centred(model, choices, batch):
+            return loss(model, choices, batch) + outer(batch[0]).mean()
+
+        self.assertRaisesRegex(ValueError, r"2 trainable weights .* \[7, 3\], \[7\]", honest, model=hiding)
+        self.assertRaisesRegex(ValueError, "requires_grad_", honest(model=Wide, loss=centred).train, 0)
+        outer.requires_grad_(False)
+        self.assertEqual(honest(model=Wide, loss=centred).train(0)["steps"], 1)
 
     def test_compiled_parts_are_saved_under_their_plain_names(self):
         def build():
@@ -251,6 +272,28 @@ class DataTest(unittest.TestCase):
         program = honest(model=Wide, valid=valid, evaluate=lambda _, __, batch: {"row": batch[1].double().mean()})
         self.assertAlmostEqual(program.evaluate()["row"], 26.5)
 
+    def test_a_validation_loader_keeps_its_batches(self):
+        def spread(model, choices, batch):
+            return {"spread": batch[1].max() - batch[1].min()}
+
+        program = honest(model=Wide, valid=DataLoader(Noisy(), 4), evaluate=spread)
+
+        self.assertEqual((program.evaluate(), program.evaluate(batch=3)), ({"spread": 3},) * 2)
+
+    def test_a_loader_is_refused_if_its_own_iteration_changes_any_batch(self):
+        def loader(change, shuffle=False):
+            class Own(DataLoader):
+                def __iter__(self):
+                    return (change(batch) for batch in super().__iter__())
+
+            return Own(Noisy(), 2, shuffle)
+
+        moving = loader(lambda batch: tuple(part.to("cpu") for part in batch), shuffle=True)
+        late = loader(lambda batch: (batch[0] + (batch[1][0] > 28), batch[1]))
+
+        self.assertEqual(honest(model=Wide, train=moving, valid=moving).train(0)["steps"], 1)
+        self.assertRaisesRegex(ValueError, "valid is a Own whose own __iter__", honest, valid=late)
+
     def test_dicts_and_dataclasses_are_data_and_batches(self):
         (expected,) = self.seen([1], train=(X, torch.arange(32)))
         (mapping,) = self.seen([1], train={"x": X, "row": torch.arange(32)})
@@ -259,23 +302,30 @@ class DataTest(unittest.TestCase):
             (pair,) = self.seen([1], train=data)
             torch.testing.assert_close((pair.x, pair.row), expected)
 
-    def test_rows_that_are_also_training_rows_are_a_doubt(self):
-        data = Noisy()
+    def test_rows_that_are_also_training_rows_are_refused(self):
+        data, large = Noisy(), torch.arange(400_000.0)
         loaders = [DataLoader(data, 4, sampler=rows) for rows in (range(20), range(20, 32), range(16, 32))]
-        for train, valid, is_doubted in [
-            (X, X[-5:].clone(), True),
-            (X[:20], X[20:], False),
-            (torch.arange(99) % 7, torch.arange(30) % 7, False),
-            (list(X), X.numpy(), True),
-            (data, data, True),
-            (Subset(data, range(20)), Subset(data, range(18, 32)), True),
-            (Subset(data, range(20)), Subset(data, range(20, 32)), False),
-            (loaders[0], loaders[1], False),
-            (loaders[0], loaders[2], True),
-        ]:
-            program = worker(model=Wide, train=train, valid=valid, evaluate=lambda *_: {"x": 1})
-            self.assertEqual("valid are also in train" in doubts(program), is_doubted)
-        self.assertIn("test are also in train", doubts(honest(test=(X,))))
+        table = TensorDataset(torch.cat([X, X[:8]]))
+        for place, (train, valid, is_refused) in enumerate(
+            [
+                (X, X[-5:].clone(), True),
+                (X[:20], X[20:], False),
+                (torch.arange(99) % 7, torch.arange(30) % 7, False),
+                (list(X), X.numpy(), True),
+                (large, large[200_000:200_100], True),
+                (large[:300_000], torch.cat([large[:5], large[-995:]]), False),
+                (Subset(table, range(32)), DataLoader(Subset(table, range(32, 40)), 4), True),
+                (data, data, True),
+                (Subset(data, range(20)), Subset(data, range(18, 32)), True),
+                (Subset(data, range(20)), Subset(data, range(20, 32)), False),
+                (loaders[0], loaders[1], False),
+                (loaders[0], loaders[2], True),
+            ]
+        ):
+            refusal = self.assertRaisesRegex(ValueError, "rows of valid are also in train")
+            with self.subTest(place), refusal if is_refused else contextlib.nullcontext():
+                worker(model=Wide, train=train, valid=valid, checks_rows=True)
+        self.assertRaisesRegex(ValueError, "32 of the 32 rows of test", honest, test=(X,), checks_rows=True)
 
 
 class SparseTest(unittest.TestCase):

@@ -89,7 +89,7 @@ def worker_of(model, train, valid, **arguments):
 class TrainingTest(unittest.TestCase):
     def test_a_model_near_its_goal_gets_a_lower_rate(self):
         def rate(y):
-            data = Data({"train": (X, y), "valid": (X, y)}, 16, None)
+            data = Data({"train": (X, y), "valid": (X + 1e-4, y)}, 16, None)
             job = Job(mlp(), Task(loss, None, None), data, lambda own: optimizer(own, 3e-3), None, None)
             job.model[1].candidates[1] = nn.ReLU()
             return Preparation(job, torch.device("cpu"), {}, True).learning_rate(20, 0)

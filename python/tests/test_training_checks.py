@@ -1,4 +1,4 @@
-"""What search_model() and shrink() correct or name before a search, and the forms of their bounds."""
+"""What search_model() and shrink() correct or refuse before a search, and the forms of their bounds."""
 
 import contextlib
 import functools
@@ -60,6 +60,14 @@ def prepared(model=mlp, **arguments):
     return " ".join(said)
 
 
+def refusal(model=mlp, **arguments):
+    try:
+        prepared(model, **arguments)
+    except actornas.ConfigurationError as error:
+        return str(error)
+    return ""
+
+
 def sliced(choices):
     model = mlp(choices)
     model[0].weight = nn.Parameter(torch.randn(choices["width"], 9)[:, :4])
@@ -72,16 +80,40 @@ class WeightsTest(unittest.TestCase):
         with mock.patch.object(factory, "_has_gaps", lambda weight: False):
             self.assertRegex(prepared(sliced), "moves 0.weight in another way")
 
-    def test_weights_that_nothing_trains_are_named(self):
+    def test_weights_that_nothing_trains_are_refused_unless_they_are_frozen(self):
         centre, scale = nn.Linear(1, 3), torch.ones(5, requires_grad=True)
 
         def outer(model, batch):
             return loss(model, batch) + centre(batch[1]).mean() + scale.mean()
 
-        self.assertRegex(prepared(loss=outer), r"3 trainable weights outside .* \[3, 1\], \[3\], \[5\]")
-        self.assertRegex(prepared(optimizer=lambda own: torch.optim.SGD(own[1:], 0.1)), "lacks 0.weight, which")
-        with self.assertWarnsRegex(UserWarning, "3 trainable weights outside"):
+        self.assertRegex(refusal(loss=outer), r"3 trainable weights outside .* \[3, 1\], \[3\], \[5\]")
+        self.assertRegex(refusal(optimizer=lambda own: torch.optim.SGD(own[1:], 0.1)), "lacks 0.weight, which")
+        with self.assertRaisesRegex(actornas.ConfigurationError, "3 trainable weights outside"):
             shrink_case.prepare(mlp({"width": 8}), outer, (X, Y))
+        centre.requires_grad_(False)
+        scale.requires_grad_(False)
+        self.assertEqual(prepared(loss=outer), "")
+
+    def test_layers_in_a_plain_list_are_refused_also_if_your_design_has_none(self):
+        def listing(choices):
+            model = mlp(choices)
+            model.further = [nn.Linear(1, 1) for _ in range(choices["depth"])]
+            return model
+
+        self.assertRegex(refusal(listing, space={"width": [4, 8], "depth": [0, 1]}), "ModuleList")
+
+    def test_state_that_no_file_keeps_is_refused_if_it_changes_the_outputs(self):
+        class Counting(nn.Sequential):
+            def __init__(self, choices, shift):
+                super().__init__(*mlp(choices))
+                self.steps, self.shift = 0, shift
+
+            def forward(self, x):
+                self.steps += self.training
+                return super().forward(x) + self.shift * self.steps
+
+        self.assertRegex(refusal(functools.partial(Counting, shift=1e-4)), "changes steps, .*register_buffer")
+        self.assertEqual(prepared(functools.partial(Counting, shift=0)), "")
 
     def test_weights_of_16_bits_train_like_those_of_32_and_continue_exactly(self):
         def learner(dtype):
@@ -117,7 +149,7 @@ class WeightsTest(unittest.TestCase):
 
 class DataTest(unittest.TestCase):
     def with_gaps(self, rows):
-        x = X.clone()
+        x = -X
         x[rows, 2] = torch.nan
         return x, Y
 
@@ -130,27 +162,25 @@ class DataTest(unittest.TestCase):
         self.assertRegex(prepared(test=self.with_gaps(5)), "test has NaN")
         self.assertEqual(prepared(train=many, loss=lambda model, own: loss(model, (own[0].nan_to_num(), own[1]))), "")
 
-    def test_rows_are_mixed_if_a_given_batch_has_no_loss(self):
+    def test_a_given_batch_without_a_loss_is_refused(self):
         def masked(model, batch):
             return (model(batch[0]) - batch[1].nan_to_num())[~batch[1].isnan()].square().mean()
 
         targets = Y[700:].clone()
         targets[:70] = torch.nan
 
-        self.assertRegex(
-            prepared(loss=masked, valid=(X[700:], targets)), "^The loss is not finite .* row 0, so the call mixes"
-        )
+        self.assertRegex(refusal(loss=masked, valid=(X[700:], targets)), "^The loss is not finite .* row 0, .*shuffle")
 
-    def test_a_loader_that_changes_its_batches_itself_is_named(self):
+    def test_a_loader_that_changes_its_batches_itself_is_refused(self):
         class Scaled(DataLoader):
             def __iter__(self):
                 return ((2 * x, y) for x, y in super().__iter__())
 
-        self.assertRegex(prepared(valid=Scaled(TensorDataset(X[700:], Y[700:]), 50)), "valid is a Scaled with its own")
+        self.assertRegex(refusal(valid=Scaled(TensorDataset(X[700:], Y[700:]), 50)), "valid is a Scaled whose own")
 
 
 class DecisionsTest(unittest.TestCase):
-    def test_only_the_decisions_without_any_effect_are_named(self):
+    def test_only_the_decisions_without_any_effect_are_refused(self):
         class Net(nn.Sequential):
             def __init__(self, choices):
                 super().__init__(*mlp(choices), *[nn.Dropout(choices["rate_of_deep"])] * (choices["kind"] == "deep"))
@@ -162,16 +192,26 @@ class DecisionsTest(unittest.TestCase):
         space = {"width": [4, 8], "kind": ["flat", "deep"], "rate_of_deep": [0.1, 0.2], "input": ["sin", "tanh"]}
         space |= {"momentum": [0.0, 0.9], "epochs": {"min": 1, "max": 9}}
 
-        said = prepared(Net, space=space, optimizer=lambda own, choices: torch.optim.SGD(own, 0.1, choices["momentum"]))
+        said = refusal(Net, space=space, optimizer=lambda own, choices: torch.optim.SGD(own, 0.1, choices["momentum"]))
 
-        self.assertRegex(said, "^Nothing seems to read the decision epochs:")
+        self.assertRegex(said, "^Nothing reads the decision epochs:")
 
-    def test_a_choice_that_nothing_calls_is_named(self):
+    def test_a_setting_of_the_training_under_another_name_is_refused_even_if_the_model_stores_it(self):
+        def storing(choices):
+            model = mlp(choices).append(nn.Dropout(choices["rate"]))
+            model.lr = choices["lr"]
+            return model
+
+        space = {"width": [4], "rate": [0.1, 0.5], "lr": [0.1, 0.01]}
+
+        self.assertRegex(refusal(storing, space=space), "decision lr: .*name it learning_rate")
+
+    def test_a_choice_that_nothing_calls_is_refused(self):
         model = mlp({"width": 4})
         model[1] = LayerChoice([nn.ReLU(), nn.Tanh()])
         model[0].forgotten = LayerChoice([nn.ReLU(), nn.Tanh()])
 
-        self.assertRegex(prepared(model), r"^Nothing calls the choice 0\.forgotten\.")
+        self.assertRegex(refusal(model), r"calls the choice 0\.forgotten,")
 
 
 class MachineTest(unittest.TestCase):
@@ -228,6 +268,24 @@ class CallsTest(SearchCase):
         ):
             self.assertAlmostEqual(loss(restored, (X[700:], Y[700:])).item(), result.numbers["loss"], places=5)
 
+    def test_a_baseline_model_that_overtakes_the_winner_is_the_result(self):
+        def late(model, batch):
+            """The narrow model leads in all comparisons, and the wide one after its last step."""
+            is_wide = model[0].out_features == 16
+            steps = model[3].num_batches_tracked
+            return (
+                loss(model, batch) if model.training else torch.tensor(1.0 + is_wide * (1 - 1.5 * (int(steps) == 60)))
+            )
+
+        def counting(choices):
+            return mlp(choices).append(nn.BatchNorm1d(1))
+
+        found = search(counting, space={"width": [16, 4]}, loss=late, minibatches=60)
+
+        self.assertEqual((found.origin, found.choices, found.numbers["loss"]), ("baseline model", {"width": 16}, 0.5))
+        for model in found.load(), actornas.restore(found.folder, counting), actornas.restore(found.path, counting):
+            self.assertEqual(late(model, None), 0.5)
+
     def interrupted(self, is_counted, last, **arguments):
         """Sends Ctrl-C at one of the counted steps. Returns the run, and the call."""
         self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, signal.default_int_handler))
@@ -253,7 +311,7 @@ class CallsTest(SearchCase):
         with listening():
             self.assertEqual(call().folder.name, run.name)
 
-    def test_shrink_takes_numbers_and_restore_names_a_changed_class(self):
+    def test_shrink_takes_numbers_and_restore_refuses_a_changed_class(self):
         model = shrink_case.trained()
         most = sum(one.numel() for one in model.parameters()) // 2
 
@@ -270,7 +328,7 @@ class CallsTest(SearchCase):
             (sum(one.numel() for one in restored.parameters()), said), (result[1].numbers["parameters"], [])
         )
         model[1][2] = model[2][2] = nn.Tanh()
-        with self.assertWarnsRegex(UserWarning, "not the one that was trained"):
+        with self.assertRaisesRegex(actornas.ConfigurationError, "no longer builds the model that was trained"):
             actornas.restore(result.folder, model, bound=most)
         self.assertRaisesRegex(
             actornas.ConfigurationError, "For a share, pass flops=0.5", shrink_case.shrink, model, flops=5

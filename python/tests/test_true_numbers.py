@@ -6,13 +6,15 @@ import math
 import statistics
 import tempfile
 import unittest
-import warnings
 from pathlib import Path
+from unittest import mock
 
+import actornas
 import drawn_calls
 import torch
 from actornas._job import reference
 from actornas._job.measuring import Measurement
+from actornas._job.order_check import check_order
 from actornas._job.scoring import Scorer
 from actornas._job.task import Data, Task
 from sklearn.metrics import f1_score, ndcg_score, roc_auc_score
@@ -50,10 +52,11 @@ class Scores(nn.Linear):
         return x
 
 
-def measured(evaluate, scores, labels, size, seen=0.0):
-    splits = Data({"train": scores, "valid": DataLoader(TensorDataset(scores, labels), size)}, size, None).splits()
+def measured(evaluate, scores, labels, size, seen=0.0, grouped=frozenset()):
+    data = Data({"train": scores, "valid": DataLoader(TensorDataset(scores, labels), size)}, size, None)
     task = Task(lambda *_: 0.0, lambda model, batch: {"own": evaluate(model(batch[0]), batch[1])}, None)
-    measurement = Measurement(lambda: Scorer(task), splits, size, 1, CPU)
+    data.grouped = grouped
+    measurement = Measurement(lambda: Scorer(task), data.splits(), size, 1, CPU)
     value = measurement.corrected("model", Scores, {"own": seen or -1}, () if seen else ["own"])["own"]
     return value, " ".join(measurement.warnings)
 
@@ -77,42 +80,26 @@ class MeasurementTest(unittest.TestCase):
 
         self.assertAlmostEqual(measured(lambda own, y: y[own.argmax()], *data)[0], self.hits(1))
         self.assertEqual(measured(lambda own, y: own.max(), *data)[0], self.scores.max())
-        self.assertRegex(measured(lambda own, y: y[own.numpy().argmax()], *data)[1], "for all rows at once")
+        self.assertAlmostEqual(measured(lambda own, y: y[own.numpy().argmax()], *data)[0], self.hits(1))
 
-    def test_a_number_of_all_rows_is_doubted_if_its_batches_are_groups_and_the_advice_works(self):
+    def test_a_number_of_groups_is_their_mean(self):
         data = self.scores.flatten(), self.liked.flatten(), 20
         usual = statistics.fmean(map(roc_auc_score, self.liked, self.scores))
 
-        _, warning = measured(lambda own, y: roc_auc_score(y, own), *data)
-        value, silence = measured(lambda own, y: (statistics.fmean, [roc_auc_score(y, own)]), *data)
+        self.assertAlmostEqual(measured(lambda own, y: roc_auc_score(y, own), *data, grouped={"valid"})[0], usual)
+        self.assertAlmostEqual(measured(lambda own, y: (statistics.fmean, [roc_auc_score(y, own)]), *data)[0], usual)
 
-        self.assertRegex(warning, f"mean over your batches is {usual:.4f}.*statistics.fmean")
-        self.assertEqual((round(value, 6), silence), (round(usual, 6), ""))
-
-    def test_a_rank_that_hardly_depends_on_the_rows_is_doubted(self):
+    def test_a_rank_that_hardly_depends_on_the_rows_is_a_mean_over_batches(self):
         grades = (self.scores - self.scores.mean(1, keepdim=True) + torch.randn(100, 20)).clamp(0, 3).round()
 
-        value, warning = measured(
-            lambda own, y: ndcg_score(y[None], own[None]), self.scores.flatten(), grades.flatten(), 20
-        )
+        value, _ = measured(lambda own, y: ndcg_score(y[None], own[None]), self.scores.flatten(), grades.flatten(), 20)
 
-        self.assertTrue(warning or math.isclose(value, ndcg_score(grades, self.scores)))
+        self.assertAlmostEqual(value, ndcg_score(grades, self.scores))
 
-    def test_a_loss_that_changes_with_the_order_of_the_rows_is_named(self):
-        labels = (torch.arange(640) > 500).long()
-        task = Task(
-            lambda _, y: F.cross_entropy(torch.tensor([2.0, 0]).expand(len(y), 2), y, torch.tensor([1.0, 8])),
-            None,
-            None,
-        )
-        for order, expected in (labels, "if its rows are mixed"), (labels[torch.randperm(640)], "^$"):
-            measurement = Measurement(
-                lambda: Scorer(task), Data({"train": order, "valid": order}, 64, None).splits(), 64, 1, CPU
-            )
+    def test_a_perfect_f1_is_that_of_all_rows_although_batches_lack_the_class(self):
+        scores = torch.randn(600)
 
-            measurement.corrected("model", Scores, {})
-
-            self.assertRegex(" ".join(measurement.warnings), expected)
+        self.assertEqual(measured(lambda own, y: f1_score(y, own > 2), scores, scores > 2, 16), (1, ""))
 
     def test_the_f1_of_a_rare_class_is_that_of_all_rows_without_a_warning(self):
         scores = torch.randn(2000)
@@ -130,9 +117,72 @@ class MeasurementTest(unittest.TestCase):
         value, warning = measured(lambda own, y: own.mean(), ones, ones, 8, 0.5)
         self.assertEqual(value, 1)
         self.assertRegex(warning, "own 1.000 when it is loaded, but had 0.5000")
-        value, warning = measured(lambda own, y: own.lacking, ones, ones, 8, 0.5)
-        self.assertEqual(value, 0.5)
-        self.assertRegex(warning, "only the numbers of the search.*lacking")
+        with self.assertRaisesRegex(actornas.SearchError, "cannot be measured.*lacking.*restore"):
+            measured(lambda own, y: own.lacking, ones, ones, 8, 0.5)
+
+
+class OrderTest(unittest.TestCase):
+    def setUp(self):
+        torch.manual_seed(0)
+        self.labels = (torch.rand(800) < 0.2).long()
+        self.scores = torch.randn(800) + self.labels
+        self.of_queries = self.scores + 3 * torch.randn(40).repeat_interleave(20)
+
+    @staticmethod
+    def grouped(valid, metric=None, loss=None, name="valid"):
+        evaluate = metric and (lambda model, batch: {"own": metric(batch[1], model(batch[0]))})
+        data = Data({"train": torch.zeros(1)} | {name: valid}, 20, None)
+        return check_order(data, Task(loss, evaluate, None), Scores(), CPU, has_loss=bool(loss))
+
+    def test_a_number_that_groups_make_ambiguous_is_refused_and_the_advice_works(self):
+        rows = self.of_queries, self.labels
+        for valid in DataLoader(TensorDataset(*rows), 20), rows:
+            with self.assertRaisesRegex(actornas.ConfigurationError, "own has another value.*statistics.fmean"):
+                self.grouped(valid, roc_auc_score)
+            for metric in (
+                lambda y, own: (statistics.fmean, [float(y[own.argmax()])]),
+                lambda y, own: (roc_auc_score, y, own),
+                lambda y, own: ((own > 0) == y).float().mean(),
+            ):
+                self.assertEqual(self.grouped(valid, metric), {"valid"})
+
+    def test_groups_of_train_cannot_validate(self):
+        train = DataLoader(TensorDataset(self.of_queries, self.labels), 20)
+
+        self.assertRaisesRegex(actornas.ConfigurationError, "Pass valid", self.grouped, train, max, name="train")
+
+    def test_shuffled_rows_sorted_classes_and_a_time_series_are_no_groups(self):
+        order, wide = self.labels.argsort(), torch.stack([self.scores] * 2, 1)
+        sparse = (torch.rand(800, 500) < 0.003).float()
+        for valid in (
+            DataLoader(TensorDataset(self.scores, self.labels), 20),
+            DataLoader(TensorDataset(self.of_queries, self.labels), 20, shuffle=True),
+            DataLoader(TensorDataset(sparse, self.labels), 20),
+            DataLoader(TensorDataset(wide[order], self.labels[order]), 20),
+            (self.scores.cumsum(0), self.labels),
+        ):
+            self.assertEqual(self.grouped(valid, roc_auc_score), set())
+
+    def test_sorted_classes_are_refused_if_the_loss_depends_on_the_order(self):
+        def loss(weights=None, noise=0):
+            return lambda _, y: F.cross_entropy(
+                torch.tensor([0.05, 0]) + noise * torch.randn(len(y), 2), y, weights and torch.tensor(weights)
+            )
+
+        labels = self.labels.sort().values
+        meant = DataLoader(labels, batch_sampler=torch.arange(800).view(40, 20).tolist())
+
+        for valid in labels, DataLoader(labels, 20):
+            self.assertRaisesRegex(
+                actornas.ConfigurationError, "Shuffle valid", self.grouped, valid, loss=loss([1, 8.0])
+            )
+        for valid, own in (
+            (self.labels, loss([1, 8.0])),
+            (meant, loss([1, 8.0])),
+            (labels, loss()),
+            (labels, loss(noise=1)),
+        ):
+            self.assertEqual(self.grouped(valid, loss=own), set())
 
 
 class Tagger(nn.Module):
@@ -155,19 +205,20 @@ class ReferenceTest(unittest.TestCase):
         self.model, self.ids = Tagger().eval(), torch.tensor([[100, 567, 345], [900, 678, 100]]).repeat(9, 1)
 
     def said(self, model):
-        with warnings.catch_warnings(record=True) as raised:
-            warnings.simplefilter("always")
+        try:
             reference.check(self.folder, model)
-        return " ".join(str(one.message) for one in raised)
+        except actornas.ConfigurationError as error:
+            return str(error)
+        return ""
 
-    def test_a_changed_forward_is_named_and_nothing_else_changes(self):
+    def test_a_changed_forward_is_an_error_and_nothing_else_changes(self):
         reference.write(self.folder, self.model, lambda own: own(self.ids, torch.tensor([3] * 4 + [2] * 14)))
         state = torch.get_rng_state()
 
         self.assertEqual((self.said(self.model), self.model.calls), ("", 0))
         self.assertTrue(torch.equal(state, torch.get_rng_state()))
         self.model.factor = 1.1
-        self.assertRegex(self.said(self.model), "not the one that was trained: it gives other outputs")
+        self.assertRegex(self.said(self.model), "no longer builds .*: it gives other outputs")
         self.model.factor = math.sqrt
         self.assertRegex(self.said(self.model), "it fails with TypeError")
 
@@ -180,6 +231,26 @@ class ReferenceTest(unittest.TestCase):
             self.assertEqual(self.said(model), "")
         model[1] = nn.Tanh()
         self.assertRegex(self.said(model), "gives other outputs")
+
+    def test_rounding_is_no_error_even_if_the_model_amplifies_it(self):
+        torch.manual_seed(0)
+        layers = [nn.Sequential(nn.Linear(32, 32), nn.Tanh()) for _ in range(24)]
+        for layer in layers:
+            nn.init.normal_(layer[0].weight, std=0.6)
+        model = nn.Sequential(*layers).eval()
+        reference.write(self.folder, model, lambda own: own(torch.randn(20, 32)))
+
+        for layer in layers:
+            layer[0].register_forward_hook(lambda _, args, result: result * (1 + 1e-6 * torch.randn_like(result)))
+        self.assertEqual(self.said(model), "")
+        layers[0][1] = nn.ReLU()
+        self.assertRegex(self.said(model), "gives other outputs")
+
+    def test_other_random_numbers_are_no_error_where_the_generators_differ(self):
+        reference.write(self.folder, self.model, lambda own: own(self.ids, torch.tensor([3] * 4 + [2] * 14)))
+
+        with mock.patch.object(reference, "seed_all", lambda seed: torch.manual_seed(seed + 99)):
+            self.assertEqual(self.said(self.model), "")
 
     def test_the_layers_are_checked_if_loss_does_not_call_the_model_and_no_row_is_stored(self):
         reference.write(self.folder, self.model, lambda own: own.head(own.words(self.ids)))

@@ -28,7 +28,7 @@ torch._C._accelerator_getAccelerator = lambda: None
 torch.set_float32_matmul_precision("high")
 torch.backends.cudnn.allow_tf32 = False
 numpy.save("x", choices_case.X.numpy())
-data = numpy.load("x.npy", mmap_mode="r")[300:], choices_case.Y[300:]
+data = numpy.load("x.npy", mmap_mode="r")[300:600], choices_case.Y[300:600]
 
 def loss(model, batch, held=None):
     assert torch.backends.cuda.matmul.allow_tf32 and not torch.backends.cudnn.allow_tf32

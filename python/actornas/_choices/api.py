@@ -10,7 +10,6 @@ from time import monotonic
 from typing import Any, overload
 
 from .._client import configuration
-from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError, find
 from .._client.status_line import step
 from .._job import arguments
@@ -203,7 +202,10 @@ def search_model(  # type: ignore[misc]
                         "space needs a function that builds the model, as in lambda choices: Net(**choices)"
                     )
                 if isinstance(baseline, Mapping):
-                    warn("The baseline model of a module has its first choices. Pass other ones in designs.")
+                    raise ConfigurationError(
+                        "baseline is a dict, but the baseline model of a module has its first choices. "
+                        "Pass other ones in designs."
+                    )
                 device = device_of(model := initialized(unwrapped(model), initialize))
                 job = Job(ModelSpace(model).copy_on("cpu"), **rest)
                 preparing.enter_context(guarded(model))

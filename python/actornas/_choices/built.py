@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+import contextlib
 import copy
 import dataclasses
 import inspect
-import re
 from collections.abc import Callable, Mapping
 from typing import Any
 
@@ -18,7 +18,7 @@ from .._supernet.recipe import Choices
 from .._supernet.split import Split
 from .._supernet.torch_optimizer import Parameters
 from .._supernet.torch_tensors import to_device
-from .factory import DECAY, RATE, Factory, architecture_in
+from .factory import DECAY, RATE, Factory, Noting, architecture_in
 from .setup import Setup
 from .space import Architecture, ModelSpace
 from .supernet import Supernet, start_training
@@ -118,17 +118,27 @@ class BuiltNet(Supernet):
         return None
 
     def step_of(self, choices: Choices) -> str:
-        """Describes the first step of a model's training."""
+        """Describes the first step of a model's training, and its loss in evaluation mode."""
+        batches = [to_device(copy.deepcopy(self._first_batch), self._device) for _ in range(2)]
         seed_all(0)
         start_training(model := self._plain(choices))
-        torch.autograd.backward(
-            loss := self.task.loss(model, to_device(copy.deepcopy(self._first_batch), self._device))
-        )
+        torch.autograd.backward(loss := self.task.loss(model, batches[0]))
         gradients = (one.grad for one in model.parameters() if one.grad is not None)
-        sizes = [
-            f"{float(one.detach().to_dense().float().abs().sum()):.5g}" for one in (loss, *gradients, *model.buffers())
-        ]
-        return re.sub(r" at 0x\w+", "", repr((sizes, self._job.rate or self._optimizer(Parameters(model), choices))))
+        with torch.no_grad():
+            evaluated = self.task.loss(model.eval(), batches[1])
+        tensors = loss, evaluated, *gradients, *model.buffers()
+        sizes = [f"{float(one.detach().to_dense().float().abs().sum()):.5g}" for one in tensors]
+        return repr((sizes, self._read_by_optimizer(model, choices)))
+
+    def _read_by_optimizer(self, model: Any, choices: Choices) -> Choices:
+        own: Any = self._job.optimizer
+        if self._job.rate or not reads_choices(own):
+            return {}
+        given = Noting(self._factory.declared.decode(choices))
+        with contextlib.suppress(Exception):  # it needs a real dict
+            own(Parameters(model), given)
+            return {name: choices[name] for name in sorted(given.read)}
+        return choices
 
     def _facts(self, choices: Choices) -> dict[str, Any]:
         decoded = self._factory.declared.decode(choices)

@@ -71,6 +71,7 @@ class BuiltPreparation(Prepared):
         self._net.build()
         self._check_functions(f"the choices {self.usual}")
         self._time(self.usual, self.usual)
+        Effects(self._factory.sketch, self._step_of).require_read(decisions, self.usual)
 
     def _working(self, design: Choices, attempt: Callable[[Choices], Any], fault: Fault) -> Choices:
         """Returns the design, or else a similar one with which the attempt raises nothing."""
@@ -108,9 +109,6 @@ class BuiltPreparation(Prepared):
                 model = self._factory.build(choices, most=most) if model is None else model
         device = torch.device("meta") if model is None else checks.only_device(model)
         return torch.get_default_device() if device.type == "meta" else device
-
-    def warn_of_idle(self, names: list[str], end: float) -> None:
-        Effects(self._factory.sketch, self._step_of, end).warn_of_idle(self._decisions, self.usual, names)
 
     def _step_of(self, choices: Choices) -> Any:
         """A model beyond the bounds is not built. Its costs describe it."""

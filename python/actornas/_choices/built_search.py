@@ -8,8 +8,6 @@ from collections.abc import Mapping
 from time import monotonic
 from typing import Any
 
-from .._client.diagnostics import warn
-from .._client.fingerprint import fingerprint
 from .._client.launcher import ConfigurationError
 from .._supernet.recipe import Choices
 from . import plan, shares
@@ -22,8 +20,7 @@ from .outcome import SCALED
 from .search import ModelSearch, named
 from .setup import Setup
 
-_PREPARING_SHARE, _CHECKING_SECONDS = 0.1, 1
-_MISNAMED = {"lr": RATE, "rate": RATE, "wd": DECAY}
+_PREPARING_SHARE = 0.1
 
 
 class BuiltSearch(ModelSearch):
@@ -54,10 +51,6 @@ class BuiltSearch(ModelSearch):
         # Workers on other devices may meet a latency that this one misses.
         here = [{name: bound for name, bound in one.items() if is_local or name != LATENCY} for one in bounds.each()]
         prepared = BuiltPreparation(job, self._space, given, here, end)
-        explained = {RATE, DECAY, "batch_size", *(_MISNAMED if job.rate else ())}
-        prepared.warn_of_idle(
-            [name for name in self._space.usual() if name not in explained], monotonic() + _CHECKING_SECONDS
-        )
         job = dataclasses.replace(
             job, first=prepared.baseline, costs=dict.fromkeys([FLOPS, PARAMETERS, *bounds.loosest])
         )
@@ -80,9 +73,7 @@ class BuiltSearch(ModelSearch):
             "search-space.decisions": self._decisions,
             "search.minibatches-per-lease": 100,
         }
-        design = self._prepared.design
-        model = design, self._prepared.shapes(design), self._designs, self._has_baseline
-        return keys | dict(given), (fingerprint(self._factory.function), model)
+        return keys | dict(given), (self._prepared.design,)
 
     def _constraint(self, measure: str) -> dict[str, Any]:
         return {"name": measure, "max": self._bounds.loosest[measure], "steer": True}
@@ -139,10 +130,6 @@ def _check_settings(decisions: Decisions, job: Setup) -> None:
                 raise ConfigurationError(
                     f"The decision {name} has {value!r}. It must be {'above' if name == RATE else 'at least'} 0."
                 )
-    for name in names.keys() & _MISNAMED.keys() if job.rate else ():
-        warn(f"Only your function gets the decision {name}. To let it set the training, name it {_MISNAMED[name]}.")
-    if "batch_size" in names:
-        warn("Only your function gets the decision batch_size. All models train with the argument batch_size.")
     if COST in names and job.cost:
         raise ConfigurationError(
             "space has a decision cost, but that names the result of your function cost. Use another name."

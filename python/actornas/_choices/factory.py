@@ -17,6 +17,7 @@ from .._client.choice_encoding import DeclaredChoices
 from .._client.launcher import ConfigurationError
 from .._job.copies import identity_of, tensors_in, unwrapped
 from .._supernet.recipe import Choices
+from .._supernet.torch_gradients import unregistered, untrained_text
 from . import lazy
 from .space import ModelSpace
 
@@ -27,6 +28,10 @@ SMALL = 8_000_000
 
 class TooLargeError(BaseException):
     """Ends a constructor, whatever exceptions it catches."""
+
+
+class UntrainedWeightsError(ConfigurationError):
+    """The function keeps trainable weights outside the parameters of its model."""
 
 
 @dataclasses.dataclass
@@ -75,6 +80,8 @@ class Factory:
         if self.initialize and any(lazy.names_in(model)):
             with _Limit(most) if most < math.inf else contextlib.nullcontext():
                 self.initialize(model)
+        if self.initialize and (outer := unregistered(model)):
+            raise UntrainedWeightsError(untrained_text(outer))
         return model
 
     def sketch(self, choices: Mapping[str, Any]) -> Any:
@@ -89,7 +96,7 @@ class Factory:
 
     def read(self, choices: Mapping[str, Any]) -> Choices:
         """Returns the choices that the function reads. Those of an optimizer change no cost."""
-        given = _Noting(self.declared.decode(architecture_in(choices)))
+        given = Noting(self.declared.decode(architecture_in(choices)))
         with contextlib.suppress(Exception):  # it needs a real dict
             self.function(given)
             return {name: choices[name] for name in given.read}
@@ -108,7 +115,9 @@ def _has_gaps(weight: Any) -> bool:
     return not weight.permute(sorted(range(weight.dim()), key=weight.stride, reverse=True)).is_contiguous()
 
 
-class _Noting(Mapping[str, Any]):
+class Noting(Mapping[str, Any]):
+    """Notes which choices are read."""
+
     def __init__(self, values: Choices) -> None:
         self._values, self.read = values, set[str]()
 

@@ -9,6 +9,7 @@ from typing import Any
 import torch
 
 from .._client.diagnostics import warn
+from .._client.launcher import ConfigurationError
 from .._supernet.recipe import Choices, Recipe
 from .._supernet.split import Batch
 from .._supernet.torch_learner import TorchLearner
@@ -24,18 +25,19 @@ class FirstStep:
     def __init__(self, recipe: Recipe, model: torch.nn.Module, has_own_optimizer: bool) -> None:
         self._model, self._is_own, self._is_watching = model, has_own_optimizer, False
         self._before: dict[str, tuple[torch.Tensor, dict[str, Any]]] = {}
-        self._omitted: list[str] = []
         self.learner = TorchLearner(dataclasses.replace(recipe, before_step=self._watch), model, lambda doubt: None)
 
     def check(self, choices: Choices, batch: Batch) -> None:
-        self._is_watching = True
-        self.learner.train(choices, batch, 1.0)
-        self._is_watching = False
-        if self._omitted:
-            warn(
-                f"Your optimizer lacks {_listed(self._omitted)}, which therefore never train. Build it from all "
+        trained = self.learner.optimized()
+        omitted = [name for name, weight in self.learner.weights.items() if weight not in trained]
+        if omitted and self._is_own:
+            raise ConfigurationError(
+                f"Your optimizer lacks {_listed(omitted)}, which would never train. Build it from all "
                 "parameters, or call requires_grad_(False) on these."
             )
+        self._is_watching = not self._is_own
+        self.learner.train(choices, batch, 1.0)
+        self._is_watching = False
         if wrong := [name for name in self._before if not self._has_moved_rightly(name)]:
             warn(
                 f"A step of training moves {_listed(wrong)} in another way than PyTorch's plain AdamW, so the models "
@@ -48,10 +50,8 @@ class FirstStep:
         groups = {weight: group for group in optimizer.param_groups for weight in group["params"]}
         # Weights that share their memory get each other's steps from any optimizer.
         users = collections.Counter(weight.data_ptr() for weight in groups)
-        for name, weight in (pair for pair in self._model.named_parameters() if pair[1].requires_grad):
-            if weight not in groups:
-                self._omitted += [name] * self._is_own
-            elif not (self._is_own or weight.grad is None or weight.grad.is_sparse or users[weight.data_ptr()] > 1):
+        for name, weight in (pair for pair in self._model.named_parameters() if pair[1] in groups):
+            if not (weight.grad is None or weight.grad.is_sparse or users[weight.data_ptr()] > 1):
                 sample = _sample(weight)
                 sample.grad = _sample(weight.grad)
                 self._before[name] = sample, {key: groups[weight][key] for key in ("lr", "weight_decay")}

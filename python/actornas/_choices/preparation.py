@@ -12,11 +12,10 @@ from typing import Any
 import torch
 from torch.utils import _pytree as pytree
 
-from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
 from .._job import checks
-from .._job.copies import tensors_in
 from .._supernet.recipe import Choices
+from .._supernet.torch_tensors import to_device
 from ..nn import _Choice
 from . import lazy
 from .bounds import COST, FLOPS, LATENCY, PARAMETERS, listed, load, unmet
@@ -26,7 +25,7 @@ from .own_cost import CostError
 from .prepared import Prepared
 from .space import Architecture, ModelSpace, holds
 from .supernet import Supernet
-from .unread import warning_of_uncalled
+from .unread import requiring_calls
 
 _LEAST_PROBES, _MOST_PROBES = 12, 150
 _PROBES_OF_OWN_COST = 7
@@ -63,8 +62,6 @@ def device_of(model: Any) -> Any:
             "The model has nothing to choose. It needs a LayerChoice, InputChoice or Repeat of actornas.nn with "
             "several options, as an attribute or in a container of torch.nn."
         )
-    if any(type(one) is torch.Tensor and one.is_leaf and one.requires_grad for one in tensors_in(model)):
-        warn("The model has a tensor with requires_grad that is no nn.Parameter, so nothing trains it.")
     if any(one._forward_hooks or one._forward_pre_hooks for one in model.modules() if isinstance(one, _Choice)):
         raise ConfigurationError("A choice has a hook, which the result would lose. Register it on the candidates.")
     return checks.only_device(model)
@@ -112,12 +109,25 @@ class Preparation(Prepared):
         self.usual = self._within(self._bounds)
         self._usual_costs = {measure: one.of(self.usual) for measure, one in self.estimates.items()}
         choices = self.space.choices
-        with warning_of_uncalled(self.space):
+        with requiring_calls(self.space, self._run_all_branches):
             self._time(choices(self.usual), choices(self.space.architecture({})), [*map(choices, self._covering())])
 
     @property
     def space(self) -> ModelSpace:
         return self._net.space
+
+    @torch.no_grad()
+    def _run_all_branches(self, step: int) -> None:
+        """Odd steps are in training mode, and the others also call `evaluate`."""
+        [batch] = self.splits["train"].minibatches(0, [step], self._job.data.batch_size)
+        for architecture in self._covering():
+            self._net.select(self.space.choices(architecture))
+            with contextlib.suppress(Exception):  # the search names each such architecture that it meets
+                if step % 2:
+                    self._job.task.loss(self.space.model.train(), to_device(batch, self.device))
+                else:
+                    self._job.task.numbers(self.space.model.eval(), to_device(batch, self.device))
+        self.space.model.eval()
 
     def _check_plain_module(self) -> None:
         try:

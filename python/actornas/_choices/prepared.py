@@ -12,7 +12,9 @@ import torch
 from .._client.launcher import ConfigurationError
 from .._job import checks, training_check
 from .._job.copies import return_memory
+from .._job.order_check import check_order
 from .._job.timing import seconds_of
+from .._runtime.randomness import seed_all
 from .._supernet.recipe import Choices
 from .._supernet.split import Split
 from .._supernet.torch_gradients import NO_GRADIENT
@@ -23,6 +25,7 @@ from .bounds import COST, FLOPS, LATENCY, PARAMETERS
 from .costs import LATENCY_ROUNDS
 from .first_step import FirstStep
 from .matrix_steps import affordable_size
+from .plain_state import PlainState
 from .setup import Setup
 from .supernet import TIMED_STEPS, Supernet
 
@@ -57,10 +60,10 @@ class Prepared:
 
     def _check_functions(self, choices: str) -> None:
         model, data = self._net.space.model, self._job.data
-        training_check.warn_of_own_iteration(data.parts)
-        if mixed := training_check.check_data(data, self._accepts, self._job.objective == "loss"):
-            data.mixed = mixed
-            self.splits = data.splits()
+        self._plain_state = PlainState(model)
+        training_check.check_data(data, self._accepts, self._job.objective == "loss")
+        data.grouped = check_order(data, self._job.task, model.eval(), self.device, has_loss=True)
+        self.splits = data.splits()
         try:
             numbers = self._numbers(model)
         except ConfigurationError:
@@ -91,24 +94,29 @@ class Prepared:
     def _time(self, usual: Choices, first: Choices, others: Sequence[Choices] = ()) -> None:
         """The others take one step each, which shows that they can."""
         size, valid, model = self._job.data.batch_size, self.splits["valid"], self._net.space.model
-        batches = self.splits["train"].minibatches(0, range(4 + len(others) + 2 * (TIMED_STEPS + 1)), size)
+        batches = self.splits["train"].minibatches(0, range(2 + len(others) + 2 * (TIMED_STEPS + 1)), size)
+        rows = self.splits["train"].rows_of(0, 0, size)
 
         def step(one: Choices) -> None:
             learner.train(one, next(batches), 0.0)
 
-        def loss() -> Any:
-            self._net.select(usual)
-            return self._job.task.loss(model, to_device(next(batches), self.device))
+        def loss(one: Choices) -> Any:
+            self._net.select(one)
+            seed_all(0)
+            return self._job.task.loss(model, to_device(self.splits["train"].take(rows), self.device))
 
         try:
             check = FirstStep(self._net.recipe, model, has_own_optimizer=not self._job.rate)
             learner, batch = check.learner, to_device(next(batches), self.device)
+            for one in usual, *others:
+                training_check.require_own_weights(functools.partial(loss, one), [*model.parameters()], batch)
             check.check(usual, next(batches))
-            training_check.warn_of_outer_weights(loss, [*model.parameters()], batch)
             for one in others:
                 step(one)
             steps = [functools.partial(step, one) for one in (usual, first)]
             self.step_seconds, self.baseline_seconds = seconds_of(steps, self.device, TIMED_STEPS)
+        except ConfigurationError:
+            raise
         except Exception as error:
             hint = " Use sparse=False, or pass your own optimizer." * ("sparse gradients" in str(error))
             hint += f" {checks.hint(error)}".rstrip()
@@ -116,10 +124,11 @@ class Prepared:
         if not self._net.has_gradient:
             raise ConfigurationError(NO_GRADIENT)
         model.eval()
-        rows = valid.minibatches(0, range(2), size)
+        self._plain_state.require_no_effect(functools.partial(loss, usual))
+        held_out = valid.minibatches(0, range(2), size)
         self._numbers(model)  # evaluate may call further choices
         with torch.no_grad():
-            [seconds] = seconds_of([lambda: learner.evaluate(usual, next(rows))], self.device, 1)
+            [seconds] = seconds_of([lambda: learner.evaluate(usual, next(held_out))], self.device, 1)
         self.validation_seconds = seconds * valid.size / len(valid.rows_of(0, 0, size))
         self.validation_seconds *= 2 if self._job.task.evaluate else 1
 

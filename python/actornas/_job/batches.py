@@ -14,10 +14,9 @@ _GOLDEN_RATIO = 0.618
 class GivenBatches(Split):
     """Has the batches of a loader, or else consecutive rows. A trial reads some of them, and no others."""
 
-    def __init__(self, whole: Split, batch_size: int, is_mixed: bool = False) -> None:
-        """`is_mixed` gives it other batches, for a loss that is not finite on the given ones."""
+    def __init__(self, whole: Split, batch_size: int, has_groups: bool = False) -> None:
         self.data, self.size, self.is_loader, self._whole = whole.data, whole.size, whole.is_loader, whole
-        self._batches = whole._all_rows(2 * batch_size) if is_mixed else whole.in_order(batch_size)
+        self._batches, self.has_groups = whole.in_order(batch_size), has_groups
         # A short last batch would make some trials noisier than the others.
         self._usual = len(self._batches) - (len(self._batches[-1]) < len(self._batches[0]))
         strides = itertools.count(round(_GOLDEN_RATIO * self._usual))

@@ -19,8 +19,7 @@ from .task import Task
 _PROBED, _COPIES = 4, 4
 # So many show whether a number depends on the rows that topk or argmax choose.
 _TURNED = 16
-# It may change by this share, or by more in a small batch, as an unbiased variance does.
-_LEAST_CHANGE, _MOST_CHANGE, _ROUNDING = 0.02, 0.4, 1e-4
+_ROUNDING = 1e-4
 
 
 @contextlib.contextmanager
@@ -34,16 +33,16 @@ def silent_metrics() -> Iterator[None]:
 class Scorer:
     """Averages the loss over batches. The numbers of `evaluate` are those of all rows at once, where that is possible.
 
+    Where the batches are groups, they are averaged too.
+
     Attributes:
         averaged: the other numbers of the latest measurement that are means over several batches.
-        inexact: those of all rows that change a little if each row comes several times.
         of_batches: for the numbers of all rows, the value and the rows of each batch, if that measurement has computed
             them.
     """
 
     def __init__(self, task: Task, progress: Callable[[], Any] = lambda: None) -> None:
         self.averaged: set[str] = set()
-        self.inexact: set[str] = set()
         self.of_batches: dict[str, list[tuple[float, int]]] = {}
         self.task, self._progress = task, progress
         self._add: Callable[[Any, Any], Any] | None = None
@@ -78,19 +77,21 @@ class Scorer:
         if only_loss or not evaluate:
             return read(None)
         with silent_metrics():
-            if self._calls and counts[1:]:  # a metric may take far longer than the model, so no batch computes it
+            joins = len(counts) > 1 and not split.has_groups
+            if self._calls and joins:  # a metric may take far longer than the model, so no batch computes it
                 with contextlib.suppress(Exception):
                     replay = Replay(evaluate, counts)
                     loss = read(functools.partial(replay.record, calls=self._calls))
                     others = Totals().add(replay.result(range(len(counts)))).numbers()
                     if all(name in self._proven for name, value in others.items() if value):
                         return loss | others | loss
-            evaluation = _Evaluation(evaluate, counts)
+            evaluation = _Evaluation(evaluate, counts, joins)
             loss = read(evaluation.add)
             others, self.averaged = evaluation.numbers()
-        self.of_batches, self.inexact = evaluation.of_batches(), evaluation.inexact
-        if counts[1:]:
-            self._calls = (evaluation.replay.calls or 0) if evaluation.whole == others else 0
+        self.of_batches = evaluation.of_batches()
+        if joins:
+            is_plain = evaluation.whole == others and not evaluation.may_be_rank
+            self._calls = (evaluation.replay.calls or 0) if is_plain else 0
             self._proven |= {name for name, value in evaluation.whole.items() if value}  # a 0 proves nothing
         return loss | others | loss
 
@@ -105,12 +106,12 @@ class Scorer:
 class _Evaluation:
     """Runs `evaluate` on each batch, and checks a replay against the results."""
 
-    def __init__(self, evaluate: Callable[[Any, Any], Any], counts: list[int]) -> None:
-        self._counts = counts
+    def __init__(self, evaluate: Callable[[Any, Any], Any], counts: list[int], joins: bool) -> None:
+        self._counts, self._joins = counts, joins
+        self.may_be_rank = False
         self.replay = Replay(evaluate, counts)
-        self._evaluate = self.replay.record if counts[1:] else evaluate
+        self._evaluate = self.replay.record if joins else evaluate
         self.whole: Numbers = {}
-        self.inexact: set[str] = set()
         self._totals = Totals()
         self._succeeded: list[int] = []
         self._failed = 0
@@ -129,7 +130,7 @@ class _Evaluation:
     def numbers(self) -> tuple[Numbers, set[str]]:
         """Returns the numbers, and the names of those that remain means."""
         numbers, averaged = self._totals.numbers(), self._totals.averaged()
-        if self._counts[1:] and (averaged or self._error):
+        if self._joins and (averaged or self._error):
             with contextlib.suppress(Exception):  # it needs a value that the replay lacks
                 self.whole = self._whole(averaged)
         if self._error and not (self.whole and self.whole.keys() >= numbers.keys()):
@@ -154,11 +155,19 @@ class _Evaluation:
             """
             finite = sorted(pair for pair in zip(averaged.get(name, ()), self._succeeded) if math.isfinite(pair[0]))
             for value, place in {*finite[:_PROBED], *finite[-_PROBED:]}:
-                copied = replayed(*[place] * _COPIES)[name]
-                if differ(value, copied, min(_MOST_CHANGE, _LEAST_CHANGE + 1.5 / self._counts[place])):
+                if differ(value, replayed(*[place] * _COPIES)[name], _ROUNDING):
                     return False
-                self.inexact |= {name} if differ(value, copied, _ROUNDING) else set()
             return name not in by_best_rows
+
+        def is_rank(name: str) -> bool:
+            """Whether one row decides, as in a top hit: of two batches, now the worse and now the better one counts."""
+            finite = sorted(pair for pair in zip(averaged.get(name, ()), self._succeeded) if math.isfinite(pair[0]))
+            pairs = [(low, high) for low, high in zip(finite[:_TURNED], finite[::-1]) if low[0] < high[0]]
+            if not pairs or whole[name] not in averaged[name]:
+                return False
+            self.may_be_rank = True
+            joined = [(low, high, replayed(first, second)[name]) for (low, first), (high, second) in pairs]
+            return any(both == low for low, _, both in joined) and any(both == high for _, high, both in joined)
 
         has_pairs, picks = self.replay.inspect(self._succeeded[0]) if self._succeeded else (False, set())
         if has_pairs:
@@ -171,4 +180,5 @@ class _Evaluation:
             return {}
         whole = replayed(*range(len(self._counts)))
         # The columns of a function are exact already, unless a batch has failed.
-        return {name: value for name, value in whole.items() if (name in averaged or self._error) and is_sound(name)}
+        wanted = [name for name in whole if name in averaged or self._error]
+        return {name: whole[name] for name in wanted if is_sound(name) and not is_rank(name)}

@@ -40,13 +40,13 @@ class Data:
     collate: Callable[[list[Any]], Any] | None
     fingerprints: dict[str, str] | None = None
     """Those of the caller's process, which a later call can compare with its own."""
-    mixed: frozenset[str] = frozenset()
-    """The splits that are not read in their own batches."""
+    grouped: frozenset[str] = frozenset()
+    """The splits whose batches are groups, such as queries."""
 
     def splits(self) -> dict[str, Split]:
         splits = {name: split_of(name, rows, self.collate) for name, rows in self.parts.items()}
         return {
-            name: one if name == "train" else GivenBatches(one, self.batch_size, name in self.mixed)
+            name: one if name == "train" else GivenBatches(one, self.batch_size, name in self.grouped)
             for name, one in splits.items()
         }
 

@@ -3,18 +3,19 @@
 from __future__ import annotations
 
 import contextlib
-import dataclasses
 import functools
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator
 from time import monotonic
 
 import torch
-from torch.utils.data import DataLoader
 
 from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
 from .._client.wording import counted
+from .._runtime.randomness import rows as drawn_rows
+from .._supernet.server import check_splits
 from .._supernet.split import Batch, RowKey, Split
+from .._supernet.torch_gradients import leaves, untrained_text
 from .._supernet.torch_tensors import tensors_of, to_device
 from .task import Data
 
@@ -25,73 +26,55 @@ _SECONDS_PER_SPLIT, _PASSES, _TRIED_BATCHES = 0.25, 2, 3
 _MOST_SKIPPED = 0.1
 
 
-def warn_of_outer_weights(loss: Callable[[], object], own: Collection[torch.Tensor], batch: Batch) -> None:
-    """Names the weights that get a gradient, but are not the model's.
+def require_own_weights(loss: Callable[[], object], own: Collection[torch.Tensor], batch: Batch) -> None:
+    """Rejects weights that get a gradient, but are not the model's.
 
     An input may get one too, but is new each time.
     """
-    first, second = (_leaves([loss()]) for _ in range(2))
+    first, second = (leaves([loss()]) for _ in range(2))
     weights = {leaf for leaf in first if leaf in second or isinstance(leaf, torch.nn.Parameter)}
-    if outer := weights - {*own} - _leaves([*tensors_of(batch)]):
-        shapes = ", ".join(sorted(str(list(weight.shape)) for weight in outer)[:4])
-        warn(
-            f"loss uses {counted(len(outer), 'trainable weight')} outside the model's parameters, of the shapes "
-            f"{shapes}. Nothing trains or saves them. Make them parameters of the model, and keep layers in a "
-            "ModuleList and not in a list. If they should stay as they are, call requires_grad_(False) on them."
+    if outer := weights - {*own} - leaves(tensors_of(batch)):
+        text = untrained_text(outer)
+        if not all(isinstance(weight, torch.nn.Parameter) for weight in outer):
+            text += " For the gradient of an input, call detach().requires_grad_() on it within loss."
+        raise ConfigurationError(text)
+
+
+def check_data(data: Data, accepts: Accepts, needs_valid: bool) -> None:
+    """Rejects data that is not held out, that would be misread, or on which the loss is not finite."""
+    splits = data.splits()
+    try:
+        check_splits(data.parts, splits)
+    except ValueError as error:
+        raise ConfigurationError(str(error)) from None
+    for name, split in splits.items():
+        _check_loss(name, split, data.batch_size, accepts, is_needed=name == "valid" and needs_valid)
+
+
+def _check_loss(name: str, split: Split, size: int, accepts: Accepts, is_needed: bool) -> None:
+    bad, count = _with_gaps(split, _batches(name, split, size))
+    due = bad[:_TRIED_BATCHES]
+    if name != "train":  # a batch of sorted rows may lack what the loss needs
+        given = [*_batches(name, split, size)]
+        due += [given[0], given[-1]]
+    if not (rows := next((rows for rows in due if _verdict(accepts, name, split, rows) is False), [])):
+        return
+    if name != "train" and _verdict(accepts, name, split, [*rows, *_some_rows(split, size)]):
+        text = (
+            f"The loss is not finite on the batch of {name} that begins with row {rows[0]}, but it is with further "
+            f"rows. Let loss return 0 for a batch without targets, or shuffle {name}."
         )
-
-
-def _leaves(results: list[object]) -> set[torch.Tensor]:
-    """Returns the tensors in which a backward pass would end."""
-    tensors = [result for result in results if torch.is_tensor(result) and result.requires_grad]
-    due = [tensor.grad_fn for tensor in tensors if tensor.grad_fn]
-    seen = set(due)
-    while due:
-        new = {node for node, _ in due.pop().next_functions if node is not None} - seen
-        seen |= new
-        due += new
-    return {node.variable for node in seen if hasattr(node, "variable")} | {
-        tensor for tensor in tensors if tensor.is_leaf
-    }
-
-
-def warn_of_own_iteration(parts: Mapping[str, object]) -> None:
-    for name, data in parts.items():
-        if isinstance(data, DataLoader) and type(data).__iter__ is not DataLoader.__iter__:
-            warn(
-                f"{name} is a {type(data).__name__} with its own __iter__, which the call does not run. It uses only "
-                "the dataset, the sampler and collate_fn, so change the batches in one of these."
-            )
-
-
-def check_data(data: Data, accepts: Accepts, needs_valid: bool) -> frozenset[str]:
-    """Names the data on which the loss is not finite. Returns the splits whose rows must be mixed to get one."""
-    mixed = set()
-    for name, split in data.splits().items():
-        bad, count = _with_gaps(split, _batches(name, split, data.batch_size))
-        due = bad[:_TRIED_BATCHES]
-        if name != "train":  # a batch of sorted rows may lack what the loss needs
-            given = [*_batches(name, split, data.batch_size)]
-            due += [given[0], given[-1]]
-        if not (rows := next((rows for rows in due if _verdict(accepts, name, split, rows) is False), [])):
-            continue
-        row = row_with_gaps(split, rows)
-        if name != "train" and _accepts_mixed(data, accepts, name, rows[0] if row is None else row):
-            mixed.add(name)
-            warn(
-                f"The loss is not finite on the batch of {name} that begins with row {rows[0]}, so the call mixes the "
-                f"rows of {name}, and reads other batches than yours. Shuffle that data to choose them yourself."
-            )
-        elif row is not None:
-            text = (
-                f"{name} has NaN or infinite values, as in row {row}, and the loss or its gradient is then not finite. "
-                f"Such rows are in {len(bad) or 1:,} of {counted(count, 'checked batch')}. "
-                "Fill in or drop the missing values."
-            )
-            if len(bad) > _MOST_SKIPPED * count if name == "train" else name == "valid" and needs_valid:
-                raise ConfigurationError(text)
-            warn(text + " The training skips these batches." * (name == "train"))
-    return frozenset(mixed)
+    elif (row := row_with_gaps(split, rows)) is not None:
+        text = (
+            f"{name} has NaN or infinite values, as in row {row}, and the loss or its gradient is then not finite. "
+            f"Such rows are in {len(bad) or 1:,} of {counted(count, 'checked batch')}. "
+            "Fill in or drop the missing values."
+        )
+    else:
+        return
+    if is_needed or (name == "train" and len(bad) > _MOST_SKIPPED * count):
+        raise ConfigurationError(text)
+    warn(f"{text} The training skips these batches." if name == "train" else text)
 
 
 def _verdict(accepts: Accepts, name: str, split: Split, rows: list[RowKey]) -> bool | None:
@@ -100,10 +83,9 @@ def _verdict(accepts: Accepts, name: str, split: Split, rows: list[RowKey]) -> b
     return None
 
 
-def _accepts_mixed(data: Data, accepts: Accepts, name: str, row: RowKey) -> bool:
-    split = dataclasses.replace(data, mixed=frozenset([name])).splits()[name]
-    *others, last = _batches(name, split, data.batch_size)
-    return all(_verdict(accepts, name, split, rows) for rows in [*(other for other in others if row in other), last])
+def _some_rows(split: Split, count: int) -> list[RowKey]:
+    numbers = split.numbers()
+    return [numbers[place] for place in drawn_rows(0, 0, len(numbers), count)]
 
 
 def _batches(name: str, split: Split, size: int) -> Iterator[list[RowKey]]:

@@ -76,6 +76,7 @@ class _Reading(Split):
     def __init__(self, whole: Split, most: int | None, widens: bool, hidden: frozenset[RowKey] = frozenset()) -> None:
         self.data, self.size, self.is_loader = whole.data, whole.size - len(hidden), whole.is_loader
         self._whole, self._most, self._widens, self._hidden = whole, most, widens, hidden
+        self.has_groups = whole.has_groups
         self._known_pieces: dict[int, int] = {}
 
     @functools.cached_property

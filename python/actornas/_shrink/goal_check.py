@@ -62,7 +62,7 @@ def checked_goal(original: Original, elastic: Elastic) -> Goal:
                 f"loss returned {value!r:.80}. It must return a tensor of one number, without .item() or .detach()."
             )
         with torch.enable_grad():
-            training_check.warn_of_outer_weights(
+            training_check.require_own_weights(
                 lambda: goal.task.loss(Part(network, goal.padding, batch), batch), [*network.parameters()], batch
             )
     if goal.has_loss or goal.task.evaluate:

@@ -30,7 +30,6 @@ class LastNumbers:
 
     def __init__(self, prepared: Prepared) -> None:
         self.warnings: list[str] = []
-        self._doubted: set[str] = set() if prepared.job.has_loss else {"loss"}
         self._prepared, self._original = prepared, prepared.original
 
     def of_original(self) -> dict[str, float]:
@@ -66,7 +65,6 @@ class LastNumbers:
             return Scorer(task if original.has_loss else dataclasses.replace(task, loss=lambda model, batch: 0.0))
 
         measurement = Measurement(scorer, data.splits(), data.batch_size, original.seed, original.device)
-        measurement.doubted = self._doubted
         wanted = {name: value for name, value in seen.items() if compares or name not in losses}
         # A tiny distance changes by a large share, which harms nobody.
         found = measurement.corrected(title, lambda: module, wanted, {DISTANCE, f"test_{DISTANCE}", *losses})

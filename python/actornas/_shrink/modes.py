@@ -10,7 +10,6 @@ from typing import Any
 
 import torch
 
-from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
 from .._job.checks import differ
 from .._job.copies import own_generators, working_copy
@@ -69,9 +68,10 @@ def training_classes(model: Any, loss: Callable[[Any], Any], device: Any, mode: 
         before, trained = trained, losses(classes)
         has_changed = isinstance(before, list) and isinstance(trained, list) and differ(before[0], trained[0], _CLEAR)
     if has_changed or (mode == "train" and _is_users(model) and type(model) not in classes):
-        warn(
-            f"The forward of {', '.join(sorted(one.__name__ for one in own - classes))} is random in training mode, so "
-            "shrink runs it in evaluation mode. If loss needs training mode, give the random part a module of its own."
+        raise ConfigurationError(
+            f"The forward of {', '.join(sorted(one.__name__ for one in own - classes))} is random in training mode, "
+            "which shrink cannot trace. If loss needs training mode, give the random part a module of its own. "
+            'Otherwise pass mode="eval".'
         )
     if isinstance(trained, Exception):
         if mode == "train":
@@ -80,9 +80,9 @@ def training_classes(model: Any, loss: Callable[[Any], Any], device: Any, mode: 
     if mode == "train" or isinstance(evaluated, Exception):
         return classes
     if differ(trained[0], evaluated[0]) and not is_unsteady(evaluated):
-        warn(
+        raise ConfigurationError(
             f"Apart from dropout, loss is {trained[0]:#.4g} in training mode and {evaluated[0]:#.4g} in evaluation "
-            "mode, as when a model applies softmax only for predictions. shrink uses evaluation mode. "
+            "mode, as when a model applies softmax only for predictions. "
             'If loss is that of your training loop, pass mode="train". Otherwise pass mode="eval".'
         )
     return frozenset()

@@ -18,6 +18,7 @@ from .._client.launcher import ConfigurationError
 from .._job import checks, packing, training_check
 from .._job.calls import Call
 from .._job.copies import copy_of, on_cpu, unwrapped, working_copy
+from .._job.order_check import check_order
 from .._job.scoring import Scorer
 from .._job.task import Task
 from .._job.timing import wait_for
@@ -205,9 +206,9 @@ class Original:
                 self.row_flops = total() / taken
             self.goal = self._goal(batch, result)
         self._positions = self._require_finite("train", batch, result) / taken
-        training_check.warn_of_own_iteration(self.request.data)
-        if mixed := training_check.check_data(self.data, self._accepts, needs_valid=True):
-            self.use(dataclasses.replace(self.data, mixed=mixed))
+        training_check.check_data(self.data, self._accepts, needs_valid=True)
+        if grouped := check_order(self.data, self.task, self.module, self.device, self.has_loss):
+            self.use(dataclasses.replace(self.data, grouped=grouped))
         if not self.has_loss and self.device.type == "cpu":
             divided = ["train"] if self.task.evaluate else ["train", "valid", "test"]
             self.use(dataclasses.replace(self.data, most=dict.fromkeys(divided, self.most_rows)))

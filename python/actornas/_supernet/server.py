@@ -25,7 +25,7 @@ from .totals import Numbers, Totals, differ, mean
 _PROGRESS_SECONDS = 0.2
 # A saved model may differ from the supernet by this share, because its sums have another order.
 _ROUNDING = 0.01
-_CHECK_EXTRACT = "Check extract, or pass evaluate_saved if evaluate does more with the model than call it"
+_PASS_OWN = "Pass evaluate_saved=lambda saved, batch: {...}"
 # The batches that show whether a number is a mean, and the share by which it may then depend on their size.
 _HALVED_BATCHES, _BY_SIZE = 16, 0.02
 EVALUATIONS_PER_STEP = 3
@@ -96,7 +96,9 @@ def supernet(
             schedule=schedule,
         )
         data = {"train": train, "valid": valid, **({} if test is None else {"test": test})}
-        server = Server(channel, recipe, {name: split_of(name, rows, collate) for name, rows in data.items()})
+        splits = {name: split_of(name, rows, collate) for name, rows in data.items()}
+        check_splits(data, splits)
+        server = Server(channel, recipe, splits)
         try:
             for message in channel:
                 server.handle(message)
@@ -115,6 +117,16 @@ def split_of(name: str, data: Any, collate: Callable[[list[Any]], Any] | None) -
     return Split(name, data, collate)
 
 
+def check_splits(data: Mapping[str, Any], splits: Mapping[str, Split]) -> None:
+    """Raises ValueError if the numbers would not be those of the user's own loop over held-out rows."""
+    for name in data:
+        if splits[name].is_loader:
+            from .torch_loader import require_plain_iteration
+
+            require_plain_iteration(name, data[name])
+    leakage.require_apart(splits)
+
+
 class Server:
     """Holds one model, and tracks which of its blocks the worker has."""
 
@@ -124,7 +136,7 @@ class Server:
         self._recipe = recipe
         self._splits = splits
         self._facts = {f"{name} data": split.fingerprint() for name, split in splits.items()}
-        self._doubts = dict.fromkeys(leakage.doubts(splits))
+        self._doubts: dict[str, None] = {}
         self._is_export_tried = recipe.extract is None
         self._last_progress = time.monotonic()
         self._seed = 0
@@ -331,20 +343,21 @@ class Server:
         try:
             expected, again, found = (self._measure(one, "valid", 0) for one in (shared, shared, evaluate))
         except UnmeasurableError as error:
-            self._doubts[
-                f"The result of extract cannot be measured, because {error}. So all numbers are those of the supernet, "
-                "and the saved model is unchecked. Pass evaluate_saved=lambda saved, batch: {...}"
-            ] = None
-            return shared, {}
+            raise ValueError(f"The result of extract cannot be measured, because {error}. {_PASS_OWN}.") from error
         # A time differs between two calls of the same model, and so it proves nothing.
         steady = [name for name in expected if name in found and expected[name] == again[name]]
         if names := [name for name in steady if differ(expected[name], found[name], _ROUNDING)]:
-            cause = _CHECK_EXTRACT if self._recipe.extract else "Keep all state in parameters and buffers"
-            self._doubts[
-                f"The saved model differs from the supernet in {names[0]}. "
-                f"The results of the finals are those of the saved model. {cause}"
-            ] = None
+            self._saved_model_differs(names[0], is_trained=batch is None)
         return evaluate, found if batch == 0 else self._measure(evaluate, "valid", None)
+
+    def _saved_model_differs(self, number: str, is_trained: bool) -> None:
+        """An `extract` that has passed before the search may still round a near tie otherwise."""
+        recipe, text = self._recipe, f"The saved model differs from the supernet in {number}."
+        if recipe.evaluate_saved or (recipe.extract and is_trained):
+            self._doubts[f"{text} The results of the finals are those of the saved model"] = None
+            return
+        remedy = "Check extract" if recipe.extract else "Keep all state in parameters and buffers"
+        raise ValueError(f"{text} {remedy}, unless you mean that. Then {_PASS_OWN.lower()}.")
 
     @contextlib.contextmanager
     def _evaluating(self, choices: Choices, is_trial: bool) -> Iterator[None]:

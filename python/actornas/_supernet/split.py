@@ -28,6 +28,8 @@ class Split:
     """A Dataset, an array, or a tuple, dict or dataclass of arrays with one row per example."""
 
     is_loader = False
+    has_groups = False
+    """Whether the rows of a batch belong together, so that no number may join those of several batches."""
 
     def __init__(self, name: str, data: Any, collate: Callable[[list[Any]], Any] | None) -> None:
         if type(data).__name__ == "TensorDataset" and collate is None:

@@ -15,7 +15,7 @@ from .learner import digest, signature
 from .recipe import Choices, Recipe, as_number
 from .torch_average import Average
 from .torch_batch_norm import Statistics
-from .torch_gradients import without_training
+from .torch_gradients import leaves, unregistered, untrained_text, without_training
 from .torch_guard import Guard, NotFiniteError
 from .torch_marks import Marks
 from .torch_masters import Masters
@@ -58,6 +58,7 @@ class TorchLearner:
         self._marks = Marks()
         self._latest: tuple[Choices, Used] | None = None
         self._digests: dict[str, bytes] = {}
+        self._is_loss_checked = False
         self._trained: set[Used] = set()
         self._parameters = Parameters(model)
         made = recipe.optimizer(self._parameters)
@@ -148,6 +149,10 @@ class TorchLearner:
         self._round()
         return loss
 
+    def optimized(self) -> set[Any]:
+        """Returns the weights that the optimizer has."""
+        return {weight for group in self._optimizer.param_groups for weight in group["params"]}
+
     def learning_rate(self) -> float | None:
         rate = self._optimizer.param_groups[0].get("lr")
         return None if rate is None else float(rate)
@@ -210,12 +215,21 @@ class TorchLearner:
         compute = functools.partial(self._recipe.loss, self._model, choices, batch)
         loss = compute()
         if getattr(loss, "requires_grad", False) and loss.numel() == 1:
+            self._require_own_weights(loss)
             self._guard.backward(loss)
             self._optimizer.step()
             return float(self._guard.loss)
         if math.isfinite(number := as_number(loss, "The result of loss")):
             without_training(compute)
         return number
+
+    def _require_own_weights(self, loss: Any) -> None:
+        """Checks only the first step, because that takes as long as a small model's pass."""
+        if not self._is_loss_checked:
+            self._is_loss_checked = True
+            weights = {leaf for leaf in leaves([loss]) if isinstance(leaf, torch.nn.Parameter)}
+            if outer := weights - set(self._model.parameters()):
+                raise ValueError(untrained_text(outer))
 
     def _train_in(self, modes: list[bool]) -> None:
         self._model.train()
@@ -265,3 +279,5 @@ def _check(model: Any) -> None:
         raise ValueError(
             "The model has no trainable parameters. Keep layers in a ModuleList or ModuleDict, not a list."
         )
+    if outer := unregistered(model):
+        raise ValueError(untrained_text(outer))

@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+import copy
+import itertools
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 import torch
-from torch.utils.data import BatchSampler, DataLoader, Dataset
+from torch.utils.data import DataLoader, Dataset
 
 from .._runtime.randomness import rows, seed_all
-from .split import Job, Split, require_rows
+from .split import Batch, Job, Split, parts_of, require_rows
+
+_COMPARED_BATCHES = 8
 
 
 class LoaderSplit(Split):
@@ -30,8 +34,6 @@ class LoaderSplit(Split):
         self.size = len(self._numbers)
         if self.size == 0:
             raise ValueError(f"{name} yields no batch. With drop_last, its batch_size must not exceed its rows.")
-        if not self._is_training and type(loader.batch_sampler) is BatchSampler:
-            self._batches = super()._all_rows(loader.batch_sampler.batch_size)
 
     def numbers(self) -> Sequence[Any]:
         return self._numbers
@@ -98,6 +100,47 @@ class LoaderSplit(Split):
         for (seed, step, _), batch in zip(jobs, self._processes):
             seed_all(seed, step)
             yield batch
+
+
+def require_plain_iteration(name: str, loader: DataLoader[Any]) -> None:
+    """Raises ValueError if a subclass yields other batches than its dataset, sampler and collate function give."""
+    kind = type(loader)
+    if kind.__iter__ is DataLoader.__iter__ and kind._get_iterator is DataLoader._get_iterator:
+        return
+    batches = LoaderSplit(name, loader).in_order(0)
+    if name == "train":
+        batches = batches[:_COMPARED_BATCHES]
+    own, plain = copy.copy(loader), object.__new__(DataLoader)
+    order = {"sampler": [rows[0] for rows in batches]} if loader.batch_sampler is None else {"batch_sampler": batches}
+    vars(own).update(order, num_workers=0, persistent_workers=False, generator=torch.Generator())
+    vars(plain).update(vars(own))
+    try:
+        pairs = itertools.zip_longest(_seeded(own), _seeded(plain))
+        is_same = all(_are_equal(*pair) for pair in pairs)
+    except Exception:  # noqa: BLE001 - the user's class may need what the copy lacks
+        is_same = False
+    if not is_same:
+        raise ValueError(
+            f"{name} is a {kind.__name__} whose own __iter__ changes its batches. Workers take any step, so they use "
+            "only its dataset, its sampler and its collate_fn. Make the change in one of these."
+        )
+
+
+def _seeded(loader: Iterable[Batch]) -> Iterator[Batch]:
+    seed_all(0, 0)
+    for step, batch in enumerate(loader, 1):
+        yield batch
+        seed_all(0, step)
+
+
+def _are_equal(one: Batch, other: Batch) -> bool:
+    """The device does not count."""
+    if torch.is_tensor(one) and torch.is_tensor(other):
+        return one.dtype == other.dtype and torch.equal(one.cpu().nan_to_num(), other.cpu().nan_to_num())
+    parts, others = (own if isinstance(own, list) else parts_of(own) for own in (one, other))
+    if parts is None or others is None:
+        return bool(torch.as_tensor(one == other).all())
+    return len(parts) == len(others) and all(map(_are_equal, parts, others))
 
 
 class _Batches(Dataset[Any]):

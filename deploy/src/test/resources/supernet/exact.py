@@ -89,6 +89,6 @@ else:
         loss=loss,
         evaluate=lambda model, choices, batch: {"loss": model(batch, choices)},
         train=X,
-        valid=X,
+        valid=-X,
         batch_size=16,
     )

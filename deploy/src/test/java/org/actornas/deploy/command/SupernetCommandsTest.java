@@ -197,18 +197,21 @@ class SupernetCommandsTest {
       throws Exception {
     Files.writeString(
         folder.resolve("net.py"),
-        PROGRAM.replace("valid=-1 - data", "valid=data, extract=lambda m, c: {'w': m['w'] + 5}"));
+        PROGRAM.replace(
+            "train=data",
+            "extract=lambda m, c: {'w': m['w'] + 5}, train=data,"
+                + " evaluate_saved=lambda saved, batch: evaluate(saved, {'layers': 1}, batch)"));
 
     Ended ended = nas("run", "a", "--set=search-space.decisions=[{name=layers,choices=[1]}]");
 
     succeeds(ended);
     assertThat(steps("a", Phase.FINALS)).containsExactly(38.0);
-    assertThat(trials("a", Phase.CONTROLLER).get(0).result().remarks().doubts()).hasSize(2);
+    assertThat(trials("a", Phase.CONTROLLER).get(0).result().remarks().doubts()).hasSize(1);
     assertThat(folder.resolve("a/best/result.json")).content().contains("\"steps\" : 38.0");
     for (String text :
         List.of(ended.out(), ended.err(), SmallSearch.plain("show", run("a")).out())) {
       assertThat(text.replaceAll("\\s+", " "))
-          .contains("Rows of valid are also in train", "The saved model differs from the supernet")
+          .contains("The saved model differs from the supernet")
           .doesNotContain("collapsed");
     }
   }
