@@ -3,21 +3,27 @@ package org.actornas.deploy.command;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.actornas.checkpoint.RunFile;
 import org.actornas.search.text.FailureText;
 import org.actornas.text.corpus.CorpusException;
 import org.actornas.text.corpus.RawText;
+import org.actornas.text.file.TextFile;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -30,6 +36,10 @@ final class ShrinkData {
 
   private static final Pattern PICTURE =
       Pattern.compile("(?i).*\\.(jpe?g|png|webp|bmp|gif|tiff?|ppm|pgm|avif)");
+  private static final Pattern BINARY_TABLE =
+      Pattern.compile("(?i).*\\.(parquet|arrow|feather|xlsx?)");
+  private static final Pattern DESCRIPTION =
+      Pattern.compile("(?i)(readme|licen[cs]e)(\\.(md|txt|rst))?");
   private static final Pattern PIECE =
       Pattern.compile("(?s).{1,%1$d}(?=\\s|\\z)|.{1,%1$d}".formatted(LONGEST_ROW));
 
@@ -65,18 +75,20 @@ final class ShrinkData {
           "--data %s does not exist. Name a file of text, or a folder".formatted(path));
     }
     try {
-      List<String> pictures = field == null && pairField == null ? pictures() : List.of();
+      List<Path> files = Files.isDirectory(path) ? visibleFiles() : List.of();
+      List<String> pictures = field == null && pairField == null ? pictures(files) : List.of();
       if (!pictures.isEmpty()) {
         return Map.of("pictures", pictures);
       }
+      List<Path> sources = Files.isDirectory(path) ? textFiles(files) : List.of(path);
       String first = field == null ? "text" : field;
-      return pairField == null
-          ? Map.of("texts", texts(first, doubts))
+      return pairField == null || pairField.isEmpty()
+          ? Map.of("texts", texts(sources, first, doubts))
           : Map.of(
               "pairs",
               pairs(
-                  column(first, "--text-field", doubts),
-                  column(pairField, "--pair-field", doubts)));
+                  column(sources, first, "--text-field", doubts),
+                  column(sources, pairField, "--pair-field", doubts)));
     } catch (CorpusException e) {
       throw new CommandException(ExitCode.CORPUS, e);
     } catch (IOException | UncheckedIOException e) {
@@ -85,29 +97,73 @@ final class ShrinkData {
     }
   }
 
-  /** Returns them in a random order, so that any first ones are a fair sample. */
-  private List<String> pictures() throws IOException {
-    if (!Files.isDirectory(path)) {
-      return List.of();
-    }
-    try (Stream<Path> all = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
-      List<String> found =
-          new ArrayList<>(
-              all.filter(file -> !("/" + path.relativize(file)).contains("/."))
-                  .map(Path::toString)
-                  .filter(PICTURE.asMatchPredicate())
-                  .sorted()
-                  .toList());
-      Collections.shuffle(found, new Random(0));
-      return found.subList(0, Math.min(found.size(), MOST_ROWS));
-    }
+  /** Lists the files in and below the folder, except for hidden ones and those of runs. */
+  private List<Path> visibleFiles() throws IOException {
+    List<Path> files = new ArrayList<>();
+    Files.walkFileTree(
+        path,
+        Set.of(FileVisitOption.FOLLOW_LINKS),
+        Integer.MAX_VALUE,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+            return !folder.equals(path) && (isHidden(folder) || RunFile.areIn(folder))
+                ? FileVisitResult.SKIP_SUBTREE
+                : FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            if (!isHidden(file) && !attributes.isOther()) {
+              files.add(file);
+            }
+            return FileVisitResult.CONTINUE;
+          }
+        });
+    Collections.sort(files);
+    return files;
   }
 
-  private List<String> texts(String name, Consumer<String> doubts) {
+  private static boolean isHidden(Path entry) {
+    return String.valueOf(entry.getFileName()).startsWith(".");
+  }
+
+  /** Returns them in a random order, so that any first ones are a fair sample. */
+  private static List<String> pictures(List<Path> files) {
+    List<String> found =
+        new ArrayList<>(
+            files.stream().map(Path::toString).filter(PICTURE.asMatchPredicate()).toList());
+    Collections.shuffle(found, new Random(0));
+    return found.subList(0, Math.min(found.size(), MOST_ROWS));
+  }
+
+  /** Returns the files of a folder that are read, each as if the user had named it. */
+  private static List<Path> textFiles(List<Path> files) throws IOException, CommandException {
+    List<Path> texts = new ArrayList<>();
+    for (Path file : files) {
+      String name = String.valueOf(file.getFileName());
+      if (BINARY_TABLE.matcher(name).matches()) {
+        throw new CommandException(
+            ExitCode.CORPUS,
+            "%s is a binary table. Save it as CSV or JSON lines, and let --data name that file"
+                .formatted(file));
+      }
+      if (!DESCRIPTION.matcher(name).matches()
+          && Files.size(file) > 0
+          && !TextFile.isBinary(file)) {
+        texts.add(file);
+      }
+    }
+    return texts;
+  }
+
+  private static List<String> texts(List<Path> files, String name, Consumer<String> doubts) {
     Sample sample = new Sample();
-    var _ =
-        RawText.forEachRow(
-            path, name, "--text-field", doubts, row -> pieces(row).forEach(sample::add));
+    for (Path file : files) {
+      var _ =
+          RawText.forEachRow(
+              file, name, "--text-field", doubts, row -> pieces(row).forEach(sample::add));
+    }
     return sample.rows();
   }
 
@@ -127,15 +183,18 @@ final class ShrinkData {
         .toList();
   }
 
-  private List<String> column(String name, String option, Consumer<String> doubts)
+  private static List<String> column(
+      List<Path> files, String name, String option, Consumer<String> doubts)
       throws CommandException {
     Sample sample = new Sample();
-    if (!RawText.forEachRow(
-        path, name, option, doubts, row -> sample.add(pieces(row).findFirst().orElse("")))) {
-      throw new CommandException(
-          ExitCode.CORPUS,
-          "%s has plain text. --pair-field needs a table or JSON lines with both fields"
-              .formatted(path));
+    for (Path file : files) {
+      if (!RawText.forEachRow(
+          file, name, option, doubts, row -> sample.add(pieces(row).findFirst().orElse("")))) {
+        throw new CommandException(
+            ExitCode.CORPUS,
+            "%s has plain text. --pair-field needs a table or JSON lines with both fields"
+                .formatted(file));
+      }
     }
     return sample.rows();
   }

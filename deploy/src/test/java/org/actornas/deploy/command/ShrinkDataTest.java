@@ -88,6 +88,38 @@ class ShrinkDataTest {
   }
 
   @Test
+  void the_records_in_a_folder_are_read_as_if_their_files_were_named() throws Exception {
+    file("README.md", "# A data set");
+    file("a.csv", "id,sentence,label\n1,\"one, two\",good\n");
+    file("b.jsonl", "{\"sentence\":\"three\",\"label\":\"bad\"}\n");
+    file("more/c.json", "[{\"id\":3,\"sentence\":\"four\"}]");
+
+    assertThat(read(folder, "--text-field=sentence"))
+        .isEqualTo(Map.of("texts", List.of("one, two", "three", "four")));
+    assertThatThrownBy(() -> read(folder)).hasMessageContainingAll("a.csv", "--text-field=NAME");
+    assertThat(doubts).isEmpty();
+  }
+
+  @Test
+  void no_file_of_a_folder_is_left_out_because_it_cannot_be_read() throws IOException {
+    Map<String, String> faulty =
+        Map.of(
+            "field.jsonl", "{\"review\":\"good\"}\n",
+            "cut.jsonl", "{\"text\":\"good\"}\n{\"text\":",
+            "list.json", "[{\"review\":\"good\"}]",
+            "rows.parquet", "PAR1\0");
+    file("plain.txt", "One line.");
+
+    for (String name : faulty.keySet()) {
+      Path file = file(name, faulty.getOrDefault(name, ""));
+      assertThatThrownBy(() -> read(folder)).hasMessageContaining(name);
+      Files.delete(file);
+    }
+    Files.createSymbolicLink(folder.resolve("gone.txt"), folder.resolve("nothing"));
+    assertThatThrownBy(() -> read(folder)).hasMessageContaining("gone.txt");
+  }
+
+  @Test
   void an_error_names_the_option_that_mends_it() throws IOException {
     Path table = file("rows.csv", "id,review\n1,good\n2,bad\n");
 
