@@ -70,7 +70,7 @@ class SmallerModel:
             folder: A new or empty folder.
             processor: The tokenizer or the processor of a model of transformers, which is saved beside it.
             onnx: Whether to add ONNX files with 32 and with 8 bits.
-            overwrite: Whether to replace a model that `save` has written there.
+            overwrite: Whether to replace a model that `save` has written there. After a failure, that model remains.
         """
         if self._save is None:
             raise ConfigurationError("A pickled result cannot save. Repeat the call of shrink() with the run's name.")

@@ -14,7 +14,6 @@ from typing import Any
 
 import torch
 
-from .._client.diagnostics import warn
 from .._client.launcher import SearchError
 from .._client.wording import counted
 from .._job import reloading
@@ -60,35 +59,45 @@ class Saver:
     def save(self, model: SmallerModel, folder: Path, processor: Any, onnx: bool, overwrite: bool) -> SavedModel:
         destination.require_free(folder, overwrite)
         packages.require("ONNX", *packages.ONNX * onnx)
-        with own_generators(), torch.no_grad(), destination.staging(folder) as staged:
-            lines, smaller = self._write(model, staged, processor)
-            given = self._original.request.model
-            size = sum(parameter.nbytes for parameter in given.parameters())
-            files = [_File(_ORIGINAL, "PyTorch", None, size, self._original.usual(), self._usual), smaller]
-            record = self._record(model, staged)
+        try:
+            with own_generators(), torch.no_grad(), destination.replacing(folder) as staged:
+                files, lines = self._fill(staged, model, processor, onnx)
+        except SearchError:
+            raise
+        except Exception as error:  # the libraries have their own types for a full disk
+            raise SearchError(
+                f"The model cannot be saved: {error!r:.300}. {folder} is unchanged, and {model.path} has the graph."
+            ) from error
+        return SavedModel(folder, files, lines(str(folder)))
 
-            def publish(lines_of: Callable[[str], list[str]]) -> SavedModel:
-                contents = {*record["contents"], *destination.files_in(staged), "README.md", destination.RECORD}
-                record.update(files=self._timed(files), contents=sorted(contents))
-                (staged / "README.md").write_text(card.card(record, lines_of(staged.name)), encoding="utf-8")
-                (staged / destination.RECORD).write_text(json.dumps(record, indent=2) + "\n", encoding="utf-8")
-                destination.move(staged, folder)
-                return SavedModel(folder, record["files"], lines_of(str(folder)))
-
-            saved = publish(lines)  # a failure or a stop of the export must not lose the model
-            if not onnx:
-                return saved
+    def _fill(
+        self, staged: Path, model: SmallerModel, processor: Any, onnx: bool
+    ) -> tuple[list[dict[str, Any]], Callable[[str], list[str]]]:
+        """Writes all files. Returns their measurements, and the lines that load them at any path."""
+        loading, smaller = self._write(model, staged, processor)
+        size = sum(parameter.nbytes for parameter in self._original.request.model.parameters())
+        files = [_File(_ORIGINAL, "PyTorch", None, size, self._original.usual(), self._usual), smaller]
+        record = self._record(model, staged)
+        if onnx:
             try:
                 files += self._write_onnx(model, staged)
             except Exception as error:
-                raise SearchError(f"{folder} has the model, but its export to ONNX fails: {error!r:.300}") from error
-            record["onnx"] = {
-                "inputs": files[-1].run.inputs,
-                "outputs": [*self._prepared.timer.format.outputs.values()],
-            }
+                raise SearchError(
+                    f"The export to ONNX fails, so nothing is saved: {error!r:.300}. Try without ONNX."
+                ) from error
+            names = [*self._prepared.timer.format.outputs.values()]
+            record["onnx"] = {"inputs": files[-1].run.inputs, "outputs": names}
             files.sort(key=lambda file: file.model)
-            session = "session = onnxruntime.InferenceSession({})"
-            return publish(lambda at: [*lines(at), "import onnxruntime", session.format(_quoted(f"{at}/{_ONNX_8}"))])
+
+        def lines(at: str) -> list[str]:
+            session = f"session = onnxruntime.InferenceSession({_quoted(f'{at}/{_ONNX_8}')})"
+            return [*loading(at), "import onnxruntime", session] if onnx else loading(at)
+
+        contents = {*destination.files_in(staged), "README.md", destination.RECORD}
+        record.update(files=self._timed(files), contents=sorted(contents))
+        (staged / "README.md").write_text(card.card(record, lines(staged.name)), encoding="utf-8")
+        (staged / destination.RECORD).write_text(json.dumps(record, indent=2) + "\n", encoding="utf-8")
+        return record["files"], lines
 
     # ---- PyTorch
 
@@ -106,24 +115,15 @@ class Saver:
             return lines_of, names["model"]
 
         if self._library and model._build:
-            try:
-                with reloading.silence():
-                    self._library.save(module, staged)
-                    _save_processor(processor, staged)
-                    lines, loaded = checked(self._library.lines(module, staged, f'"{place}"'))
-                found, expected = (
-                    self._original.as_traced(version, self._original.device) for version in (loaded, module)
-                )
-                if not agree(outputs(found, self._prepared.small), outputs(expected, self._prepared.small)):
-                    raise ValueError("The loaded model computes something else.")
-                size = sum(file.stat().st_size for file in staged.rglob("*.safetensors"))
-                return lines, _File(_SMALLER, "PyTorch", "model.safetensors", size, found, model.numbers)
-            except Exception as error:  # noqa: BLE001 - a library may raise anything
-                warn(
-                    f"{self._library.name} cannot save and load the model, so the folder has its graph: {error!r:.300}"
-                )
-                shutil.rmtree(staged)
-                staged.mkdir()
+            with reloading.silence():
+                self._library.save(module, staged)
+                _save_processor(processor, staged)
+                lines, loaded = checked(self._library.lines(module, staged, f'"{place}"'))
+            found, expected = (self._original.as_traced(version, self._original.device) for version in (loaded, module))
+            if not agree(outputs(found, self._prepared.small), outputs(expected, self._prepared.small)):
+                raise ValueError(f"{self._library.name} loads a model that computes something else")
+            size = sum(file.stat().st_size for file in staged.rglob("*.safetensors"))
+            return lines, _File(_SMALLER, "PyTorch", "model.safetensors", size, found, model.numbers)
         shutil.copyfile(model.path, staged / GRAPH)
         _save_processor(processor, staged)
         with reloading.silence():
@@ -158,7 +158,6 @@ class Saver:
             "method": (
                 f"The numbers are those of {rows}, which have also chosen the model.{compared} Times are on {where}."
             ),
-            "contents": [],
         }
 
     def _shown(self, numbers: dict[str, Any]) -> dict[str, float | None]:
