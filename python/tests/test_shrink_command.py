@@ -1,7 +1,11 @@
 """nas shrink, from its arguments to a folder that loads without this package."""
 
+import contextlib
 import csv
+import errno
+import functools
 import http.server
+import itertools
 import json
 import os
 import re
@@ -16,7 +20,9 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
+import huggingface_hub
 import library_models as tiny
+import safetensors.torch
 import torch
 import transformers
 from actornas import ConfigurationError
@@ -26,16 +32,6 @@ from actornas._shrink.libraries.source import Source
 from PIL import Image
 from sentence_transformers import SentenceTransformer
 from timm.models._hub import save_for_hf
-
-
-def keys_of(value, path=""):
-    """The keys within numbers and latency_ms depend on the model and its batch."""
-    if isinstance(value, list):
-        return {key for part in value for key in keys_of(part, f"{path}[]")}
-    if not isinstance(value, dict) or path.endswith(("numbers", "latency_ms")):
-        return set()
-    paths = {f"{path}.{key}".lstrip("."): part for key, part in value.items()}
-    return paths.keys() | {key for own, part in paths.items() for key in keys_of(part, own)}
 
 
 class CommandCase(unittest.TestCase):
@@ -79,9 +75,10 @@ class FolderTest(CommandCase):
             "given --data rows.csv --text-field review --flops 0.5 --time 40s --onnx --json --out small"
         )
 
-        listed = (Path(__file__).parents[2] / "deploy/src/test/released/interfaces.txt").read_text()
-        self.assertEqual(keys_of(json.loads(printed)), {*re.findall("(?m)^json nas shrink (.*)", listed)})
+        self.assertEqual({*json.loads(printed)}, {"run", "models", "warnings"})
         [record] = json.loads(printed)["models"]
+        documented = "folder lines original library bound numbers method files onnx contents"
+        self.assertEqual({*record}, {*documented.split()})
         self.assertEqual((record["original"]["name"], record["original"]["licence"]), ("given", {"license": "mit"}))
         self.assertLessEqual(record["numbers"]["flops_share"], 0.5)
         self.assertEqual(record["contents"], destination.files_in(self.home / "small"))
@@ -136,11 +133,88 @@ class FolderTest(CommandCase):
 
 
 class RefusalTest(CommandCase):
+    def loaded(self, model, **options):
+        usual = {"model": str(model), "trust_remote_code": None, "memory": 8e9, "device": "cpu", "max_tokens": None}
+        return command._load(usual | options)
+
     def refusal(self, model, **options):
-        usual = {"model": str(model), "trust_remote_code": False, "memory": 8e9, "device": "cpu", "max_tokens": None}
         with self.assertRaises(ConfigurationError) as raised:
-            command._load(usual | options)
+            self.loaded(model, **options)
         return str(raised.exception)
+
+    def embedder(self):
+        given = self.home / "embedder"
+        SentenceTransformer(tiny.saved(tiny.bert(), self.home / "bare"), device="cpu").save(str(given))
+        return given
+
+    def test_a_checkpoint_may_lack_only_weights_that_the_compared_output_does_not_need(self):
+        def drop(folder, part):
+            weights = safetensors.torch.load_file(folder / "model.safetensors")
+            kept = {name: tensor.clone() for name, tensor in weights.items() if part not in name}
+            safetensors.torch.save_file(kept, folder / "model.safetensors", {"format": "pt"})
+
+        embedder, bare, classifier = self.embedder(), self.home / "bare", self.home / "classifier"
+        tiny.saved(tiny.bert(transformers.BertForSequenceClassification), classifier)
+        for folder in embedder, bare, classifier:
+            drop(folder, "pooler")
+
+        self.assertIn("pooler.dense.weight", self.refusal(classifier))
+        self.assertEqual(self.loaded(bare).arguments["outputs"], "last_hidden_state")
+        for folder in embedder, bare:
+            torch.testing.assert_close(self.loaded(folder).model.state_dict(), self.loaded(folder).model.state_dict())
+            drop(folder, "layer.1.output.LayerNorm.bias")
+            self.assertIn("layer.1.output.LayerNorm.bias", self.refusal(folder))
+
+    def test_a_model_of_timm_gets_no_random_classifier(self):
+        model, arguments = tiny.resnet()
+        save_for_hf(model, self.home / "given", None, arguments, safe_serialization=True)
+        config = json.loads((self.home / "given/config.json").read_bytes())
+        config["model_args"]["num_classes"] = 5
+        (self.home / "given/config.json").write_text(json.dumps(config))
+
+        self.assertIn("fc.weight", self.refusal(self.home / "given"))
+
+    def test_a_file_that_cannot_be_read_is_not_taken_for_absent(self):
+        given = self.embedder()
+        for name in "modules.json", "sentence_bert_config.json", "tokenizer_config.json", "1_Pooling/config.json":
+            (given / name).rename(self.home / "away")
+            (given / name).symlink_to("gone")
+            self.assertIn(name, self.refusal(given))
+            (self.home / "away").replace(given / name)
+
+    def test_only_a_hub_or_a_cache_that_knows_makes_a_file_absent(self):
+        def failure(status):
+            error = OSError("The hub fails.")
+            error.response = mock.Mock(status_code=status)
+            return error
+
+        source, download = Source("lab/model"), self.enterContext(mock.patch("huggingface_hub.hf_hub_download"))
+        offline = functools.partial(mock.patch.object, huggingface_hub.constants, "HF_HUB_OFFLINE")
+        with offline(False):
+            download.side_effect = failure(404)
+            self.assertIsNone(source.file("modules.json"))
+            for status in 403, 429, 503, None:
+                download.side_effect = failure(status)
+                self.assertRaisesRegex(ConfigurationError, "modules.json", source.file, "modules.json")
+        with offline(True):
+            self.assertIsNone(source.file("LICENSE"))
+            self.assertRaisesRegex(ConfigurationError, "HF_HUB_OFFLINE", source.require_known, "modules.json")
+
+    def test_a_model_of_one_score_reads_single_texts_only_if_that_is_declared(self):
+        def rows(pair_field=None, **config):
+            model = tiny.bert(transformers.BertForSequenceClassification, num_labels=1, **config)
+            published = self.loaded(tiny.saved(model, self.home / "given"))
+            return command._rows({"model": "given", "texts": tiny.TEXTS, "pair_field": pair_field}, published)[0]
+
+        self.assertRaisesRegex(ConfigurationError, "--pair-field=", rows)
+        self.assertEqual(rows(""), tiny.TEXTS)
+        self.assertEqual(rows(problem_type="regression"), tiny.TEXTS)
+
+    def test_the_user_chooses_between_the_code_of_a_model_and_a_class_of_its_name(self):
+        given = tiny.saved(tiny.bert(auto_map={"AutoModel": "own.BertModel"}), self.home / "given")
+
+        self.assertIn("--no-trust-remote-code", self.refusal(given))
+        self.assertIs(type(self.loaded(given, trust_remote_code=False).model), transformers.BertModel)
 
     def test_a_model_that_the_command_cannot_shrink_is_named_before_it_loads(self):
         given = tiny.saved(tiny.bert(), self.home / "given")
@@ -199,22 +273,69 @@ class RefusalTest(CommandCase):
         self.assertIn("NAS_PYTHON", self.shrink("given --data texts.txt --flops 0.5 --out small", 6))
 
 
+OLD = {"model.safetensors": "old", "onnx/model.onnx": "old"}
+NEW = {"model.safetensors": "new", "1_Pooling/config.json": "new"}
+
+
 class DestinationTest(CommandCase):
+    def setUp(self):
+        super().setUp()
+        self.folder = self.home / "small"
+        self.save(OLD)
+        (self.folder / "notes.txt").write_text("mine")
+
+    def save(self, files):
+        with destination.replacing(self.folder) as staged:
+            for name, text in files.items():
+                (staged / name).parent.mkdir(exist_ok=True)
+                (staged / name).write_text(text)
+            (staged / "shrink.json").write_text(json.dumps({"contents": [*files, "../texts.txt"]}))
+
+    def model(self):
+        found = {name: (self.folder / name).read_text() for name in destination.files_in(self.folder)}
+        self.assertEqual(found.pop("notes.txt"), "mine")
+        return {name: text for name, text in found.items() if not name.startswith(("shrink.json", ".partial"))}
+
     def test_overwriting_replaces_only_the_files_of_a_model(self):
-        folder = self.home / "small"
-        folder.mkdir()
-        for name in "notes.txt", "old.onnx":
-            (folder / name).touch()
-        with self.assertRaisesRegex(ConfigurationError, "no smaller model"):
-            destination.require_free(folder, overwrite=True)
-        (folder / "shrink.json").write_text(json.dumps({"contents": ["old.onnx", "../texts.txt"]}))
+        for place in self.home, self.folder:  # the current folder is never exchanged
+            with self.subTest(place), contextlib.chdir(place):
+                self.save(OLD)
+                self.save(NEW)
 
-        destination.require_free(folder, overwrite=True)
-        with destination.staging(folder) as staged:
-            (staged / "shrink.json").write_text(json.dumps({"contents": ["shrink.json"]}))
-            destination.move(staged, folder)
+                self.assertEqual(self.model(), NEW)
+                self.assertEqual(sorted(os.listdir(self.home)), ["small", "texts.txt"])
+        (self.folder / "shrink.json").write_text("{")
+        self.assertRaisesRegex(ConfigurationError, "damaged", destination.require_free, self.folder, True)
+        (self.folder / "shrink.json").unlink()
+        self.assertRaisesRegex(ConfigurationError, "no smaller model", destination.require_free, self.folder, True)
 
-        self.assertEqual(destination.files_in(self.home), ["small/notes.txt", "small/shrink.json", "texts.txt"])
+    def test_a_kill_at_any_step_leaves_one_whole_model(self):
+        for step in itertools.count():
+            self.save(OLD)
+            self.assertEqual([*self.home.rglob(".partial*")], [])
+            if not (child := os.fork()):
+                steps = itertools.count()
+                sys.addaudithook(lambda event, _, at=step, own=steps: next(own) == at and os._exit(9))
+                self.save(NEW)
+                os._exit(0)
+            if not os.waitpid(child, 0)[1]:
+                break
+            self.assertIn(self.model(), (OLD, NEW))
+
+        self.assertEqual((step > 10, self.model()), (True, NEW))
+
+    def test_a_failed_move_into_the_current_folder_is_undone(self):
+        rename = Path.rename
+
+        def without_room(source, target):
+            if source.read_text() == "new" and source.name == "model.safetensors":
+                raise OSError(errno.ENOSPC, "No space left on device")
+            rename(source, target)
+
+        with contextlib.chdir(self.folder), mock.patch.object(Path, "rename", without_room):
+            self.assertRaises(OSError, self.save, NEW)
+
+        self.assertEqual(self.model(), OLD)
 
     def test_the_licence_is_read_from_the_head_of_a_card(self):
         for text, licence in {

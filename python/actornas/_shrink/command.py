@@ -18,7 +18,6 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from .._client import status_line, submitting
-from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError, SearchError
 from .._client.wording import relative
 from .._job import arguments, screen
@@ -116,7 +115,7 @@ def run(options: Mapping[str, Any], warned: list[str]) -> None:
                     model.save(folder, published.processor, onnx=options["onnx"], overwrite=options["overwrite"])
                 )
     except BaseException:
-        again = shlex.join(["--run-id", models.folder.name, "--overwrite"])
+        again = shlex.join(["--run-id", models.folder.name, *(["--overwrite"] if saved else [])])
         print(f"To write the folder without another search, repeat the command with {again}", file=sys.stderr)
         raise
     if options["json"]:
@@ -175,6 +174,9 @@ def _load(options: Mapping[str, Any]) -> Published:
         torch.empty(1, device=options["device"])
     except Exception as error:
         raise UnfitMachineError(f"--device is {options['device']}, which PyTorch cannot use: {error!s:.200}") from error
+    source.licence()  # a failure of the hub must show before the work
+    source.licence_files()
+    torch.manual_seed(0)  # the same command must load the same model, also if it lacks an unused layer
     try:
         published = library.open(source, options["max_tokens"])
     except ConfigurationError:
@@ -197,8 +199,11 @@ def _rows(options: Mapping[str, Any], published: Published) -> tuple[list[Row], 
     }[published.reads[0]]
     if kind not in published.reads:
         raise _DataError(f"{options['data']} has {kind}, but {options['model']} reads {wanted}.")
-    if kind != published.reads[0] == PAIRS:
-        warn(f"If {options['model']} is a reranker, it needs {wanted}.")
+    if kind != published.reads[0] == PAIRS and options["pair_field"] is None:
+        raise _DataError(
+            f"{options['model']} gives one score. If it is a reranker, it needs {wanted}. "
+            "If it scores single texts, say so with an empty --pair-field="
+        )
     rows, given = options[kind], dict(published.arguments)
     if kind == PICTURES:
         from . import pictures

@@ -13,7 +13,7 @@ from ..._job.copies import copy_of, member
 from ..._supernet.split import Batch
 from ..request import Request
 from ..user_types import Model, Row
-from . import configs, transformers
+from . import checkpoint, configs, transformers
 from .library import PAIRS, TEXTS, Library, Published, has_class_of
 from .source import Source
 
@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     import torch
 
 _TEXTS = ["A short text.", "And one that is a little longer than the first."]
+_SETTINGS = "sentence_bert_config.json"
 
 
 class SentenceTransformers(Library):
@@ -71,13 +72,18 @@ class SentenceTransformers(Library):
     def open(self, source: Source, tokens: int | None) -> Published:
         import sentence_transformers
 
-        if not all(part["type"].startswith("sentence_transformers.") for part in source.json("modules.json")):
+        parts = source.json("modules.json")
+        if not all(part["type"].startswith("sentence_transformers.") for part in parts):
             source.require_trust()
         transformers.require_known_code(source)
         if "vision_config" in source.config:
             raise transformers.unsupported(source)
+        source.require_known(_SETTINGS)
+        part_configs = (f"{part['path']}/config.json" for part in parts if part["path"])
+        source.require_readable([_SETTINGS, *part_configs, *transformers.OPTIONAL_FILES])
         kind = getattr(sentence_transformers, _kind(source))
-        model = kind(source.name, device="cpu", trust_remote_code=source.trusts_code).eval()
+        model = kind(source.name, device="cpu", trust_remote_code=bool(source.trusts_code)).eval()
+        checkpoint.require_used_weights(source, model, _missing(source, model), _output)
         reader = copy_of(model, lambda tensor: tensor.to("meta"), shares_tokenizers=False)
         reader.max_seq_length = min(reader.max_seq_length, tokens or reader.max_seq_length)
         return Published(
@@ -89,6 +95,20 @@ class SentenceTransformers(Library):
 
 def _kind(source: Source) -> str:
     return str((source.json("config_sentence_transformers.json") or {}).get("model_type", "SentenceTransformer"))
+
+
+def _missing(source: Source, model: torch.nn.Module) -> list[str]:
+    """Loads the model of transformers again, because sentence-transformers drops its report of missing tensors."""
+    path = configs.roots(model)[0]
+    inner = member(model, path)
+    _, report = type(inner).from_pretrained(source.name, config=inner.config, dtype="auto", output_loading_info=True)
+    return [f"{path}.{name}" for name in report["missing_keys"]]
+
+
+def _output(model: Model) -> torch.Tensor:
+    use, texts = (model.encode, _TEXTS) if _embeds(model) else (model.predict, [_TEXTS])
+    result: torch.Tensor = use(texts, show_progress_bar=False, convert_to_tensor=True)
+    return result
 
 
 def _embeds(module: torch.nn.Module) -> bool:

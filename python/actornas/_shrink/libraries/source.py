@@ -8,6 +8,7 @@ import functools
 import json
 import os
 import re
+from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
@@ -19,10 +20,14 @@ _LICENCE_FILES = "LICENSE", "LICENSE.txt", "LICENSE.md", "NOTICE"
 
 @dataclasses.dataclass(frozen=True)
 class Source:
-    """Reads the small files of a model. With `trusts_code`, the model's own code may run."""
+    """Reads the files of a model. Only a file that is known to be absent counts as absent.
+
+    Attributes:
+        trusts_code: whether the model's own code runs. None if the user has not said.
+    """
 
     name: str
-    trusts_code: bool = False
+    trusts_code: bool | None = None
 
     @property
     def is_folder(self) -> bool:
@@ -31,11 +36,17 @@ class Source:
     @property
     def is_here(self) -> bool:
         """Whether the model is a folder, or has been downloaded."""
-        with contextlib.suppress(Exception):
-            import huggingface_hub
-
-            return self.is_folder or isinstance(huggingface_hub.try_to_load_from_cache(self.name, "config.json"), str)
+        if self.is_folder:
+            return True
+        with contextlib.suppress(ImportError, ValueError):  # the latter for a folder that is gone
+            return isinstance(self._cached("config.json"), str)
         return False
+
+    def _cached(self, name: str) -> object:
+        """Returns the path of a downloaded file, another object for an absent one, and None for an unknown one."""
+        import huggingface_hub
+
+        return huggingface_hub.try_to_load_from_cache(self.name, name)
 
     @functools.cached_property
     def config(self) -> dict[str, Any]:
@@ -60,18 +71,52 @@ class Source:
             raise ConfigurationError(f"{name} of {self.name} is no valid JSON: {error}") from error
 
     def file(self, name: str) -> Path | None:
-        """Returns a small file, if the model has it."""
+        """Returns a file, if the model has it. With HF_HUB_OFFLINE, the model has what the cache has."""
         if self.is_folder:
-            return file if (file := Path(self.name, name)).is_file() else None
+            return self._local_file(name)
         import huggingface_hub
 
         try:
             return Path(huggingface_hub.hf_hub_download(self.name, name))
         except Exception as error:
-            is_missing = _status(error) == 404 and "Repository" not in type(error).__name__
-            if name != "config.json" or is_missing:  # without a network, the cache does not know what is missing
+            if _status(error) == 404 and "Repository" not in type(error).__name__:
                 return None
-            raise ConfigurationError(self._refusal(error)) from error
+            if name == "config.json":
+                raise ConfigurationError(self._refusal(error)) from error
+            if _is_offline() or not isinstance(self._cached(name), (str, type(None))):
+                return None
+            advice = "Try again."
+            if _status(error) is None:
+                advice = "Check the network and the disk. If the cache has the whole model, set HF_HUB_OFFLINE=1."
+            raise ConfigurationError(
+                f"{name} of {self.name} cannot be downloaded ({error.__cause__ or error!r:.120}). {advice}"
+            ) from error
+
+    def _local_file(self, name: str) -> Path | None:
+        file = Path(self.name, name)
+        try:
+            file.open("rb").close()
+        except OSError as error:
+            if isinstance(error, FileNotFoundError) and not any(map(_is_broken_link, (file, file.parent))):
+                return None
+            raise ConfigurationError(f"{file} exists, but cannot be read: {error.strerror}. Copy it again.") from error
+        return file
+
+    def require_readable(self, names: Iterable[str]) -> None:
+        """Reads optional files before a library does, which would take any failure for their absence."""
+        for name in names:
+            if name.endswith(".json"):
+                self.json(name)
+            else:
+                self.file(name)
+
+    def require_known(self, name: str) -> None:
+        """Rejects a cache that cannot tell whether the model has a file on which its outputs depend."""
+        if not self.is_folder and _is_offline() and self._cached(name) is None:
+            raise ConfigurationError(
+                f"HF_HUB_OFFLINE is set, and the cache does not know whether {self.name} has {name}. Unset it. "
+                f"If the cache has the whole model, name its folder: {Path(str(self._cached('config.json'))).parent}"
+            )
 
     def _refusal(self, error: BaseException) -> str:
         if "Gated" in type(error).__name__:
@@ -103,7 +148,7 @@ class Source:
             return Path(self.name, name).stat().st_size
         import huggingface_hub as hub
 
-        if isinstance(cached := hub.try_to_load_from_cache(self.name, name), str):
+        if isinstance(cached := self._cached(name), str):
             return os.path.getsize(cached)
         return hub.get_hf_file_metadata(hub.hf_hub_url(self.name, name)).size or 0
 
@@ -123,6 +168,16 @@ class Source:
 
     def licence_files(self) -> list[Path]:
         return [file for name in _LICENCE_FILES if (file := self.file(name))]
+
+
+def _is_offline() -> bool:
+    import huggingface_hub.constants
+
+    return bool(huggingface_hub.constants.HF_HUB_OFFLINE)
+
+
+def _is_broken_link(path: Path) -> bool:
+    return path.is_symlink() and not path.exists()
 
 
 def _status(error: BaseException | None) -> int | None:

@@ -14,7 +14,7 @@ from ..._client.launcher import ConfigurationError
 from ..._job.calls import Call
 from ..._job.copies import copy_of, member
 from ..user_types import Model
-from . import configs, differences
+from . import checkpoint, configs, differences
 from .library import PICTURES, Library, Published, has_class_of
 from .source import Source
 
@@ -112,12 +112,22 @@ class Timm(Library):
             model = load(source.name, "model", source="local")
             model.pretrained_cfg["file"] = source.name
         else:
+            source.require_readable(["model.safetensors"])
             model = timm.create_model(f"{'local-dir' if source.is_folder else 'hf-hub'}:{source.name}", pretrained=True)
+            _require_classifier(source, model)
         data: Any = timm.data
         transform = data.create_transform(**data.resolve_model_data_config(model))
         kind = "logits" if model.num_classes else "directions"
         arguments = {"collate": functools.partial(_pixels, transform), "batch_size": 8, "distill": kind}
         return Published(model.eval(), (PICTURES,), arguments)
+
+
+def _require_classifier(source: Source, model: Model) -> None:
+    """timm drops the stored classifier if the config has two numbers of classes. Otherwise it loads strictly."""
+    stored = model.pretrained_cfg
+    if model.num_classes and model.num_classes != stored["num_classes"]:
+        layers = [stored["classifier"]] if isinstance(stored["classifier"], str) else stored["classifier"]
+        raise checkpoint.lack(source, [f"{layer}.weight" for layer in layers])
 
 
 def _stages(model: torch.nn.Module) -> list[dict[str, Any]]:

@@ -10,12 +10,11 @@ from typing import TYPE_CHECKING, Any
 
 import torch
 
-from ..._client.diagnostics import warn
 from ..._client.launcher import ConfigurationError
 from ..._job.calls import Call
 from ..._job.reloading import is_pretrained
 from ..user_types import Model, Row
-from . import unequal_layers
+from . import checkpoint, unequal_layers
 from .library import PAIRS, PICTURES, TEXTS, Library, Published
 from .source import Source
 
@@ -27,6 +26,13 @@ _MOST_CHARACTERS = 8_000_000
 _HIDDEN_WORDS = 0.15
 _TASKS = "SequenceClassification", "TokenClassification", "QuestionAnswering", "MaskedLM", "CausalLM"
 _AUTO_CLASSES = [*(f"AutoModelFor{task}" for task in (*_TASKS, "ImageClassification")), "AutoModel"]
+_READER_CONFIGS = "tokenizer_config.json", "preprocessor_config.json", "processor_config.json"
+# Without one of these, transformers takes a default or another file.
+OPTIONAL_FILES = (
+    *_READER_CONFIGS,
+    *("tokenizer.json", "special_tokens_map.json", "added_tokens.json", "chat_template.jinja"),
+    *("generation_config.json", "model.safetensors.index.json", "model.safetensors"),
+)
 
 
 class Transformers(Library):
@@ -65,7 +71,7 @@ class Transformers(Library):
         import transformers
 
         require_known_code(source)
-        trusted = {"trust_remote_code": source.trusts_code}
+        trusted = {"trust_remote_code": bool(source.trusts_code)}
         config = transformers.AutoConfig.from_pretrained(source.name, **trusted)
         auto = _auto_class(source.config, unequal_layers.auto_classes_of(type(config)))
         if (
@@ -74,29 +80,43 @@ class Transformers(Library):
             or auto not in _AUTO_CLASSES
         ):
             raise unsupported(source)
-        model = getattr(transformers, auto).from_pretrained(source.name, config=config, dtype="auto", **trusted).eval()
+        if auto in ("AutoModel", "AutoModelForMaskedLM") and not hasattr(config, "num_channels"):
+            source.require_known("modules.json")  # it may be a part of a SentenceTransformer
+        source.require_readable(OPTIONAL_FILES)
+        model, report = getattr(transformers, auto).from_pretrained(
+            source.name, config=config, dtype="auto", output_loading_info=True, **trusted
+        )
+        missing = report["missing_keys"]
+        # Many published encoders lack their pooler, so that only their first output has a meaning.
+        compared = {"outputs": "last_hidden_state"} if missing and auto == "AutoModel" else {}
         if model.main_input_name == "pixel_values":
+            from PIL import Image
+
             reader: Any = transformers.AutoImageProcessor
             processor = reader.from_pretrained(source.name, **trusted)
+            sample = _pixels(processor, [Image.new("RGB", (224, 224))])
+            checkpoint.require_used_weights(source, model, missing, lambda copy: copy(**sample)[0])
             arguments = {"collate": functools.partial(_pixels, processor), "batch_size": 8}
-            return Published(model, (PICTURES,), arguments, processor)
+            return Published(model, (PICTURES,), arguments | compared, processor)
         if model.main_input_name != "input_ids":
             raise unsupported(source)
+        checkpoint.require_used_weights(source, model, missing, lambda copy: copy(**copy.dummy_inputs)[0])
         tokenizer = transformers.AutoTokenizer.from_pretrained(source.name, **trusted)
         if len(tokenizer) <= len(tokenizer.all_special_tokens):
             raise ConfigurationError(f"{source.name} has no tokenizer. Save it into the same folder as the model.")
         longest = min(tokenizer.model_max_length, getattr(config, "max_position_embeddings", None) or _MOST_TOKENS)
         if auto.endswith("CausalLM") or tokenizer.pad_token is None:
             passages = functools.partial(_passages, tokenizer, min(longest, tokens or _TOKENS_OF_A_DECODER))
-            return Published(model, (TEXTS,), {"collate": _stacked, "batch_size": 2}, tokenizer, passages)
+            return Published(model, (TEXTS,), {"collate": _stacked, "batch_size": 2} | compared, tokenizer, passages)
         collate = functools.partial(_tokens, tokenizer, min(longest, tokens or _MOST_TOKENS), auto.endswith("MaskedLM"))
         has_scores = auto.endswith("SequenceClassification") and (
             config.num_labels == 1 or config.problem_type in ("regression", "multi_label_classification")
         )
         reads = (PAIRS,) if auto.endswith("QuestionAnswering") else (TEXTS, PAIRS)
-        reads = reads[::-1] if has_scores and config.num_labels == 1 else reads
+        if has_scores and config.num_labels == 1 and config.problem_type != "regression":
+            reads = (PAIRS, TEXTS)  # it is probably a reranker
         arguments = {"collate": collate, "batch_size": 16, "distill": "values" if has_scores else "auto"}
-        return Published(model, reads, arguments, tokenizer)
+        return Published(model, reads, arguments | compared, tokenizer)
 
 
 def trust(folder: Path) -> str:
@@ -117,10 +137,18 @@ def require_known_code(source: Source) -> None:
             f"{source.name} has the model type {config.get('model_type')}, which transformers "
             f"{transformers.__version__} does not know. A newer version may know it."
         )
-    elif config.get("auto_map") and not source.trusts_code:
-        warn(f"{source.name} has code of its own, but the class of transformers runs in its place.")
+    elif source.trusts_code is None and any(map(_names_code, [config, *map(source.json, _READER_CONFIGS)])):
+        raise ConfigurationError(
+            f"{source.name} has Python code of its own, which may compute something else than the class of "
+            "transformers. If you have read that code and use it, add --trust-remote-code. "
+            "If you load the model without it, add --no-trust-remote-code."
+        )
     if config.get("quantization_config"):
         raise ConfigurationError(f"{source.name} is quantized. Shrink the model with 16 or 32 bits, and then quantize.")
+
+
+def _names_code(config: dict[str, Any] | None) -> bool:
+    return bool(config and config.get("auto_map"))
 
 
 def unsupported(source: Source) -> ConfigurationError:

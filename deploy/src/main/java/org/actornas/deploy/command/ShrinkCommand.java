@@ -112,8 +112,11 @@ final class ShrinkCommand implements Callable<Integer> {
   @Option(names = "--overwrite", description = "Replace a smaller model that --out has already.")
   private boolean overwrite;
 
-  @Option(names = "--trust-remote-code", description = "Let the model's own Python code run.")
-  private boolean trustRemoteCode;
+  @Option(
+      names = "--trust-remote-code",
+      negatable = true,
+      description = "Let the model's own Python code run, or use the class of transformers.")
+  private @Nullable Boolean trustRemoteCode;
 
   @Option(
       names = "--latency-batch-size",
