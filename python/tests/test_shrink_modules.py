@@ -4,6 +4,7 @@ import io
 import tempfile
 import unittest
 import warnings
+from pathlib import Path
 
 import actornas
 import shrink_models
@@ -11,6 +12,7 @@ import torch
 import transformers
 from actornas._job.outputs import outputs
 from actornas._shrink.network import Network
+from actornas._shrink.restoring import write_unused
 from shrink_case import Custom, custom, prepare, write
 from shrink_models import classify
 from torch import nn
@@ -146,12 +148,30 @@ class OwnClassTest(ModuleCase):
             prepare(model, *TASK).original.pristine.state_dict(), model.state_dict(), rtol=0, atol=0
         )
 
-    def test_the_weights_of_an_unused_layer_are_missed_aloud(self):
+    def test_a_second_head_keeps_its_input_and_its_weights(self):
         def build():
-            return Custom(lambda x, a, b, _: b(a(x)), nn.Linear(8, 16), nn.Linear(16, 3), nn.Linear(2, 2)), *TASK
+            head = nn.Sequential(nn.Linear(16, 24), nn.BatchNorm1d(24), nn.Linear(24, 2))
+            nn.init.normal_(head[1].running_mean)
+            layers = nn.Linear(8, 24), nn.Linear(24, 16), nn.Linear(16, 3), head
+            return Custom(lambda x, a, b, c, _: c(b(a(x).relu())), *layers).eval()
 
-        warnings.simplefilter("error", UserWarning)
-        self.assertRaisesRegex(UserWarning, "did not use layers.2.weight", self.smaller, build)
+        model, features = build(), torch.randn(4, 16)
+        prepared = prepare(model, *TASK)
+        write(prepared, prepared.job.space.uniform(0.5), self.folder)
+
+        self.assertEqual(list(prepared.job.space.elastic.groups), ["layers.0"])
+        self.assertRaisesRegex(actornas.ConfigurationError, "layers.3.0.weight", actornas.restore, self.folder, build())
+        write_unused(Path(self.folder), model, prepared.traced_names())
+        small = actornas.restore(self.folder, build())
+        self.assertEqual(small.layers[1].out_features, 16)
+        torch.testing.assert_close(small.layers[3](features), model.layers[3](features))
+
+    def test_keep_says_which_of_two_equal_widths_a_second_head_reads(self):
+        layers = nn.Linear(8, 16), nn.Linear(16, 16), nn.Linear(16, 16), nn.Linear(16, 3), nn.Linear(16, 2)
+
+        prepared = custom(lambda x, *own: nn.Sequential(*own[:-1])(x), *layers, keep=["layers.2"], bounds=[0.9])
+
+        self.assertEqual(list(prepared.job.space.elastic.groups), ["layers.0"])
 
     def test_a_model_with_bare_parameters_is_restored(self):
         class Bare(nn.Module):

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import contextlib
 import dataclasses
 import functools
 import json
+import os
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -13,6 +13,7 @@ from typing import Any
 import torch
 
 from .._client.diagnostics import warn
+from .._client.launcher import SearchError
 from .._client.results import Trials
 from .._client.wording import counted, relative
 from .._job import front, reference
@@ -28,7 +29,7 @@ from .elastic import Shape
 from .last_numbers import LastNumbers
 from .network import Network
 from .preparation import Prepared
-from .restoring import read_module, read_tensors_in
+from .restoring import read_module, read_tensors_in, write_unused
 from .results import SmallerModel, SmallerModels
 from .saving import Saver
 from .user_types import Model
@@ -147,21 +148,28 @@ def _module(
     build = functools.partial(read_module, folder, original.given, recipe)
     try:
         module = build("cpu")
-        copy = original.as_traced(module, original.device)
-        if agree(outputs(copy, prepared.small), outputs(_traced(prepared, folder), prepared.small)):
-            call, name = prepared.small.each(lambda tensor: tensor.cpu()), f"the model in {relative(folder)}"
-            has_configs = blueprints.has_configs(recipe)
-            if not prepared.fault_in_use and (
-                fault := libraries.fault(module, original.given, call, original.as_traced, has_configs, name)
-            ):
-                warn(f"{fault}.")
-            _store_outputs(prepared, folder, module)
-            return build, module.to(original.device)
-        fault = "computes something else"
+        found = outputs(original.as_traced(module, original.device), prepared.small)
+        fault = "" if agree(found, outputs(_traced(prepared, folder), prepared.small)) else "computes something else"
+    except (SearchError, OSError, MemoryError):
+        raise
     except Exception as error:  # noqa: BLE001 - a wrong size may raise anything in the user's code
         fault = f"fails with {error!r:.200}"
-    remarks.warn_of_graph(prepared, f"the module with the tensors in {folder} {fault}")
-    return None
+    if fault:
+        reason = f"the module with the tensors in {relative(folder)} {fault}"
+        remarks.reject_folder(prepared, reason, folder)
+        remarks.warn_of_graph(prepared, reason)
+        return None
+    call, name = prepared.small.each(lambda tensor: tensor.cpu()), f"the model in {relative(folder)}"
+    has_configs = blueprints.has_configs(recipe)
+    if not prepared.fault_in_use and (
+        limit := libraries.fault(module, original.given, call, original.as_traced, has_configs, name)
+    ):
+        remarks.reject_folder(prepared, limit, folder)
+        warn(f"{limit}.")
+    if os.access(folder, os.W_OK):  # a stored run may be read-only
+        _store_outputs(prepared, folder, module)
+        write_unused(folder, original.given, prepared.traced_names())
+    return build, module.to(original.device)
 
 
 def _store_outputs(prepared: Prepared, folder: Path, module: torch.nn.Module) -> None:
@@ -172,8 +180,7 @@ def _store_outputs(prepared: Prepared, folder: Path, module: torch.nn.Module) ->
         batch = to_device(
             train.take(train.rows_of(0, 0, original.data.batch_size)[: original.checked_rows]), torch.device("cpu")
         )
-        with contextlib.suppress(OSError):  # a stored run may be read-only
-            reference.write(folder, module, lambda copy: original.task.loss(copy, batch))
+        reference.write(folder, module, lambda copy: original.task.loss(copy, batch))
 
 
 def _traced(prepared: Prepared, folder: Path) -> Network:

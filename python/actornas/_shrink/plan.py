@@ -34,14 +34,13 @@ _TRIAL_ROWS, _TRIAL_ROWS_OF_VECTORS, _TRIAL_FLOPS = 128, 64, 4e11
 _TESTS = 0.3
 # A training of fewer steps has no time to try rates or to compare finalists.
 _STEPS_WITH_TIME, _STEPS_WITHOUT_TIME = 2000, 1000
-_LATE = 0.1
 # Batches get smaller if the training would have fewer steps.
 _LEAST_STEPS = 50
 
 
 class Plan:
     def __init__(self, original: Original) -> None:
-        self._original, self._has_warned = original, False
+        self._original = original
 
     @property
     def _request(self) -> Request:
@@ -67,7 +66,6 @@ class Plan:
             if not original.has_loss:
                 raise ConfigurationError(text)
             warn(f"{text} The call goes on, and ends late.")
-            self._has_warned = True
 
     def _needed(self, seconds: float) -> float:
         """Returns the least time for the data of a call with this time."""
@@ -77,11 +75,6 @@ class Plan:
         rows = _CHECKED_ROWS + _PASSES_OVER_A_BATCH * original.batch_rows() + _PASSES_OVER_VALID * valid + 3 * tested
         work = (self._model_seconds() + rows * original.row_seconds) * (1 + len(self._request.bounds)) / 2
         return _FIXED_SECONDS + self._saving(valid) + work
-
-    def warn_if_late(self) -> None:
-        seconds = self._request.seconds
-        if seconds and -self.left() > max(_LATE * seconds, _FIXED_SECONDS) and not self._has_warned:
-            warn(f"The call took {seconds - self.left():.0f} s, although time is {seconds:g} s. Was the machine busy?")
 
     def closing(self, prepared: Prepared) -> float:
         """Returns the time for exporting and delivering the models, which nas does not foresee."""

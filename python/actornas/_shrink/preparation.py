@@ -25,6 +25,7 @@ from . import (
     equivalence,
     export,
     layers,
+    unused_layers,
     word_tables,
 )
 from .elastic import Elastic
@@ -72,6 +73,10 @@ class Prepared:
     distinctions: Sequence[object]
     obstacle: str | None
     fault_in_use: str | None
+
+    def traced_names(self) -> set[str]:
+        """Returns the tensors that the call uses, also by their names in the user's model."""
+        return {*self.job.space.elastic.program.tensors, *(f"{path}.weight" for path in self.original.tables)}
 
     def whole(self) -> str:
         return whole_text(self.original.pristine, self.job.space.elastic)
@@ -166,10 +171,12 @@ def _traced(original: Original, example: Call, samples: Mapping[str, Call]) -> t
         for path in layers.paths_of(unwrapped(original.request.model), original.request.keep)
         for tensor in tensors_in(member(original.pristine, path))
     ]
+    unused = unused_layers.possible_inputs(elastic, original.pristine, module, calls[3])
     # A tied tensor has only one name in the trace.
     elastic.keep(
         [name for name in program.tensors if any(member(original.pristine, name) is tensor for tensor in kept)]
     )
+    unused_layers.keep_whole(elastic, unused)
     equivalence.drop_fragile_groups(elastic, *examples[1])
     return elastic, calls[3]
 
@@ -192,7 +199,7 @@ def _describe(prepared: Prepared) -> None:
         "flops": elastic.cost("flops", elastic.full()) / job.rows,
         "parameters": sum(parameter.numel() for parameter in given.parameters()),
     }
-    traced = {*program.tensors, *(f"{path}.weight" for path in prepared.original.tables)}
+    traced = prepared.traced_names()
     shapes = {name: list(parameter.shape) for name, parameter in given.named_parameters() if name in traced}
     finite = {name: value for name, value in prepared.quality.items() if math.isfinite(value)}
     unused = {name: layers.digest(tensor) for name, tensor in layers.untraced(model, program.tensors).items()}

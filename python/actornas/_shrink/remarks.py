@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable, Iterator, Mapping
+from pathlib import Path
 from typing import Any
 
 from .._client.diagnostics import warn
-from .._client.launcher import ConfigurationError
-from .._client.wording import counted
-from .._job.copies import member
-from .._job.outputs import outputs
+from .._client.launcher import ConfigurationError, SearchError
+from .._client.wording import counted, relative
+from .._job.folder import GRAPH
 from .._job.reloading import is_pretrained
 from . import blueprints, quality
 from .designs import UNIFORM
@@ -43,6 +43,15 @@ def require_folder(prepared: Prepared) -> None:
         )
 
 
+def reject_folder(prepared: Prepared, fault: str, model: Path) -> None:
+    """Ends the command if a fault shows only in its trained model. In Python, that model is still of use."""
+    if prepared.original.request.formats:
+        raise SearchError(
+            f"No folder is written, because its model would not work: {fault}. "
+            f"Try another bound. {relative(model / GRAPH)} has the model as a graph."
+        )
+
+
 def warn_of_limits(prepared: Prepared) -> None:
     """Says before the search what its models will not be able to do."""
     job = prepared.job
@@ -63,26 +72,6 @@ def warn_of_limits(prepared: Prepared) -> None:
         )
     if prepared.fault_in_use:
         warn(f"{prepared.fault_in_use}.")
-    affected = [name for name in job.original["unused"] if _may_not_fit(prepared, name)]
-    if layers := list(dict.fromkeys(name.rpartition(".")[0] or name for name in affected)):
-        warn(
-            f"{'loss' if job.has_loss else 'The call of the model'} does not use "
-            f"{', '.join(layers[:4])}{' and others' * (len(layers) > 4)}. Such a layer does not "
-            "follow the channels that feed it. If you need it, name the layer before it in keep."
-        )
-
-
-def _may_not_fit(prepared: Prepared, unused: str) -> bool:
-    """The experiments have shown that a layer which runs, such as a pooler, fits the smaller ones before it."""
-    elastic, module, layer = prepared.job.space.elastic, prepared.original.module, unused.rpartition(".")[0]
-    shape, calls = {*member(module, unused).shape}, list[None]()
-    if shape.isdisjoint(elastic.sizes(elastic.groups, None)):
-        return False
-    if not shape.isdisjoint(elastic.sizes(elastic.groups, layer)):
-        return True
-    with member(module, layer).register_forward_pre_hook(lambda *_: calls.append(None)):
-        outputs(module, prepared.small)
-    return not calls
 
 
 def warn_of_graph(prepared: Prepared, reason: str) -> None:

@@ -4,23 +4,38 @@ from __future__ import annotations
 
 import json
 import math
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from pathlib import Path
 from typing import Any
 
 import torch
 
-from .._client.diagnostics import warn
 from .._client.launcher import ConfigurationError
 from .._job import reference
 from .._job.copies import copy_of, identity_of, member, tensors_in, unwrapped
 from .._job.folder import CONSTANTS, LAYERS
 from .._supernet.torch_saved import read_tensors
-from .._supernet.weights_file import FILE
+from .._supernet.torch_tensors import bytes_of
+from .._supernet.weights_file import FILE, write_weights
 from .data import widened
-from .layers import digest
+from .layers import digest, untraced
 from .rebuilding import rebuild
 from .results import folder_of
+
+_UNUSED = "unused.safetensors"
+
+
+def write_unused(folder: Path, original: torch.nn.Module, traced: Collection[str]) -> None:
+    """Stores the layers that the traced call does not use, so that `restore` needs no trained original."""
+    if (folder / _UNUSED).exists() or not (parameters := untraced(original, traced)):
+        return
+    used = {name.rpartition(".")[0] for name in traced}
+    state = original.state_dict(keep_vars=True)
+    buffers = {name: own for name, own in original.named_buffers() if name in state}
+    tensors = parameters | {name: own for name, own in buffers.items() if name.rpartition(".")[0] not in used}
+    part = folder / f"{_UNUSED}.part"
+    write_weights(str(part), {name: tensor.detach() for name, tensor in tensors.items()}, bytes_of)
+    part.replace(folder / _UNUSED)
 
 
 def read_tensors_in(folder: Path) -> dict[str, Any]:
@@ -69,12 +84,25 @@ def restore(run: Path, model: Any, bound: float | None, device: Any) -> Any:
             )
     if any(one.is_meta for one in tensors_in(original)):
         raise ConfigurationError("model has tensors on the device meta. Build it on the CPU.")
-    unused = ((name, member(original, name), given) for name, given in layers["original"]["unused"].items())
+    return read_module(folder, _with_unused(folder, original, layers["original"]["unused"]), layers["module"], device)
+
+
+def _with_unused(folder: Path, original: torch.nn.Module, digests: Mapping[str, float]) -> Any:
+    """Returns the original with the trained values of its unused layers. An unfinished run has only their digests."""
+    if (folder / _UNUSED).exists():
+        stored = ((member(original, name), tensor) for name, tensor in read_tensors(folder / _UNUSED).items())
+        values = {
+            identity_of(own): tensor.to(own.device)
+            for own, tensor in stored
+            if torch.is_tensor(own) and own.shape == tensor.shape
+        }
+        original = copy_of(original, lambda own: values.get(identity_of(own), own))
+    unused = ((name, member(original, name), given) for name, given in digests.items())
     if others := [
-        name for name, own, given in unused if own is None or not math.isclose(digest(own), given, rel_tol=1e-4)
+        name for name, own, given in unused if own is not None and not math.isclose(digest(own), given, rel_tol=1e-4)
     ]:
-        warn(
-            f"The traced call did not use {', '.join(others[:4])}, so the run lacks these weights, "
-            "and model has other values. If you need them, pass the trained original."
+        raise ConfigurationError(
+            f"The traced call did not use {', '.join(others[:4])}, and model has other values there than the "
+            "original. Pass the trained original, or delete these layers from model."
         )
-    return read_module(folder, original, layers["module"], device)
+    return original

@@ -58,7 +58,6 @@ def shrink(request: Request) -> SmallerModels:
     with step("measuring the chosen models", quiet):
         prepared.job.repair = repair.Repair()
         models = delivery.models(prepared, search.launch, found, rows, notes)
-    plan.warn_if_late()
     return models
 
 
