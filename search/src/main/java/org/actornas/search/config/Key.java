@@ -231,6 +231,17 @@ record Key<T>(
         value -> !value.isNegative());
   }
 
+  /** A key whose value is a size, or {@code none}, which is read as the largest number. */
+  static Key<Long> sizeOrNone(String path) {
+    return new Key<>(
+        path,
+        "a size such as 64 MiB, or none",
+        List.of("none"),
+        (config, key) ->
+            config.getString(key).equals("none") ? Long.MAX_VALUE : config.getBytes(key),
+        value -> value >= 0);
+  }
+
   /** A key whose value is a size in bytes. */
   static Key<Long> size(String path, long min) {
     return new Key<>(
