@@ -27,6 +27,7 @@ from .status_line import StatusLine, erase
 # Reads a pipe, which the system closes if the caller is killed.
 _GUARD = 'read -r _ || { kill -s TERM -- "-$1"; rm -rf -- "$2"; }'
 _WRONG_SETTINGS = (2, 3)
+_CONSTRAINTS_MISSED = 13
 _AWAITED = re.compile(r"search \S+: (.+)")
 _LEFT_OUT = re.compile(r"node \S+ cannot work: ")
 # The steps of a build begin alike, but end in dots.
@@ -215,7 +216,7 @@ class NasProcess:
         return forked.result()
 
     def wait(self) -> None:
-        """Waits for the end, and raises SearchError unless nas has succeeded."""
+        """Waits for the end, and raises SearchError unless the run has a result, which may miss its constraints."""
         while self.runs():
             self.warnings.raise_new()
             with contextlib.suppress(subprocess.TimeoutExpired):
@@ -225,7 +226,7 @@ class NasProcess:
         for reader in self._readers:
             reader.join()
         self.warnings.raise_new()
-        if code:
+        if code not in (0, _CONSTRAINTS_MISSED):
             raise failure(code, "".join(self._errors))
 
     def close(self) -> None:

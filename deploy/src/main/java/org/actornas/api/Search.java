@@ -51,12 +51,21 @@ public final class Search implements AutoCloseable {
   }
 
   private static SearchResult result(Summary summary) {
-    return new SearchResult(
-        summary.run().folder(),
-        summary.run().complete(),
-        summary.result().top().stream()
-            .map(one -> EventQueue.evaluated(summary.choices(one.architecture()), one.report()))
-            .toList());
+    SearchResult result =
+        new SearchResult(
+            summary.run().folder(),
+            summary.run().complete(),
+            summary.result().top().stream()
+                .map(one -> EventQueue.evaluated(summary.choices(one.architecture()), one.report()))
+                .toList());
+    Optional<String> missed = summary.missedConstraints();
+    if (missed.isPresent()) {
+      throw new SearchException(
+          missed.get()
+              + " SearchException.closest() has it. To go on, start a search with a larger budget in the same folder.",
+          result);
+    }
+    return result;
   }
 
   /**
@@ -69,7 +78,7 @@ public final class Search implements AutoCloseable {
   /**
    * Waits until the search has ended.
    *
-   * @throws SearchException if the search has failed
+   * @throws SearchException if the search has failed, or no trial meets its constraints
    */
   public SearchResult await() throws InterruptedException {
     return await(event -> {});
@@ -79,7 +88,7 @@ public final class Search implements AutoCloseable {
    * Passes events to the listener until the search has ended.
    *
    * @param listener called on the waiting thread. The search does not wait for the listener
-   * @throws SearchException if the search has failed
+   * @throws SearchException if the search has failed, or no trial meets its constraints
    */
   public SearchResult await(Consumer<? super Event> listener) throws InterruptedException {
     Optional<Event> event = events.take();

@@ -26,8 +26,8 @@ public record SearchResult(Path folder, boolean isComplete, List<Event.Evaluated
   }
 
   /**
-   * The best architecture; empty if none has a reward. If none meets the constraints, it is the
-   * closest.
+   * The best architecture; empty if none has a reward. In a stopped search, it may miss the
+   * constraints.
    */
   public Optional<Event.Evaluated> best() {
     return ranked.stream().findFirst();

@@ -9,13 +9,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.log.Diagnostic;
+import org.actornas.protocol.trial.NumberText;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.trial.Ranking;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Remarks;
+import org.actornas.protocol.work.Report;
 
 /**
  * The result of a search that has just ended.
@@ -113,6 +116,32 @@ public record Summary(
   /** The texts of the warnings, which JSON calls doubts. */
   public List<String> doubts() {
     return warnings().stream().map(Diagnostic::text).toList();
+  }
+
+  /** Says why a search that has run to its end has no acceptable result; empty if it has one. */
+  public Optional<String> missedConstraints() {
+    Objectives objectives = result.objectives();
+    Optional<Report> closest = best().map(Trial::result);
+    if (!run.complete()
+        || objectives.constraints().isEmpty()
+        || closest.isEmpty()
+        || objectives.accepts(closest.get())) {
+      return Optional.empty();
+    }
+    Report report = closest.get();
+    String misses =
+        objectives.constraints().stream()
+            .filter(one -> one.violation(one.of(report)) > 0)
+            .map(
+                one ->
+                    "%s is %s (wanted: %s)"
+                        .formatted(one.name(), NumberText.fourDigits(one.of(report)), one.text()))
+            .collect(Collectors.joining(", and "));
+    return Optional.of(
+        "no result meets the constraints. "
+            + (report.isComplete()
+                ? "In the closest one, %s.".formatted(misses)
+                : "No trial ran to its end."));
   }
 
   public Summary with(List<Diagnostic> others) {

@@ -27,7 +27,7 @@ import org.actornas.search.config.Runs;
 /** Follows the searches of {@code --wait} until all have ended. */
 final class AwaitedSearches {
   static final String HELP =
-      "Show the progress and the result. Exit with 0 if the search finishes, 5 if it fails, and 12 if a user stops it.";
+      "Show the progress and the result. Exit with 0 if the search finishes, 5 if it fails, 12 if a user stops it, and 13 if it misses its constraints.";
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -76,7 +76,11 @@ final class AwaitedSearches {
         Thread.sleep(INTERVAL.toMillis());
       }
     }
-    return Stream.of(ExitCode.SEARCH_FAILED, ExitCode.CLUSTER_REJECTED, ExitCode.SEARCH_STOPPED)
+    return Stream.of(
+            ExitCode.SEARCH_FAILED,
+            ExitCode.CONSTRAINTS_MISSED,
+            ExitCode.CLUSTER_REJECTED,
+            ExitCode.SEARCH_STOPPED)
         .filter(ends::contains)
         .findFirst()
         .orElse(ExitCode.OK);
@@ -104,12 +108,19 @@ final class AwaitedSearches {
     failuresOf(run).updateTrials();
     screen.print("search %s: %s".formatted(run, search.stage()));
     if (search.stage().equals(SearchStage.FINISHED.label())) {
-      summarize(search);
+      Optional<String> missed = summarize(search).flatMap(Summary::missedConstraints);
+      if (missed.isPresent()) {
+        screen.print(
+            "search %s: %s".formatted(run, missed.get()),
+            "To download it: " + cluster.suggest("fetch", run),
+            "To go on, add a larger budget to: " + cluster.suggest("resume", run));
+        return ExitCode.CONSTRAINTS_MISSED;
+      }
       screen.print("To download the result: " + cluster.suggest("fetch", run));
       return ExitCode.OK;
     }
     if (search.stage().equals(SearchStage.STOPPED.label())) {
-      summarize(search);
+      var _ = summarize(search);
       screen.print(
           "To download any result so far: " + cluster.suggest("fetch", run),
           "To continue the search: " + cluster.suggest("resume", run));
@@ -122,15 +133,15 @@ final class AwaitedSearches {
     return ExitCode.SEARCH_FAILED;
   }
 
-  /** Prints the summary. The search's message would only repeat its verdict. */
-  private void summarize(SearchRow search) throws InterruptedException {
+  /** Prints and returns the summary. The search's message would only repeat its verdict. */
+  private Optional<Summary> summarize(SearchRow search) throws InterruptedException {
     String run = search.run();
     ClusterRuns remote = new ClusterRuns(cluster);
     try (remote) {
       Path copy = remote.download(run);
       if (!RunFacts.exist(copy)) {
         screen.print(search.message());
-        return; // the search was stopped before it began
+        return Optional.empty(); // the search was stopped before it began
       }
       Summary summary =
           OutputOptions.forCaller(Summary.of(RunFacts.read(copy), Runs.at(copy).read(), copy));
@@ -152,9 +163,11 @@ final class AwaitedSearches {
       if (summary.result().ranksAllTrials() && summary.result().front().size() > 1) {
         screen.print("To download the Pareto front: " + cluster.suggest("fetch", run, "--front"));
       }
+      return Optional.of(summary);
     } catch (CommandException | ClusterException | UnreadableRunException | IOException e) {
       screen.print(
           search.message(), "There is no summary: " + remote.named(String.valueOf(e.getMessage())));
+      return Optional.empty();
     }
   }
 

@@ -36,6 +36,8 @@ public enum ExitCode {
   CLUSTER_REJECTED(11),
   /** {@code nas submit --wait}: a user stopped the search. */
   SEARCH_STOPPED(12),
+  /** The search has ended, but no result meets its constraints. The run has the closest one. */
+  CONSTRAINTS_MISSED(13),
   /** The terminal was closed (SIGHUP). The command saved its state before it ended. */
   HUNG_UP(129),
   /** The user pressed Ctrl-C (SIGINT). The command saved its state before it ended. */

@@ -52,6 +52,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
       "10:cluster does not answer",
       "11:cluster rejects the request",
       "12:search was stopped (submit --wait)",
+      "13:no result meets the constraints",
       "129:terminal closed",
       "130:Ctrl-C",
       "137:killed or out of memory",
