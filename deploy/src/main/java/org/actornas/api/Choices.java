@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Choices(Map<String, @Nullable Object> values) {
   public Choices {
-    values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
+    if (!(values instanceof WatchedValues)) {
+      values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
+    }
   }
 
   /** Whether this architecture has a choice for a decision. */

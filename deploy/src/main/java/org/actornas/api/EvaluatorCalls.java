@@ -29,6 +29,7 @@ final class EvaluatorCalls implements EvaluationMethod {
   private final ProgramSettings settings;
   private final Scoring scoring;
   private final Runnable progress;
+  private WatchedValues latest = new WatchedValues(Map.of());
 
   /**
    * @param settings the timeout and the number of attempts
@@ -44,13 +45,19 @@ final class EvaluatorCalls implements EvaluationMethod {
 
   @Override
   public Report run(String name, String architectureJson, StepListener steps) {
-    Choices choices = JavaValues.choices(architectureJson);
+    latest = new WatchedValues(JavaValues.choices(architectureJson).values());
+    Choices choices = new Choices(latest);
     Report result = attempt(name, choices, steps);
     for (int i = 1; i < settings.attempts() && result.isWorthRepeating(); i++) {
       LogEvent.EVALUATION_REPEATED.log(LOG, name, result.failure());
       result = attempt(name, choices, steps);
     }
     return result;
+  }
+
+  @Override
+  public boolean hasRead(String decision) {
+    return latest.hasRead(decision);
   }
 
   private Report attempt(String name, Choices choices, StepListener steps) {
@@ -96,7 +103,7 @@ final class EvaluatorCalls implements EvaluationMethod {
     Call(Choices choices, StepListener steps) {
       this.choices = choices;
       this.steps = steps;
-      this.order = new StepOrder(steps);
+      this.order = new StepOrder(scoring, steps);
       this.metrics = new MetricAccumulator(scoring, "The evaluator returned", steps);
     }
 

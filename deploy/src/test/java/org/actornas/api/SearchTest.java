@@ -3,6 +3,7 @@ package org.actornas.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,6 +64,25 @@ class SearchTest {
         .last()
         .isInstanceOfSatisfying(
             Event.EpochEnded.class, epoch -> assertThat(epoch.bestReward()).isEqualTo(16));
+  }
+
+  @Test
+  void a_search_that_misses_its_constraints_fails_with_the_closest_result() throws Exception {
+    try (Search search = builder("run", SearchTest::units).atMost("layers", -1).start()) {
+      SearchException failure = assertThrows(SearchException.class, search::await);
+
+      assertThat(failure).hasMessageContaining("layers <= -1");
+      assertThat(failure.closest().orElseThrow().best().orElseThrow().choices().integer("layers"))
+          .isZero();
+    }
+  }
+
+  @Test
+  void a_decision_that_the_evaluator_never_reads_ends_the_search() throws Exception {
+    Evaluator evaluator = (choices, steps) -> Evaluation.reward(choices.integer("layers"));
+    try (Search search = builder("run", evaluator).epochs(4, 5).start()) {
+      assertThatThrownBy(search::await).hasMessageContaining("[units]");
+    }
   }
 
   @Test

@@ -20,7 +20,7 @@ class TuningTest {
                         "accuracy",
                         choices.number("x") - choices.number("lr"),
                         "size",
-                        choices.number("x"))),
+                        choices.number("x") + (choices.has("n") ? choices.integer("n") / 1e6 : 0))),
             Decision.real("x", 0, widest),
             Decision.real("lr", 1e-5, 1).log(),
             Decision.integer("n", 8, 32).step(8).whenBetween("x", 0.5, Double.POSITIVE_INFINITY))

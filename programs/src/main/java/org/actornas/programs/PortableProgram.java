@@ -297,6 +297,11 @@ public final class PortableProgram implements EvaluationMethod {
     }
 
     @Override
+    public void rejected(String reason) {
+      listener.rejected(reason);
+    }
+
+    @Override
     public void sawUnit(String name, String unit) {
       listener.sawUnit(name, unit);
     }

@@ -63,6 +63,7 @@ public final class ControllerCore<W> {
   private final Budget budget;
 
   private final FirstRemarks remarks;
+  private final SearchUnits units;
   private final LeaseDesk<W> desk;
   private final Scaling scaling;
   private final SearchLog log;
@@ -118,6 +119,7 @@ public final class ControllerCore<W> {
     this.budget = settings.search().budget();
     saved.ifPresent(snapshot -> schedule.restore(snapshot, history));
     this.remarks = new FirstRemarks(history, log);
+    this.units = new SearchUnits(progress.objectives(), budget.has(Budget.Part.TARGET), history);
     this.scaling =
         Scaling.of(
             schedule,
@@ -244,7 +246,7 @@ public final class ControllerCore<W> {
     if (task.isPresent()) {
       desk.ended(task.get(), workerId, failed.isEmpty(), now);
       scaling
-          .finished(new TaskResult(task.get(), workerId, outcome), transfer, now)
+          .finished(new TaskResult(task.get(), workerId, units.converted(outcome)), transfer, now)
           .forEach(this::count);
       proceed();
     }
@@ -274,8 +276,13 @@ public final class ControllerCore<W> {
    * @param report the program's report so far. The lease has only one architecture
    */
   public void onRung(LeaseId lease, String workerId, int rung, Report report, W ref) {
-    if (desk.isHeld(lease, workerId)
-        && !schedule.goesOn(lease.taskId(), workerId, rung, report.reward())) {
+    if (!desk.isHeld(lease, workerId)) {
+      return;
+    }
+    Report converted = units.converted(report);
+    // A trial whose unit cannot be compared runs on. Its result ends the search.
+    if (!converted.endsSearch()
+        && !schedule.goesOn(lease.taskId(), workerId, rung, converted.reward())) {
       actions.add(new ControllerAction.Tell<>(ref, new WorkerProtocol.StopEvaluation(lease)));
     }
   }

@@ -8,7 +8,7 @@ import org.actornas.protocol.work.Report;
 import org.actornas.runs.plan.Budget;
 import org.actornas.runs.plan.SearchSettings;
 
-/** Decides when to give up a search in which no trial has succeeded, and says why. */
+/** Decides when failed trials end a search, and says why. */
 final class TrialFailures {
   /** The search fails after this many failed program evaluations, unless one has succeeded. */
   private static final int HOPELESS = 10;
@@ -47,6 +47,9 @@ final class TrialFailures {
   /** The trials of this process that ended normally without a result. */
   private final List<Report> withoutResult = new ArrayList<>();
 
+  /** The first trial of this process that shows that the search would give a wrong result. */
+  private Optional<Trial> rejected = Optional.empty();
+
   TrialFailures(SearchSettings settings) {
     this.settings = settings;
   }
@@ -60,6 +63,8 @@ final class TrialFailures {
   /** Counts the trials of a task. */
   void count(List<Trial> trials) {
     trials.forEach(this::note);
+    rejected =
+        rejected.or(() -> trials.stream().filter(trial -> trial.result().endsSearch()).findFirst());
     trials.stream()
         .map(Trial::result)
         .filter(one -> !hasResult && one.lacksResult())
@@ -106,6 +111,15 @@ final class TrialFailures {
     return isEndless && invalid >= MOST_INVALID
         ? Optional.of(noneValid(invalid + " architectures were invalid, and none was valid"))
         : Optional.empty();
+  }
+
+  /** Ends a search that would give a wrong result; empty if no trial has shown that. */
+  Optional<SearchEnd> rejection() {
+    String next = hasResult ? "Then start a new search" : CORRECTION;
+    return rejected.map(
+        trial ->
+            new SearchEnd.Failed(
+                "in trial %d, %s\n%s".formatted(trial.step(), trial.result().failure(), next)));
   }
 
   private SearchEnd lacksResult() {

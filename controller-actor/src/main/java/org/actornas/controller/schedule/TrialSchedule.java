@@ -296,6 +296,10 @@ public final class TrialSchedule implements SearchSchedule {
 
   @Override
   public Optional<SearchEnd> hopeless() {
+    return failures.rejection().or(this::withoutSuccess);
+  }
+
+  private Optional<SearchEnd> withoutSuccess() {
     return success().filter(best -> !best.isGiven()).isPresent()
         ? Optional.empty()
         : failures.hopeless(policy.updatesInSearch());

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.actornas.protocol.architecture.Architecture;
 import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Course;
@@ -25,14 +24,15 @@ class FirstRemarksTest {
   }
 
   @Test
-  void a_unit_that_changes_after_a_resume_is_doubted_once() {
+  void the_history_gets_each_doubt_and_unit_once() {
     FirstRemarks remarks =
         new FirstRemarks(
             List.of(trial("ms")), new SearchLog(() -> NOPLogger.NOP_LOGGER, Optional.empty()));
 
-    assertThat(
-            Stream.of("ms", "s", "s")
-                .map(unit -> remarks.sift(trial(unit)).result().remarks().doubts()))
-        .containsExactly(List.of(), List.of(Remarks.changedUnit("time", "ms", "s")), List.of());
+    Remarks sifted = remarks.sift(trial("ms")).result().remarks();
+
+    assertThat(sifted.doubts()).isEmpty();
+    assertThat(sifted.units()).isEmpty();
+    assertThat(sifted.quotes()).hasSize(1);
   }
 }

@@ -25,7 +25,7 @@ class ReadResultsTest {
               search-space.decisions = [{ name = x, min = 0.0, max = 1.0 }]
               objectives = [{ name = error, goal = min }]
               constraints = [{ name = size, max = 9, pattern = "^([0-9]+) weights" }]
-              evaluation { kind = command, command = [sh, "%s"], step-pattern = "^#([0-9]+)" }
+              evaluation { kind = command, command = [sh, "%s", "{x}"], step-pattern = "^#([0-9]+)" }
               run { id = r, strategy = random }
             }
             """
@@ -39,28 +39,43 @@ class ReadResultsTest {
         run(
             """
             printf 'building\\r7 weights\\r' >&2
-            echo '#1 error 0.5 (0.7)'
+            echo '#1 error 0.5'
+            echo '{"texts": {"long": "'$(seq -s , 2000)'"}}'
             echo '{"texts": {"x": "=a,b"}}'
             """,
             "--evaluations=2");
     Path run = folder.resolve("r");
-    assertThat(first.out()).contains("#1 error 0.5 (0.7)", "7 weights", "=a,b", "several numbers");
+    assertThat(first.out()).contains("#1 error 0.5", "7 weights", "=a,b", "a text was cut");
     assertThat(first.out() + first.err()).containsOnlyOnce("number-read trial=0 name=size value=7");
 
     assertThat(SmallSearch.plain("resume", run.toString(), "--evaluations=4", "--json").out())
-        .contains("\"size\":\"7 weights\"", "\"best_texts\":{\"x\":\"=a,b\"}")
-        .containsOnlyOnce("several numbers");
+        .contains("\"size\":\"7 weights\"", "\"x\":\"=a,b\"}")
+        .containsOnlyOnce("a text was cut");
     assertThat(SmallSearch.plain("show", run.toString()).out())
-        .contains("7 weights", "several numbers");
+        .contains("7 weights", "a text was cut");
     assertThat(SmallSearch.plain("show", run.toString(), "--csv").out())
         .contains(",text_x\n", ",\"'=a,b\"\n");
     assertThat(run.resolve("history.jsonl"))
         .content()
         .contains("\"curve\":[[1.0,0.5]]")
-        .containsOnlyOnce("several numbers");
+        .containsOnlyOnce("a text was cut");
     assertThat(run.resolve("logs/local.jsonl"))
         .content()
         .containsPattern("search-finished.*\"objective_error\":0.5");
+  }
+
+  @Test
+  void an_ambiguous_number_ends_the_search_and_its_pattern_lets_it_begin_anew() throws IOException {
+    Ended ended = run("echo 7 weights; echo '#1 error 0.5 (0.7)'", "--evaluations=9");
+    String pattern = "error *[-+0-9.e]+ *[(] *([-+0-9.e]+)";
+
+    assertThat(ended.code()).isEqualTo(5);
+    assertThat(ended.err()).contains("trial 0", "#1 error 0.5 (0.7)", pattern);
+
+    String objective = "--set=objectives=[{name=error,goal=min,pattern=\"%s\"}]".formatted(pattern);
+    String run = folder.resolve("r").toString();
+    assertThat(SmallSearch.plain("resume", run, objective, "--evaluations=1", "--json").out())
+        .contains("\"error\":0.7");
   }
 
   @Test

@@ -3,6 +3,7 @@ package org.actornas.programs.files;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,13 +17,16 @@ import java.util.zip.CRC32;
 import org.actornas.programs.command.DirectoryPlaceholder;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.trial.EvaluationMethod;
+import org.actornas.protocol.architecture.Architecture;
+import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.trial.Trial;
 import org.actornas.protocol.work.Report;
 
 /**
- * Notices when a trial overwrites a file that another one has written, or inherits a folder that
- * the command names. Any other file that is written once, only grows, or keeps its content is
- * harmless. All workers of a process share an instance, because a running trial may save its own
- * file many times.
+ * Ends a search in which a trial overwrites a file that a better one has written, or inherits a
+ * model from a folder that the command names. A file that is written once, only grows, or keeps its
+ * content is harmless. So is one that only each new best trial replaces. All workers of a process
+ * share an instance, because a running trial may save its own file many times.
  */
 public final class SharedFiles {
   private static final int FIRST_LOOKS = 20;
@@ -31,14 +35,19 @@ public final class SharedFiles {
   private static final int SAMPLES = 16;
   private static final int SAMPLE_BYTES = 4096;
 
+  /** More new best trials in a row that overwrite a file suggest that each continues from it. */
+  private static final int MOST_IMPROVEMENTS = 5;
+
   private final ProgramSettings program;
+  private final Objectives objectives;
   private final NavigableSet<Long> running = new TreeSet<>();
   private final Map<Path, SharedPlaces.Stamp> stamps = new HashMap<>();
   private final Map<Path, Written> written = new HashMap<>();
   private final Set<Path> atFirstEmpty = new HashSet<>();
   private long begun;
   private long succeeded;
-  private boolean hasWarned;
+  private Optional<Trial> best = Optional.empty();
+  private int improvements;
 
   /** All trials below this number had ended at the previous look. */
   private long endedBelow;
@@ -50,12 +59,13 @@ public final class SharedFiles {
    */
   private record Written(long author, long size, long checksum) {}
 
-  public SharedFiles(ProgramSettings program) {
+  public SharedFiles(ProgramSettings program, Objectives objectives) {
     this.program = program;
+    this.objectives = objectives;
   }
 
   /**
-   * Returns a method that raises a doubt about the first overwritten file.
+   * Returns a method that rejects the trial that shows a shared file.
    *
    * @param evaluations the parent of the trials' own folders
    */
@@ -64,7 +74,10 @@ public final class SharedFiles {
     return new EvaluationMethod() {
       @Override
       public Report run(String name, String architectureJson, StepListener steps) {
-        inherited(places).map(SharedFiles::doubtOfFolder).ifPresent(steps::doubted);
+        Optional<Path> model = inherited();
+        if (model.isPresent()) {
+          return Report.rejection(inheritedReason(model.get()));
+        }
         long trial = begin(places);
         Report result;
         try {
@@ -73,7 +86,7 @@ public final class SharedFiles {
           end(trial);
         }
         if (!result.hasFailed()) {
-          look(places).map(SharedFiles::doubt).ifPresent(steps::doubted);
+          harmed(places, result).map(SharedFiles::overwrittenReason).ifPresent(steps::rejected);
         }
         return result;
       }
@@ -90,33 +103,33 @@ public final class SharedFiles {
     };
   }
 
-  private static String doubt(Path file) {
-    return "%s was overwritten during several trials. If they write it, it may not be the best trial's, and a trial may have read another's. Let each trial write to its own folder: %s in a command, NAS_TRIAL_DIRECTORY in a program, or actornas.directory() in Python"
-        .formatted(file.toString().replaceAll("\\p{Cc}", "?"), DirectoryPlaceholder.TEXT);
+  private static String overwrittenReason(Path file) {
+    return "%s was overwritten again. All trials share this file, so it is not the best trial's, and a trial may have read another's. Let each trial write to its own folder: %s in a command, NAS_TRIAL_DIRECTORY in a program, or actornas.directory() in Python. If they may share it, put log or cache into its name"
+        .formatted(printable(file), DirectoryPlaceholder.TEXT);
   }
 
-  private static String doubtOfFolder(Path folder) {
-    return "the command names the folder %s, which an earlier trial has filled. If the program saves its model there, the next trial may continue from it. Let each trial write to its own folder, %s. If it has data that all trials share, fill it before the search"
-        .formatted(folder.toString().replaceAll("\\p{Cc}", "?"), DirectoryPlaceholder.TEXT);
+  private static String inheritedReason(Path model) {
+    return "the command names a folder in which an earlier trial has saved %s, so this trial might continue from that model. Let each trial write to its own folder, %s. If all trials should read this file, create it before the search"
+        .formatted(printable(model), DirectoryPlaceholder.TEXT);
   }
 
-  /** Returns a named folder that trials have filled, and from then on nothing. */
-  private synchronized Optional<Path> inherited(SharedPlaces places) {
-    if (atFirstEmpty.isEmpty() || begun > FIRST_LOOKS + 2L * running.size()) {
+  private static String printable(Path path) {
+    return path.toString().replaceAll("\\p{Cc}", "?");
+  }
+
+  /** Returns a model that a trial has saved in a named folder. */
+  private synchronized Optional<Path> inherited() {
+    if (begun > FIRST_LOOKS + 2L * running.size()) {
       return Optional.empty();
     }
-    Optional<Path> filled =
-        places.namedFolders(true).stream().filter(atFirstEmpty::contains).findFirst();
-    if (filled.isPresent()) {
-      atFirstEmpty.clear();
-      hasWarned = true; // its overwritten files have the same cause and remedy
-    }
-    return filled;
+    return atFirstEmpty.stream()
+        .flatMap(folder -> SharedPlaces.modelIn(folder).stream())
+        .findFirst();
   }
 
   private synchronized long begin(SharedPlaces places) {
     if (begun == 0) {
-      atFirstEmpty.addAll(places.namedFolders(false));
+      atFirstEmpty.addAll(places.emptyPaths());
       stamps.putAll(places.files());
     }
     running.add(++begun);
@@ -127,14 +140,31 @@ public final class SharedFiles {
     running.remove(trial);
   }
 
-  /** Returns the largest overwritten file, and from then on nothing. */
-  private synchronized Optional<Path> look(SharedPlaces places) {
+  /** Returns an overwritten file, unless it now belongs to the best trial. */
+  private synchronized Optional<Path> harmed(SharedPlaces places, Report result) {
+    Trial trial = Trial.of(succeeded, Architecture.of(0), result);
+    boolean isBest = best.filter(one -> objectives.bestFirst().compare(one, trial) < 0).isEmpty();
+    if (isBest) {
+      best = Optional.of(trial);
+    }
+    succeeded++;
     // With many workers, the first trials all overlap, and so show nothing.
-    if (hasWarned
-        || (++succeeded > FIRST_LOOKS + 2L * running.size()
-            && succeeded % TRIALS_PER_LATER_LOOK != 0)) {
+    boolean isEarly = succeeded <= FIRST_LOOKS + 2L * running.size();
+    // A later look comes in pairs, because only the second one knows which trial has written.
+    long place = succeeded % TRIALS_PER_LATER_LOOK;
+    if (!isEarly && place > 1) {
       return Optional.empty();
     }
+    Optional<Path> overwritten = look(places);
+    if (!isEarly && place == 0) {
+      return Optional.empty();
+    }
+    improvements = isBest && overwritten.isPresent() ? improvements + 1 : 0;
+    return overwritten.filter(_ -> !isBest || improvements > MOST_IMPROVEMENTS);
+  }
+
+  /** Returns the largest file that was overwritten since the previous look. */
+  private Optional<Path> look(SharedPlaces places) {
     Map<Path, SharedPlaces.Stamp> files = places.files();
     stamps.keySet().retainAll(files.keySet());
     written.keySet().retainAll(files.keySet());
@@ -144,17 +174,17 @@ public final class SharedFiles {
             .sorted(Comparator.comparingLong(file -> -file.getValue().size()))
             .toList();
     stamps.putAll(files);
+    List<Path> overwritten = new ArrayList<>();
     for (int i = 0; i < changed.size(); i++) {
       Path file = changed.get(i).getKey();
       if (i >= FILES_READ_PER_LOOK) {
         written.remove(file); // its checksum is out of date
       } else if (noteWrite(file, changed.get(i).getValue().size())) {
-        hasWarned = true;
-        return Optional.of(file);
+        overwritten.add(file);
       }
     }
     endedBelow = running.isEmpty() ? begun + 1 : running.first();
-    return Optional.empty();
+    return overwritten.stream().findFirst();
   }
 
   /** Returns whether the file has lost bytes that an ended trial had written. */

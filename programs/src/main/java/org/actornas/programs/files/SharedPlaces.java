@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
@@ -33,8 +34,12 @@ final class SharedPlaces {
   private static final Pattern IGNORED =
       Pattern.compile(
           "(?i)[.#].*|.*cache.*|node_modules|site-packages|wandb|mlruns|.*~"
-              + "|.*\\.(ipynb|md|pyc|lock|pid|(db|sqlite3?)(-\\w+)?)|"
+              + "|(.*[-_.])?(log(file|ging)?|status|progress|count(er)?|heartbeat)([-_.].*)?"
+              + "|.*\\.(ipynb|md|pyc|lock|pid|out|err|tmp|(db|sqlite3?)(-\\w+)?)|"
               + CommandPaths.CODE.pattern());
+
+  private static final Pattern MODEL =
+      Pattern.compile("(?i).*(ckpt|checkpoint|model|weights).*|.*\\.(pth?|safetensors|keras|h5)");
 
   private final Set<Path> roots = new LinkedHashSet<>();
   private final Set<Path> named = new LinkedHashSet<>();
@@ -82,9 +87,17 @@ final class SharedPlaces {
     named.removeIf(evaluations.toAbsolutePath().normalize()::startsWith);
   }
 
-  /** Returns the paths in the command that are folders with something in them, or that are not. */
-  List<Path> namedFolders(boolean areFilled) {
-    return named.stream().filter(path -> entries(path, 1).isEmpty() != areFilled).toList();
+  /** Returns the paths in the command that are no folders with something in them. */
+  List<Path> emptyPaths() {
+    return named.stream().filter(path -> entries(path, 1).isEmpty()).toList();
+  }
+
+  /** Returns an entry of a folder that is named as programs name what they have trained. */
+  static Optional<Path> modelIn(Path folder) {
+    return entries(folder, ENTRIES_OF_FOLDER).stream()
+        .filter(entry -> !isIgnored(entry))
+        .filter(entry -> MODEL.matcher(String.valueOf(entry.getFileName())).matches())
+        .findFirst();
   }
 
   /**

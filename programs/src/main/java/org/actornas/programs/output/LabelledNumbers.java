@@ -5,15 +5,16 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.actornas.programs.trial.EvaluationMethod;
 
 /**
  * Finds the numbers in a text for people, such as {@code Epoch 3/10: loss=0.2, accuracy: 91.2%}.
@@ -28,7 +29,7 @@ final class LabelledNumbers {
   private static final String VALUE =
       "(?:[A-Za-z][\\w.]{0,20}+\\(\\[?+)?+(?:(?<odd>[-+]?(?i:nan|inf(?:inity)?))\\b"
           + "|(?<number>[-+]?+(?>[1-9]\\d{0,2}(?:,\\d{3}){1,6}(?!\\d)|\\d{1,200}|(?=\\.\\d))"
-          + "(?:\\.\\d{0,200}+)?+(?:[eE][-+]?\\d{1,3})?+)(?![-.,:]?\\d|%\\|)"
+          + "(?:\\.\\d{0,200}+)?+(?:[eE][-+]?\\d{1,3})?+)(?![-.,:_']?\\d|%\\|)"
           + "(?:/(?<total>\\d++)(?!\\.\\d)|(?<scale> ?[kKMG]|B)(?![\\w=:]))?)";
 
   private static final Pattern ANY =
@@ -44,9 +45,8 @@ final class LabelledNumbers {
   private static final String NONE =
       "(?<none>(?i:none|null|nil|undefined|n/?a)\\b|\\[[^\\[\\]]*+(?<=(?i:nan|inf|none))])";
 
-  private static final Pattern UNIT =
-      Pattern.compile(
-          "\\h?(%|(?i:[num\u00b5\u03bc]?s(?:ecs?)?|[a-z]{0,5}seconds?|m|min(?:ute)?s?|h|hours?|[kmgt]?i?b(?:ps|/s)?|bytes)(?![\\p{L}_=:]))");
+  /** Matches a number with a decimal comma or with separators other than 1,234.5 has. */
+  static final String FOREIGN = "[-+]?(?:[\\d.]*\\d[,_']\\d|\\d{1,3}(?:\\.\\d{3}){2})";
 
   private static final Pattern BEST =
       Pattern.compile("(?i)\\bbest (?:(?:val\\w*|test|dev|eval) )?$");
@@ -58,12 +58,8 @@ final class LabelledNumbers {
   /** Matches a word that is not the label of the next number. */
   private static final Pattern WORD = Pattern.compile(" \\p{L}[\\w/]*+(?!\\h*+[-=:\\d])");
 
-  private static final String ADVICE =
-      ", and the last one counts. A name may include the word before it, as in \"val loss\". Or give it a pattern";
-
   private static final Pattern ALONE =
       Pattern.compile("\\h*+(?:" + NONE + "|" + VALUE + ")(?<rest>\\D*+)");
-  private static final Pattern SCALE = Pattern.compile(" ?([kKMG])\\b");
 
   /** Matches a further number that has no label of its own, in brackets or after a separator. */
   private static final Pattern SECOND =
@@ -79,21 +75,33 @@ final class LabelledNumbers {
   /** How many characters before a name can qualify it. */
   private static final int CONTEXT = 30;
 
-  private final EvaluationMethod.StepListener listener;
+  private final StreamUnits units;
   private final Set<String> withSign = new HashSet<>();
   private final Set<String> withoutBest = new HashSet<>();
-  private final Map<String, String> splits = new HashMap<>();
-  private final Set<String> inSeveralSplits = new HashSet<>();
+  private final Map<String, Value> latest = new HashMap<>();
+
+  /** The first ambiguity of each name that concerns all its values. */
+  private final Map<String, Ambiguity> ambiguities = new HashMap<>();
+
+  /** For each name, a number that cannot be read, unless a value has followed. */
+  private final Map<String, Ambiguity> unreadable = new HashMap<>();
+
   private final Map<String, RivalLines> rivals = new HashMap<>();
   private final List<String> names;
   private final String stepName;
   private final Pattern wanted;
+  private final Pattern foreign;
+
+  /**
+   * @param split the word before the name, such as train; empty if it has none
+   */
+  private record Value(double number, String split, Place place) {}
 
   /**
    * @param names are found in any case, may have blanks, and need no sign before their number
    */
-  LabelledNumbers(List<String> names, String stepName, EvaluationMethod.StepListener listener) {
-    this.listener = listener;
+  LabelledNumbers(List<String> names, String stepName, StreamUnits units) {
+    this.units = units;
     this.names = Stream.concat(names.stream(), Stream.of(stepName)).toList();
     this.stepName = stepName;
     String any =
@@ -113,6 +121,10 @@ final class LabelledNumbers {
                 + "|(?<bracket>[\\[#] *+)?"
                 + VALUE
                 + ")");
+    this.foreign =
+        Pattern.compile(
+            "%s(?<name>(?iu:%s))(?:%s(?=\\d++:\\d\\d)|(?:%3$s|\\h++)(?=%s))(?!%s)"
+                .formatted(START, any, SIGN, FOREIGN, VALUE));
   }
 
   /** Reads a text that is one number, with any unit; empty if it is something else. */
@@ -123,16 +135,28 @@ final class LabelledNumbers {
         : OptionalDouble.empty();
   }
 
-  /** The unit in or after a number that stands {@link #alone}. A factor after it is a unit too. */
-  static String unitOf(String name, String number, String after) {
-    Matcher found = ALONE.matcher(number);
-    String rest =
-        !found.matches() ? after : isBytes(name, found) ? "B" : found.group("rest") + after;
-    return Stream.of(UNIT.matcher(rest), SCALE.matcher(rest))
-        .filter(Matcher::lookingAt)
-        .map(unit -> unit.group(1))
-        .findFirst()
-        .orElse("");
+  /** The text that follows a number that stands {@link #alone}, with any unit in its group. */
+  static String afterNumber(String name, String group, String after) {
+    Matcher found = ALONE.matcher(group);
+    return !found.matches() ? after : isBytes(name, found) ? "B" : found.group("rest") + after;
+  }
+
+  static Ambiguity unreadable(String name, Place place) {
+    return new Ambiguity(
+        name,
+        "its number has a decimal comma or another separator",
+        List.of(place),
+        "Print it as in 1234.5. LC_ALL=C makes most programs do so");
+  }
+
+  /** The ambiguity that concerns all values of a name. */
+  Optional<Ambiguity> ambiguity(String name) {
+    return Optional.ofNullable(ambiguities.get(name));
+  }
+
+  /** A number after the last value of a name that cannot be read. */
+  Optional<Ambiguity> unreadable(String name) {
+    return Optional.ofNullable(unreadable.get(name));
   }
 
   RivalLines rivals(String name) {
@@ -156,20 +180,21 @@ final class LabelledNumbers {
         if (!isNone) {
           numbers.putIfAbsent(name, value(name, found, false));
         }
-      } else if (counts(name, before, found, after)) {
+      } else if (counts(name, before, found, after, place(found, line))) {
         double value = isNone ? Double.NaN : value(name, found, true);
-        Double earlier = numbers.put(name, value);
-        if (earlier != null && !earlier.equals(value)) {
-          doubt(name, "has two values in a line" + ADVICE);
-        }
+        unreadable.remove(name);
         if (Double.isFinite(value)) {
-          check(name, before, found, after);
-          int position =
-              text.length() == line.length() ? found.end() : line.lastIndexOf(found.group());
-          all.sources().put(name, new SourceLine(line, position, doubts(name, value, found, text)));
+          SourceLine source = source(name, value, found, text, line, before);
+          all.put(name, source.quantity().orElseThrow().value(), source);
+        } else {
+          numbers.put(name, value);
         }
       }
       found.appendReplacement(rest, ";");
+    }
+    for (Matcher other = foreign.matcher(text); other.find(); ) {
+      String name = spelled(other.group("name"));
+      unreadable.put(name, unreadable(name, new Place(text, other.end())));
     }
     for (Matcher other = ANY.matcher(found.appendTail(rest)); other.find(); ) {
       numbers.putIfAbsent(other.group("name"), value(other.group("name"), other, false));
@@ -177,40 +202,58 @@ final class LabelledNumbers {
     return all;
   }
 
-  private List<String> doubts(String name, double value, Matcher found, String text) {
-    if (hasSecond(
-        value,
-        found,
-        text.substring(found.end(), Math.min(text.length(), found.end() + 2 * CONTEXT)))) {
-      return List.of(
-          "\"%s\" is followed by several numbers, and the first one counts. Give it a pattern whose group is the right one"
-              .formatted(name));
-    }
-    return inSeveralSplits.contains(name)
-        ? List.of()
-        : rivals(name)
-            .after(
-                text.substring(Math.max(0, found.start() - RivalLines.CONTEXT), found.start()),
-                value);
+  /** The place of a number, which was found in its line or in a part of it. */
+  private static Place place(Matcher found, String line) {
+    int start =
+        line.startsWith(found.group(), found.start())
+            ? found.start()
+            : line.lastIndexOf(found.group());
+    int offset = Math.max(0, found.start("number") - found.start());
+    return new Place(line, Math.max(0, start) + offset);
   }
 
-  /** Whether another value of the same kind follows. A count after a fraction is none. */
-  private static boolean hasSecond(double value, Matcher found, String after) {
-    Matcher unit = UNIT.matcher(after);
+  private SourceLine source(
+      String name, double value, Matcher found, String text, String line, String before) {
+    Place place = place(found, line);
+    String after = text.substring(found.end(), Math.min(text.length(), found.end() + 2 * CONTEXT));
+    Quantity quantity =
+        units.converted(name, Quantity.of(value, isBytes(name, found) ? "B" : after), place);
+    compare(name, new Value(quantity.value(), split(before), place));
+    checkBareNumber(name, before, found, after, place);
+    String words = text.substring(Math.max(0, found.start() - RivalLines.CONTEXT), found.start());
+    Optional<Ambiguity> ambiguity =
+        second(name, value, found, after, place)
+            .or(() -> rivals(name).after(words, quantity.value(), place));
+    return SourceLine.ofText(place, quantity, ambiguity);
+  }
+
+  /** Finds another value of the same kind after a number. A count after a fraction is none. */
+  private static Optional<Ambiguity> second(
+      String name, double value, Matcher found, String after, Place place) {
+    Matcher unit = Quantity.UNIT.matcher(after);
     String ownUnit = unit.lookingAt() ? unit.group() : "";
     Matcher second = SECOND.matcher(after).region(ownUnit.length(), after.length());
     if (found.group("total") != null || !second.lookingAt()) {
-      return false;
+      return Optional.empty();
     }
     String number = second.group("number");
     int end = second.end() + (after.startsWith(ownUnit, second.end()) ? ownUnit.length() : 0);
-    return SECOND_END.matcher(after.substring(end)).lookingAt()
-        && (number.contains(".") || !found.group("number").contains("."))
-        && !RivalLines.agree(value, Double.parseDouble(number));
+    boolean isRival =
+        SECOND_END.matcher(after.substring(end)).lookingAt()
+            && (number.contains(".") || !found.group("number").contains("."))
+            && !RivalLines.agree(value, Double.parseDouble(number));
+    Place other = shifted(place, found.end() - found.start("number") + second.start("number"));
+    return Optional.of(new Ambiguity(name, "several numbers follow it", List.of(place, other)))
+        .filter(_ -> isRival);
+  }
+
+  private static Place shifted(Place place, int distance) {
+    return new Place(
+        place.text(), Math.clamp((long) place.position() + distance, 0, place.text().length()));
   }
 
   /** Whether a value is neither in a list, nor a remark on a name that had a clearer value. */
-  private boolean counts(String name, String before, Matcher found, String after) {
+  private boolean counts(String name, String before, Matcher found, String after, Place place) {
     boolean hasSign = found.group("sign") != null;
     if (found.group("bracket") != null && !(hasSign && after.startsWith("]"))) {
       return false;
@@ -224,35 +267,50 @@ final class LabelledNumbers {
     } else if (withSign.contains(name)
         && found.group("number") != null
         && WORD.matcher(after).lookingAt()
-        && !UNIT.matcher(after).lookingAt()) {
-      doubt(
-          name,
-          "is also in a sentence, whose number is ignored. If it should count, print = before it, or give it a pattern");
+        && !Quantity.UNIT.matcher(after).lookingAt()) {
+      Value earlier = latest.get(name);
+      if (earlier != null && !RivalLines.agree(earlier.number(), value(name, found, true))) {
+        note(name, "a sentence gives it another value", earlier.place(), place);
+      }
       return false;
     }
     return true;
   }
 
-  private void check(String name, String before, Matcher found, String after) {
+  private static String split(String before) {
     Matcher split = SPLIT.matcher(before);
-    String word = split.find() ? split.group(1) : "";
-    if (!splits.computeIfAbsent(name, any -> word).equalsIgnoreCase(word)) {
-      inSeveralSplits.add(name);
-      doubt(name, "follows different words, such as train and val" + ADVICE);
-    }
-    if (found.group("sign") == null
-        && BARE_NUMBER.matcher(before).find()
-        && WORD.matcher(after).lookingAt()) {
-      doubt(
-          name,
-          "stands between two numbers, and the second one counts. Print = between the name and its number, or give it a pattern");
-    }
-    Matcher unit = UNIT.matcher(isBytes(name, found) ? "B" : after);
-    listener.sawUnit(name, unit.lookingAt() ? unit.group(1) : "");
+    return split.find() ? split.group(1).toLowerCase(Locale.ROOT) : "";
   }
 
-  private void doubt(String name, String reason) {
-    listener.doubted('"' + name + "\" " + reason);
+  /** Compares a value with the previous one, unless it only repeats that. */
+  private void compare(String name, Value value) {
+    Value earlier = latest.get(name);
+    if (earlier != null && RivalLines.agree(earlier.number(), value.number())) {
+      latest.put(name, new Value(value.number(), earlier.split(), earlier.place()));
+      return;
+    }
+    latest.put(name, value);
+    if (earlier == null) {
+      return;
+    }
+    if (earlier.place().text().equals(value.place().text())) {
+      note(name, "it has two values in a line", earlier.place(), value.place());
+    } else if (!earlier.split().equals(value.split())) {
+      note(name, "it follows different words", earlier.place(), value.place());
+    }
+  }
+
+  private void checkBareNumber(
+      String name, String before, Matcher found, String after, Place place) {
+    Matcher bare = BARE_NUMBER.matcher(before);
+    if (found.group("sign") == null && bare.find() && WORD.matcher(after).lookingAt()) {
+      int distance = found.start("number") - found.start() + before.length() - bare.start();
+      note(name, "it stands between two numbers", shifted(place, -distance), place);
+    }
+  }
+
+  private void note(String name, String reason, Place one, Place other) {
+    ambiguities.putIfAbsent(name, new Ambiguity(name, reason, List.of(one, other)));
   }
 
   /** Only parameters are counted in billions. */

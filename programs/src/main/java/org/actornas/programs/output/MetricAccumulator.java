@@ -61,7 +61,7 @@ public final class MetricAccumulator {
     this.scoring = scoring;
     this.source = source;
     this.listener = listener;
-    this.order = new StepOrder(listener);
+    this.order = new StepOrder(scoring, listener);
     this.needed = scoring.wanted();
   }
 
@@ -87,6 +87,7 @@ public final class MetricAccumulator {
   synchronized void finishStep() {
     if (isPending) {
       isPending = false;
+      needed.forEach(name -> source(name).ifPresent(line -> line.reportUnit(name, listener)));
       listener.reached((long) current.step().orElseThrow(), report(counted(), List.of()));
     }
   }
@@ -149,7 +150,7 @@ public final class MetricAccumulator {
     earlierBest = Optional.empty();
     current.numbers().clear();
     current.sources().clear();
-    order = new StepOrder(listener);
+    order = new StepOrder(scoring, listener);
     isPending = false;
   }
 
@@ -179,7 +180,7 @@ public final class MetricAccumulator {
     return sum;
   }
 
-  private synchronized Map<String, Double> counted() {
+  synchronized Map<String, Double> counted() {
     Map<String, Double> numbers = new LinkedHashMap<>(latest);
     if (scoring.score() == TrialSettings.Score.BEST) {
       best().ifPresent(row -> numbers.putAll(row.numbers()));
@@ -207,7 +208,6 @@ public final class MetricAccumulator {
   /** Returns the result, with the numbers of another tally where this one has none. */
   synchronized Report result(MetricAccumulator fallback) {
     Map<String, Double> numbers = counted();
-    doubtStreams(fallback);
     fallback.counted().forEach(numbers::putIfAbsent);
     seen.addAll(fallback.seen());
     return report(numbers, scoring.names());
@@ -225,35 +225,13 @@ public final class MetricAccumulator {
         && scoring.mainNames().stream().anyMatch(main::changes);
   }
 
-  private MetricAccumulator withMain(MetricAccumulator stderr) {
+  MetricAccumulator withMain(MetricAccumulator stderr) {
     return latest.containsKey(scoring.mainName(latest)) ? this : stderr;
   }
 
-  /** Warns where the result would depend on the order between the streams, which is unknown. */
-  private void doubtStreams(MetricAccumulator stderr) {
-    MetricAccumulator main = withMain(stderr);
-    if (hasStepsApart(stderr)) {
-      listener.doubted(
-          "the steps and the first objective are on different streams, so there is no curve. Print both on stdout");
-    }
-    Map<String, Double> logged = stderr.counted();
-    Map<String, Double> printed = counted();
-    for (String name : scoring.names()) {
-      Double value = printed.get(name);
-      MetricAccumulator owner = value == null ? stderr : this;
-      if (value != null && !RivalLines.agree(value, logged.getOrDefault(name, value))) {
-        listener.doubted(
-            "\"%s\" differs between stdout and stderr, and stdout counts. Give each number its own name, or give it a pattern that matches only the right line"
-                .formatted(name));
-      }
-      if (scoring.score() == TrialSettings.Score.BEST
-          && !owner.equals(main)
-          && owner.changes(name)) {
-        listener.doubted(
-            "\"%s\" and the first objective are on different streams, so its value may not be that of the best step. Print both on stdout"
-                .formatted(name));
-      }
-    }
+  /** Whether the last value came with a step, and the steps have started again before. */
+  synchronized boolean endsInRepeatedSteps() {
+    return order.hasRestarted() && current.step().isPresent();
   }
 
   private Report report(Map<String, Double> numbers, List<String> required) {

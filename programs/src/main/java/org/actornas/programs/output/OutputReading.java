@@ -33,6 +33,20 @@ public record OutputReading(PrintedResult stdout, PrintedResult stderr) {
               steps.doubted(reason);
             }
           }
+
+          @Override
+          public void rejected(String reason) {
+            if (scoring.named() && !stdout.hasSteps()) {
+              steps.rejected(reason);
+            }
+          }
+
+          @Override
+          public void sawUnit(String name, String unit) {
+            if (scoring.named() && !stdout.hasSteps()) {
+              steps.sawUnit(name, unit);
+            }
+          }
         };
     return new OutputReading(stdout, new PrintedResult(scoring, logged, steps));
   }

@@ -21,8 +21,10 @@ import java.util.regex.Pattern;
 import org.actornas.programs.output.PrintedObjects.Printed;
 import org.actornas.programs.trial.EvaluationMethod.StepListener;
 import org.actornas.programs.trial.Scoring;
+import org.actornas.programs.trial.ValidationLoss;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Report.NamedNumber;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads one stream of a program.
@@ -53,6 +55,9 @@ public final class PrintedResult {
 
   private static final Pattern SUMMARY = Pattern.compile("(?i)\\W*+final\\b");
 
+  private static final Pattern TRAINING =
+      Pattern.compile("(?i)\\btrain(?:ing)?\\W{1,3}[^=:\\d]+[=:]?\\h*$");
+
   /** Matches colours, and the lines that pretty-printers draw to show the indentation. */
   private static final Pattern DECORATION = Pattern.compile("\u001B\\[[\\d;?]*[A-Za-z]|\u2502");
 
@@ -65,6 +70,8 @@ public final class PrintedResult {
   private final MetricAccumulator metrics;
   private final LabelledNumbers labelled;
   private final PatternNumbers patterns;
+  private final StreamUnits units;
+  private final Folds folds = new Folds();
   private final StepOrder order;
   private final Set<String> wanted;
   private final List<String> resultKeys;
@@ -83,10 +90,10 @@ public final class PrintedResult {
   private String other = "";
 
   /** The numbers that came in a line of JSON. */
-  private final Map<String, Double> inJson = new HashMap<>();
+  private final Map<String, InJson> inJson = new HashMap<>();
 
   /** Of these, the names to which a text has since given another value. */
-  private final Set<String> disputed = new HashSet<>();
+  private final Map<String, Ambiguity> disputed = new HashMap<>();
 
   /** The names that came in a line of JSON with a step. A text does not replace their values. */
   private final Set<String> exact = new HashSet<>();
@@ -96,18 +103,27 @@ public final class PrintedResult {
 
   private boolean headingHasMain;
 
+  /** The latest validation loss of any object. */
+  private Optional<Map.Entry<String, Double>> validationLoss = Optional.empty();
+
+  /** Whether the last result is a line that a library logs during its training. */
+  private boolean isLastOfTraining;
+
+  private record InJson(double value, Place place) {}
+
   /**
    * @param listener receives the steps
-   * @param doubts receives the warnings and units
+   * @param doubts receives the findings about the result
    */
   PrintedResult(Scoring scoring, StepListener listener, StepListener doubts) {
     this.doubts = doubts;
     this.scoring = scoring;
     this.listener = listener;
     this.metrics = new MetricAccumulator(scoring, "The program printed", listener);
-    this.labelled = new LabelledNumbers(scoring.labels(), scoring.stepName(), doubts);
-    this.patterns = new PatternNumbers(scoring, doubts);
-    this.order = new StepOrder(listener);
+    this.units = new StreamUnits(scoring);
+    this.labelled = new LabelledNumbers(scoring.labels(), scoring.stepName(), units);
+    this.patterns = new PatternNumbers(scoring, units);
+    this.order = new StepOrder(scoring, listener);
     this.wanted = scoring.wanted();
     this.resultKeys = scoring.resultKeys();
   }
@@ -123,6 +139,7 @@ public final class PrintedResult {
     }
     String rest = PrintedTexts.take(line, doubts::recorded);
     String plain = DECORATION.matcher(rest).replaceAll("");
+    folds.readLine(plain);
     objects.flushBefore(plain);
     patterns.readLine(rest);
     objects.readLine(plain);
@@ -140,9 +157,55 @@ public final class PrintedResult {
     return metrics.source(name).or(() -> Optional.ofNullable(lastSource.get(name)));
   }
 
-  /** Quotes a line after the last number in which a name's pattern has found something else. */
-  synchronized Optional<String> unread(String name) {
+  /** A place after the last number at which a name's pattern has found something else. */
+  synchronized Optional<Place> unread(String name) {
     return patterns.unread(name);
+  }
+
+  /** A number after the last value of a name that is in another notation. */
+  synchronized Optional<Ambiguity> foreignNumber(String name) {
+    return labelled
+        .unreadable(name)
+        .or(
+            () ->
+                unread(name)
+                    .filter(PatternNumbers::isForeign)
+                    .map(place -> LabelledNumbers.unreadable(name, place)));
+  }
+
+  /** Explains why the value of a name in this stream may not be the one that the user means. */
+  synchronized Optional<String> ambiguity(String name, SourceLine source) {
+    // An object replaces the texts before it, unless their steps have been compared.
+    boolean textsCount = !source.isField() || (scoring.stopsEarly() && !exact.contains(name));
+    Optional<String> ofTexts =
+        labelled
+            .ambiguity(name)
+            .or(() -> foreignNumber(name))
+            .map(Ambiguity::text)
+            .or(() -> units.conflict(name))
+            .filter(_ -> textsCount);
+    return ofTexts
+        .or(() -> Optional.ofNullable(disputed.get(name)).map(Ambiguity::text))
+        .or(() -> lastFold(name, source).map(Ambiguity::text))
+        .or(this::trainingLoss);
+  }
+
+  private Optional<Ambiguity> lastFold(String name, SourceLine source) {
+    boolean isMain = scoring.mainNames().contains(name) && !scoring.patterns().containsKey(name);
+    boolean hasStep =
+        source
+            .place()
+            .text()
+            .toLowerCase(Locale.ROOT)
+            .contains(scoring.stepName().toLowerCase(Locale.ROOT));
+    boolean isRepeated = hasStep && (order.hasRestarted() || metrics.endsInRepeatedSteps());
+    return folds.of(name, source.place(), isRepeated).filter(_ -> isMain);
+  }
+
+  private Optional<String> trainingLoss() {
+    return validationLoss
+        .filter(_ -> isLastOfTraining && !scoring.named())
+        .map(other -> ValidationLoss.reason(-last.orElseThrow().reward(), other));
   }
 
   MetricAccumulator tally() {
@@ -167,11 +230,6 @@ public final class PrintedResult {
     objects.flush();
     add(patterns.take(), false, false);
     metrics.finishStep();
-    for (String name : disputed) {
-      doubts.doubted(
-          "\"%s\" is in a line of JSON and in a later text, and the %s counts. Give each number its own name, or give it a pattern"
-              .formatted(name, exact.contains(name) ? "JSON" : "text"));
-    }
     return last;
   }
 
@@ -182,6 +240,7 @@ public final class PrintedResult {
       text.lines().filter(this::outdates).forEach(line -> last = Optional.of(unreadable(line)));
     }
     for (Printed object : found) {
+      object.fields().ifPresent(this::noteValidationLoss);
       if (isResult(object)) {
         take(object);
       } else {
@@ -190,6 +249,14 @@ public final class PrintedResult {
     }
     if (!scoring.takesLastReward()) {
       count(text, found);
+    }
+  }
+
+  private void noteValidationLoss(JsonNode object) {
+    for (Map.Entry<String, JsonNode> field : object.properties()) {
+      if (field.getValue().isNumber() && ValidationLoss.isName(field.getKey())) {
+        validationLoss = Optional.of(Map.entry(field.getKey(), field.getValue().doubleValue()));
+      }
     }
   }
 
@@ -232,9 +299,10 @@ public final class PrintedResult {
     last = Optional.of(result);
     JsonNode fields = object.fields().orElse(MissingNode.getInstance());
     hasPlainReward |= !scoring.named() && object.isPlain() && fields.has(REWARD);
+    isLastOfTraining = !object.isPlain() && !fields.has(REWARD) && fields.has("learning_rate");
     if (scoring.takesLastReward()) {
       String key = fields.has(REWARD) ? REWARD : LOSS;
-      lastSource = Map.of(key, SourceLine.ofField(object.text(), key, List.of()));
+      lastSource = Map.of(key, SourceLine.plain(Place.ofField(object.text(), key), true));
       JsonNode step = fields.path(scoring.stepName());
       if (step.isNumber()) {
         order.measured(step.doubleValue(), result.reward());
@@ -278,13 +346,8 @@ public final class PrintedResult {
     if (text.contains("Namespace(")) {
       numbers.remove(scoring.stepName()); // argparse prints its option --epoch
     }
-    numbers.forEach(
-        (name, value) -> {
-          if (inJson.containsKey(name) && !RivalLines.agree(value, inJson.get(name))) {
-            disputed.add(name);
-          }
-        });
-    disputed.removeAll(fields.keySet());
+    all.sources().forEach((name, source) -> dispute(name, numbers.get(name), source));
+    disputed.keySet().removeAll(fields.keySet());
     numbers
         .entrySet()
         .removeIf(one -> exact.contains(one.getKey()) && Double.isFinite(one.getValue()));
@@ -292,10 +355,9 @@ public final class PrintedResult {
     fields.forEach(
         (name, value) -> {
           if (wanted.contains(name)) {
-            all.put(
-                name,
-                value,
-                SourceLine.ofField(text, name, labelled.rivals(name).inObject(text, value)));
+            Place place = Place.ofField(text, name);
+            Optional<Ambiguity> rival = labelled.rivals(name).inObject(value, place);
+            all.put(name, value, new SourceLine(place, true, units.ofField(name, value), rival));
           }
         });
     all.putAll(patterns.take());
@@ -304,6 +366,26 @@ public final class PrintedResult {
       heading = OptionalDouble.empty();
     }
     add(all, isJson, fields.containsKey(scoring.stepName()));
+  }
+
+  /** Notes a text that contradicts a line of JSON. */
+  private void dispute(String name, @Nullable Double value, SourceLine source) {
+    InJson json = inJson.get(name);
+    if (json == null || value == null || RivalLines.agree(value, json.value())) {
+      return;
+    }
+    Place place = source.place();
+    String before =
+        place
+            .text()
+            .substring(Math.max(0, place.position() - RivalLines.CONTEXT), place.position());
+    boolean isRemark =
+        RivalLines.agree(value, 100 * json.value()) || TRAINING.matcher(before).find();
+    if (!exact.contains(name) || !isRemark) {
+      disputed.put(
+          name,
+          new Ambiguity(name, "a text follows its line of JSON", List.of(json.place(), place)));
+    }
   }
 
   private void collect(String prefix, JsonNode object, Map<String, Double> numbers) {
@@ -343,7 +425,12 @@ public final class PrintedResult {
           wanted.stream()
               .filter(name -> Double.isFinite(numbers.getOrDefault(name, Double.NaN)))
               .toList();
-      finite.forEach(name -> inJson.put(name, numbers.getOrDefault(name, Double.NaN)));
+      for (String name : finite) {
+        SourceLine source = found.sources().get(name);
+        if (source != null) {
+          inJson.put(name, new InJson(numbers.getOrDefault(name, Double.NaN), source.place()));
+        }
+      }
       if (heading.isPresent()) {
         exact.addAll(finite);
       }

@@ -1,20 +1,24 @@
 package org.actornas.programs.output;
 
 import java.math.BigDecimal;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Notices that different kinds of lines give one name different values, as {@code Total params} and
- * {@code Non-trainable params} do. A kind is the words before the name. This never changes a value.
+ * {@code Non-trainable params} do. A kind is the words before the name.
  */
 final class RivalLines {
   static final int CONTEXT = 200;
   private static final int MOST_KINDS = 20;
+  private static final int MOST_QUOTED = 4;
 
   /** How far two printed values may differ by rounding, as a share. */
   private static final double ROUNDING = 0.005;
@@ -36,14 +40,14 @@ final class RivalLines {
   private static final Pattern CONCLUSION =
       Pattern.compile("\\b(?:final|mean|average|avg|overall|best|result)\\b");
 
-  /** The first and the last line of a kind. */
-  private record Span(long first, long last) {}
+  /** The numbers of the first and the last line of a kind, and the place in the last one. */
+  private record Span(long first, long last, Place place) {}
 
   private final String name;
   private final Map<String, Span> kinds = new HashMap<>();
   private long lines;
   private double latest = Double.NaN;
-  private List<String> doubts = List.of();
+  private Optional<Ambiguity> ambiguity = Optional.empty();
 
   RivalLines(String name) {
     this.name = name;
@@ -59,15 +63,15 @@ final class RivalLines {
     return gap <= 0.51 * Math.pow(10, -places) && (places > 1 || gap <= ROUNDING * Math.abs(one));
   }
 
-  /** Returns the doubts about a value whose name follows some text. */
-  List<String> after(String before, double value) {
-    return add(kind(WORD, before), value);
+  /** Checks a value whose name follows some text. */
+  Optional<Ambiguity> after(String before, double value, Place place) {
+    return add(kind(WORD, before), value, place);
   }
 
-  /** Returns the doubts about a value in an object, which may name its split in another field. */
-  List<String> inObject(String object, double value) {
-    String kind = kind(SPLIT_FIELD, object);
-    return kind.isEmpty() ? List.of() : add(kind, value);
+  /** Checks a value in an object, which may name its split in another field. */
+  Optional<Ambiguity> inObject(double value, Place place) {
+    String kind = kind(SPLIT_FIELD, place.text());
+    return kind.isEmpty() ? Optional.empty() : add(kind, value, place);
   }
 
   private static String kind(Pattern words, String text) {
@@ -78,29 +82,33 @@ final class RivalLines {
         .collect(Collectors.joining(" "));
   }
 
-  private List<String> add(String kind, double value) {
+  private Optional<Ambiguity> add(String kind, double value, Place place) {
     if (!kinds.containsKey(kind) && agree(latest, value)) {
-      return doubts; // an echo, such as "Saving the model with acc 0.9"
+      return ambiguity; // an echo, such as "Saving the model with acc 0.9"
     }
     latest = value;
     lines++;
-    Span own = new Span(kinds.getOrDefault(kind, new Span(lines, lines)).first(), lines);
+    Span earlier = kinds.get(kind);
+    Span own = new Span(earlier == null ? lines : earlier.first(), lines, place);
     if (kinds.size() < MOST_KINDS || kinds.containsKey(kind)) {
       kinds.put(kind, own);
     }
     boolean concludes = CONCLUSION.matcher(kind).find();
     // A series outdates the lines before it, and a conclusion outdates its parts.
-    boolean hasRival =
+    List<Place> rivals =
         kinds.entrySet().stream()
             .filter(other -> !other.getKey().equals(kind))
             .filter(other -> own.first() == own.last() || other.getValue().last() > own.first())
-            .anyMatch(other -> !concludes || CONCLUSION.matcher(other.getKey()).find());
-    doubts =
-        hasRival
-            ? List.of(
-                "\"%s\" has different values in different kinds of lines, and the last line counts. Give it a pattern that matches only the right line"
-                    .formatted(name))
-            : List.of();
-    return doubts;
+            .filter(other -> !concludes || CONCLUSION.matcher(other.getKey()).find())
+            .map(Map.Entry::getValue)
+            .sorted(Comparator.comparingLong(Span::last))
+            .map(Span::place)
+            .toList();
+    List<Place> candidates =
+        Stream.concat(rivals.stream().limit(MOST_QUOTED), Stream.of(place)).toList();
+    ambiguity =
+        Optional.of(new Ambiguity(name, "different kinds of lines give it values", candidates))
+            .filter(_ -> !rivals.isEmpty());
+    return ambiguity;
   }
 }

@@ -1,37 +1,41 @@
 package org.actornas.programs.output;
 
-import java.util.List;
+import java.util.Optional;
 import org.actornas.programs.trial.EvaluationMethod;
+import org.actornas.protocol.work.Units;
 
 /**
- * The place where a number was printed.
+ * The origin of a value.
  *
- * @param text a line, or all lines of an object
- * @param position about where the number is in the text
- * @param doubts warnings that matter only if this value counts
+ * @param isField whether an object gave the value, and not a text for people
+ * @param quantity empty if no text has given the number a unit, or none
+ * @param ambiguity matters only if this value counts
  */
-record SourceLine(String text, int position, List<String> doubts) {
-  private static final int LONGEST = 200;
-  private static final int AFTER = 60;
+record SourceLine(
+    Place place, boolean isField, Optional<Quantity> quantity, Optional<Ambiguity> ambiguity) {
 
-  /** The place of a field of an object. The name may be a path with dots. */
-  static SourceLine ofField(String text, String name, List<String> doubts) {
-    String key = text.contains(name) ? name : name.substring(name.lastIndexOf('.') + 1);
-    int quoted = Math.max(text.indexOf('"' + key + '"'), text.indexOf("'" + key + "'"));
-    return new SourceLine(text, (quoted < 0 ? text.indexOf(key) : quoted) + key.length(), doubts);
+  static SourceLine ofText(Place place, Quantity quantity, Optional<Ambiguity> ambiguity) {
+    return new SourceLine(place, false, Optional.of(quantity), ambiguity);
   }
 
-  /** Passes on the line and the doubts of a number that counts. */
+  /** The origin of a value that needs no check. */
+  static SourceLine plain(Place place, boolean isField) {
+    return new SourceLine(place, isField, Optional.empty(), Optional.empty());
+  }
+
+  /** Passes on the line, the unit and the ambiguity of a value that counts. */
   void report(String name, EvaluationMethod.StepListener listener) {
-    listener.quoted(name, quote());
-    doubts.forEach(listener::doubted);
+    listener.quoted(
+        name,
+        quantity
+            .filter(Quantity::isConverted)
+            .map(read -> Units.quoteConverted(place.quote(), read.value(), read.unit()))
+            .orElseGet(place::quote));
+    reportUnit(name, listener);
+    ambiguity.map(Ambiguity::text).ifPresent(listener::rejected);
   }
 
-  /** The text in one line, or the part of a long one that has the number. */
-  String quote() {
-    int end = Math.min(text.length(), Math.max(LONGEST, position + AFTER));
-    int start = Math.max(0, end - LONGEST);
-    String part = text.substring(start, end).replaceAll("\\n\\s*|[\\p{Cc}\\p{Cs}]+", " ").strip();
-    return (start > 0 ? "..." : "") + part + (end < text.length() ? "..." : "");
+  void reportUnit(String name, EvaluationMethod.StepListener listener) {
+    quantity.ifPresent(read -> listener.sawUnit(name, read.unit()));
   }
 }

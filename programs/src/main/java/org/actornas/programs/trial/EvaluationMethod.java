@@ -27,7 +27,15 @@ public interface EvaluationMethod extends AutoCloseable {
      */
     default void doubted(String reason) {}
 
-    /** Receives the unit after a number in a text; empty if it has none. */
+    /**
+     * Receives the reason why the search would give a wrong result, with its remedy. The search
+     * ends after this trial, unless the program itself fails.
+     */
+    default void rejected(String reason) {}
+
+    /**
+     * Receives the unit of a number that a text gave; empty if it has none. The last one counts.
+     */
     default void sawUnit(String name, String unit) {}
 
     /** Receives a text that the trial records. It replaces an earlier one of this name. */
@@ -50,6 +58,11 @@ public interface EvaluationMethod extends AutoCloseable {
   /** The version of the code in the latest evaluation; empty if it is unknown. */
   default String code() {
     return "";
+  }
+
+  /** Whether the latest evaluation may have read a decision. */
+  default boolean hasRead(String decision) {
+    return true;
   }
 
   /** Ends a running evaluation. */

@@ -1,7 +1,9 @@
 package org.actornas.programs.trial;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -64,17 +66,33 @@ public final class ProgramEngine implements Engine {
               new StepCurve(watch.objective(), work.architectures().size()),
               remarks);
       String choices = json.apply(architecture);
-      Report result = program.run(evaluation, choices, rungs);
+      Report given = program.run(evaluation, choices, rungs);
+      ValidationLoss.beside(given, watch.scoring()).ifPresent(rungs::rejected);
+      watch
+          .reads()
+          .filter(_ -> given.isComplete())
+          .flatMap(reads -> reads.add(architecture, program::hasRead))
+          .ifPresent(rungs::rejected);
+      Report result = rungs.unlessRejected(given);
+      if (result.endsSearch()) {
+        reports.add(rungs.withProgress(result));
+        return withoutFurtherTrials(reports, work);
+      }
       if (result.hasFailed()) {
         LogEvent.EVALUATION_FAILED.log(LOG, evaluation, result.failure(), choices);
       } else if (!result.stopped()) { // a trial that prunes itself shows nothing about the steps
-        watch.ignoredLoss(result).ifPresent(rungs::doubted);
         watch
             .succeeded(result)
             .ifPresent(reason -> rungs.doubt("evaluation.compare-from-step", reason));
       }
       reports.add(rungs.withProgress(result));
     }
+    return Outcome.Evaluated.of(reports);
+  }
+
+  private static Outcome.Evaluated withoutFurtherTrials(List<Report> reports, Work.Evaluate work) {
+    Report skipped = Report.rejection("The search has ended before this evaluation.");
+    reports.addAll(Collections.nCopies(work.architectures().size() - reports.size(), skipped));
     return Outcome.Evaluated.of(reports);
   }
 
@@ -86,6 +104,7 @@ public final class ProgramEngine implements Engine {
     private final TaskRemarks remarks;
     private final long startMillis = millis.getAsLong();
     private final long startNanos = nanoTime.getAsLong();
+    private Optional<String> rejection = Optional.empty();
     private int last = -1;
     private long firstStep = Long.MAX_VALUE;
 
@@ -118,6 +137,17 @@ public final class ProgramEngine implements Engine {
       doubt("evaluation.command", reason);
     }
 
+    @Override
+    public synchronized void rejected(String reason) {
+      rejection = rejection.or(() -> Optional.of(reason));
+    }
+
+    /** The program's own failure comes first, because it may have cut the output short. */
+    synchronized Report unlessRejected(Report result) {
+      boolean hasEnded = !result.hasFailed() || result.lacksResult();
+      return rejection.filter(_ -> hasEnded).map(result::rejected).orElse(result);
+    }
+
     void doubt(String setting, String reason) {
       remarks.doubt(reason); // in each task, because a task's result may be lost
       if (watch.isNew(reason)) {
@@ -137,8 +167,9 @@ public final class ProgramEngine implements Engine {
 
     @Override
     public void sawUnit(String name, String unit) {
-      remarks.unit(name, unit);
-      watch.changedUnit(name, unit).ifPresent(this::doubted);
+      if (!watch.scoring().units().containsKey(name)) { // every worker has converted to that unit
+        remarks.unit(name, unit);
+      }
     }
 
     @Override

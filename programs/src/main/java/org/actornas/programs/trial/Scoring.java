@@ -13,13 +13,17 @@ import org.actornas.protocol.trial.Objectives;
  * @param named whether the main objective has a name of its own. Otherwise it is the reward, or
  *     minus the loss
  * @param patterns by the name of a number or of the step. Nothing else is read under such a name
+ * @param units the unit that the user has declared for a number, by its name
+ * @param stopsEarly whether trials are compared at their steps
  */
 public record Scoring(
     Objectives objectives,
     boolean named,
     String stepName,
     TrialSettings.Score score,
-    Map<String, LinePattern> patterns) {
+    Map<String, LinePattern> patterns,
+    Map<String, String> units,
+    boolean stopsEarly) {
   /** The last reward or loss. */
   public static final Scoring DEFAULT =
       new Scoring(Objectives.REWARD, false, "step", TrialSettings.Score.LAST);
@@ -28,7 +32,12 @@ public record Scoring(
   public static final String LOSS = "loss";
 
   public Scoring(Objectives objectives, boolean named, String stepName, TrialSettings.Score score) {
-    this(objectives, named, stepName, score, Map.of());
+    this(objectives, named, stepName, score, Map.of(), Map.of(), false);
+  }
+
+  /** Whether the values before the last one can change the result. */
+  public boolean usesSteps() {
+    return stopsEarly || score == TrialSettings.Score.BEST;
   }
 
   /**

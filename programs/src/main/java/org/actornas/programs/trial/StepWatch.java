@@ -1,46 +1,47 @@
 package org.actornas.programs.trial;
 
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.actornas.protocol.trial.Objective;
-import org.actornas.protocol.work.Remarks;
 import org.actornas.protocol.work.Report;
 
 /**
  * Finds out whether early stopping is on although no program reaches a step at which it could be
- * stopped, and whether the search learns from a training loss or mixed units. It also knows the
- * last step. The workers of a process share one instance, so that the user is told once.
+ * stopped. It also knows the last step. The workers of a process share one instance, so that the
+ * user is told once.
  */
 public final class StepWatch {
   private static final int MOST_NAMES = 10;
   private static final Pattern COUNTER =
       Pattern.compile("(?i).*(step|epoch|iter|round|generation|episode).*");
 
-  private static final Pattern VALIDATION =
-      Pattern.compile("(?i)(val|valid|validation|eval|dev)[-_/. ]?loss");
-
   private final long firstRung;
   private final Scoring scoring;
   private final Set<String> names = new LinkedHashSet<>();
   private final Set<String> warnings = new HashSet<>();
-  private final Map<String, String> units = new HashMap<>();
+  private final Optional<DecisionReads> reads;
   private long highest = Long.MIN_VALUE;
   private long lastStep = Long.MIN_VALUE;
   private boolean isSettled;
-  private boolean hasSeenResult;
 
   /**
    * @param firstRung the first step at which a bad architecture can be stopped early; 0 disables
    *     early stopping
    */
   public StepWatch(long firstRung, Scoring scoring) {
+    this(firstRung, scoring, Optional.empty());
+  }
+
+  /**
+   * @param reads empty if the search need not check that each decision is read
+   */
+  public StepWatch(long firstRung, Scoring scoring, Optional<DecisionReads> reads) {
+    this.reads = reads;
     this.scoring = scoring;
     this.firstRung = firstRung;
     this.isSettled = firstRung == 0;
@@ -50,19 +51,20 @@ public final class StepWatch {
     return scoring.objectives().main();
   }
 
+  Scoring scoring() {
+    return scoring;
+  }
+
+  Optional<DecisionReads> reads() {
+    return reads;
+  }
+
   long firstRung() {
     return firstRung;
   }
 
   public synchronized boolean isNew(String warning) {
     return warnings.add(warning);
-  }
-
-  /** Returns a warning if a number first came with another unit, in any trial. */
-  public synchronized Optional<String> changedUnit(String name, String unit) {
-    return Optional.ofNullable(units.putIfAbsent(name, unit))
-        .filter(first -> !first.equals(unit))
-        .map(first -> Remarks.changedUnit(name, first, unit));
   }
 
   /**
@@ -85,22 +87,6 @@ public final class StepWatch {
         names.add(number.name());
       }
     }
-  }
-
-  /** Returns a warning if the first result counts by its loss, but also has a validation loss. */
-  synchronized Optional<String> ignoredLoss(Report result) {
-    boolean isFirst = !hasSeenResult && !scoring.named();
-    hasSeenResult = true;
-    Map<String, Double> numbers = result.numbersByName();
-    double loss = numbers.getOrDefault("loss", Double.NaN);
-    return numbers.keySet().stream()
-        .filter(name -> isFirst && loss == -result.reward() && VALIDATION.matcher(name).matches())
-        .filter(name -> !Objects.equals(numbers.get(name), loss))
-        .findFirst()
-        .map(
-            name ->
-                "the search minimizes \"loss\", and only records \"%s\". To minimize that, print it as \"loss\", or name it in objectives"
-                    .formatted(name));
   }
 
   /**

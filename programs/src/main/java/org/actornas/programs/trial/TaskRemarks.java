@@ -24,7 +24,6 @@ final class TaskRemarks {
   private final List<String> doubts = new ArrayList<>();
   private final Map<String, String> texts = new LinkedHashMap<>();
   private final Map<String, String> quotes = new LinkedHashMap<>();
-  private final Set<String> withUnit = new HashSet<>();
   private final Map<String, String> units = new LinkedHashMap<>();
   private int quoteRoom = CHARACTERS_OF_QUOTES;
 
@@ -75,9 +74,7 @@ final class TaskRemarks {
   }
 
   synchronized void unit(String name, String unit) {
-    if (withUnit.add(name)) {
-      units.put(name, unit);
-    }
+    units.put(name, unit);
   }
 
   synchronized Remarks ofTrial() {

@@ -15,6 +15,7 @@ import org.actornas.programs.Programs;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.command.ProgramSettings.WorkingDirectory;
 import org.actornas.programs.trial.EvaluationMethod;
+import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Report;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,15 +28,15 @@ class SharedFilesTest {
   @TempDir private Path trials;
   @TempDir private Path outside;
 
-  private final List<String> doubts = new ArrayList<>();
+  private final List<String> reasons = new ArrayList<>();
   private final EvaluationMethod.StepListener listener =
       new EvaluationMethod.StepListener() {
         @Override
         public void reached(long step, Report result) {}
 
         @Override
-        public void doubted(String reason) {
-          doubts.add(reason);
+        public void rejected(String reason) {
+          reasons.add(reason);
         }
       };
 
@@ -44,7 +45,7 @@ class SharedFilesTest {
     // The pause exceeds the resolution of a file's time.
     Files.writeString(
         start.resolve("p.sh"),
-        "n=$NAS_ARCHITECTURE; sleep 0.02; %s; echo '{\"reward\": 1}'".formatted(script));
+        "n=$NAS_ARCHITECTURE; r=1; sleep 0.02; %s; echo '{\"reward\":' $r }".formatted(script));
     return new ProgramSettings(
         List.of("sh", "p.sh", argument),
         Duration.ofMinutes(1),
@@ -57,29 +58,28 @@ class SharedFilesTest {
     try (EvaluationMethod method =
         shared.watching(Programs.of(settings, trials, Map.of(), () -> {}), trials)) {
       for (int i = 0; i < count; i++) {
-        assertThat(method.run(Integer.toString(i), Integer.toString(i), listener).failure())
-            .isEmpty();
+        Report result = method.run(Integer.toString(i), Integer.toString(i), listener);
+        if (result.hasFailed()) {
+          reasons.add(result.failure());
+        }
       }
     }
   }
 
   @ParameterizedTest
   @CsvSource({"START, saved", "TRIAL, OUTSIDE/saved"})
-  void a_named_folder_that_one_trial_fills_is_a_doubt_of_the_next(
-      WorkingDirectory working, String folder) throws IOException {
+  void a_model_in_a_named_folder_rejects_the_next_trial(WorkingDirectory working, String folder)
+      throws IOException {
     ProgramSettings settings =
         settings(
             working, "mkdir -p $1; touch $1/model", folder.replace("OUTSIDE", outside.toString()));
-    SharedFiles shared = new SharedFiles(settings);
+    SharedFiles shared = new SharedFiles(settings, Objectives.REWARD);
     run(shared, settings, 1);
-    assertThat(doubts).isEmpty();
+    assertThat(reasons).isEmpty();
 
-    run(shared, settings, 2);
+    run(shared, settings, 1);
 
-    assertThat(doubts)
-        .singleElement()
-        .asString()
-        .contains("/saved, which an earlier trial has filled");
+    assertThat(reasons).singleElement().asString().contains("/saved/model");
   }
 
   @ParameterizedTest
@@ -93,14 +93,14 @@ class SharedFilesTest {
           TRIAL | echo $n >$1                       | ../model
           TRIAL | echo $n >${0%/*}/model            | x
           """)
-  void an_overwritten_file_gets_one_doubt(WorkingDirectory working, String script, String argument)
-      throws IOException {
+  void a_trial_that_overwrites_the_file_of_the_best_is_rejected(
+      WorkingDirectory working, String script, String argument) throws IOException {
     Files.createFile(Files.createDirectory(outside.resolve("a b")).resolve("notes"));
     ProgramSettings settings =
         settings(working, script, argument.replace("OUTSIDE", outside.toString()));
-    run(new SharedFiles(settings), settings, 3);
+    run(new SharedFiles(settings, Objectives.REWARD), settings, 2);
 
-    assertThat(doubts)
+    assertThat(reasons)
         .singleElement()
         .asString()
         .contains("/model was overwritten", "{nas.trial-directory}");
@@ -112,21 +112,32 @@ class SharedFilesTest {
         "seq $n 3000 >>log",
         "test -f data || echo $n >data",
         "echo same >vocabulary",
+        "echo $n | tee train.log log.txt >job.out",
+        "mkdir -p $1; touch $1/digits.gz",
+        "r=$((n % 2 + n / 2 * -5)); test $n = 2 || echo $n >best.pt",
         "mkdir -p cache; echo $n | tee cache/a book.ipynb >mlflow.db",
         "echo $n >model$n; ln -sf model$n latest; ln -sfn . loop",
         "mkdir -p r/checkpoints; touch r/config.conf; echo $n >r/run.json"
       })
-  void harmless_writes_get_no_doubt(String script) throws IOException {
+  void harmless_writes_are_not_rejected(String script) throws IOException {
     ProgramSettings settings = settings(WorkingDirectory.START, script, "x");
-    run(new SharedFiles(settings), settings, 3);
+    run(new SharedFiles(settings, Objectives.REWARD), settings, 3);
 
-    assertThat(doubts).isEmpty();
+    assertThat(reasons).isEmpty();
   }
 
   @Test
-  void writes_that_one_long_trial_can_explain_get_no_doubt() throws IOException {
+  void trials_that_keep_improving_on_one_file_are_rejected() throws IOException {
+    ProgramSettings settings = settings(WorkingDirectory.START, "r=$n; echo $n >last.pt", "x");
+    run(new SharedFiles(settings, Objectives.REWARD), settings, 7);
+
+    assertThat(reasons).singleElement().asString().contains("/last.pt");
+  }
+
+  @Test
+  void writes_that_one_long_trial_can_explain_are_not_rejected() throws IOException {
     ProgramSettings settings = settings(WorkingDirectory.START, "echo $n >model", "x");
-    SharedFiles shared = new SharedFiles(settings);
+    SharedFiles shared = new SharedFiles(settings, Objectives.REWARD);
     EvaluationMethod longTrial =
         new EvaluationMethod() {
           @Override
@@ -140,10 +151,10 @@ class SharedFilesTest {
         };
 
     shared.watching(longTrial, trials).run("9", "9", listener);
-    assertThat(doubts).isEmpty();
+    assertThat(reasons).isEmpty();
 
     run(shared, settings, 1);
-    assertThat(doubts).hasSize(1);
+    assertThat(reasons).hasSize(1);
   }
 
   @Test

@@ -8,6 +8,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.actornas.programs.trial.EvaluationMethod;
 import org.actornas.programs.trial.LinePattern;
 import org.actornas.programs.trial.ProgramEngine;
@@ -19,6 +22,7 @@ import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
 import org.actornas.protocol.work.Course;
+import org.actornas.protocol.work.Remarks;
 import org.actornas.protocol.work.Report;
 import org.actornas.protocol.work.Work;
 import org.actornas.worker.engine.Engine;
@@ -28,13 +32,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Patterns, quotes, texts and doubts. In an output, ; ends a line, and ! begins one on stderr. */
+/** Patterns, units and ambiguities. In an output, ; ends a line, and ! begins one on stderr. */
 @Timeout(60)
 class DoubtfulReadingTest {
+  private static final Pattern SUGGESTION = Pattern.compile("pattern = \"(.*)\" reads");
+
   private final Map<String, LinePattern> patterns = new HashMap<>();
   private TrialSettings.Score score = TrialSettings.Score.LAST;
   private String stepName = "step";
   private List<Constraint> constraints = List.of();
+  private Map<String, String> units = Map.of();
 
   private Report read(String name, String output) {
     return read(name, output, 1).get(0);
@@ -48,7 +55,9 @@ class DoubtfulReadingTest {
             !main.measuresReward(),
             stepName,
             score,
-            patterns);
+            patterns,
+            units,
+            false);
     EvaluationMethod method =
         new EvaluationMethod() {
           @Override
@@ -58,7 +67,7 @@ class DoubtfulReadingTest {
               (line.startsWith("!") ? reading.stderr() : reading.stdout())
                   .readLine(line.replaceFirst("^!", ""));
             }
-            return reading.result();
+            return reading.result().ofNormalEnd();
           }
 
           @Override
@@ -107,6 +116,14 @@ class DoubtfulReadingTest {
           acc ~ 0.75 ~ fold 1 acc 0.8;fold 2 acc 0.7;Mean acc 0.75
           acc ~ 0.8 ~ step 1 acc 0.8;step 2 acc 0.7;Restoring step 1;acc 0.8
           acc ~ 0.81234 ~ !9/9 [00:01, acc=0.812];acc: 0.81234
+          acc ~ 0.8 ~ val acc 0.7;val acc 0.8;Saving the model with acc 0.8
+          acc ~ 91.2 ~ acc: 91.2%;Saving the model with acc 91.2
+          acc ~ 91.2 ~ acc: 0.85;acc: 91.2%
+          params ~ 2410 ~ Total params: 2,410;Trainable params: 2,410
+          acc ~ 0.7 ~ !9/9 [00:01, acc=0.9];{"acc": 0.7}
+          acc ~ 0.7 ~ train acc 0.9, val acc 0.6;{"acc": 0.7}
+          acc ~ 0.7 ~ {"step": 1, "acc": 0.7};acc: 70.0%;train acc: 0.9
+          acc ~ 0.9 ~ acc=0,5;acc=0.9
           """)
   void healthy_output_raises_no_doubt(String name, double value, String output) {
     Report result = read(name, output);
@@ -120,27 +137,36 @@ class DoubtfulReadingTest {
       quoteCharacter = '`',
       textBlock =
           """
-          Acc@1  ~ 100 ~ several numbers ~ !Test: [6/6]  Acc@1: 100.000 ( 49.500)  Acc@5: 100.0 (80.0)
-          acc    ~ 90  ~ several numbers ~ acc 90.0% (avg: 71.5%)
-          acc    ~ 0.9 ~ several numbers ~ acc: 0.9/0.7
-          acc    ~ 0.9 ~ several numbers ~ acc: 0.9 0.7 0.8
-          acc    ~ 0.9 ~ several numbers ~ acc: 0.9, 0.7 time: 3
-          acc    ~ 0.5 ~ several numbers ~ acc 0.5 -> 0.7
-          params ~ 0   ~ different words ~ Total params: 2,410;Trainable params: 2,410;Non-trainable params: 0
-          params ~ 0   ~ kinds of lines  ~ Total params: 2,410;Frozen params: 0
-          acc    ~ 0.9 ~ kinds of lines  ~ [val] epoch 1 acc 0.5;[train] epoch 1 acc 0.9
-          acc    ~ 0.9 ~ kinds of lines  ~ epoch 1 student acc 0.5;epoch 1 teacher acc 0.9
-          acc    ~ 0.1 ~ kinds of lines  ~ epoch 1 acc 0.5;epoch 2 acc 0.6;baseline acc 0.1
-          acc    ~ 0.9 ~ kinds of lines  ~ {"mode": "val", "acc": 0.5};{"mode": "train", "acc": 0.9}
-          acc    ~ 4   ~ start again     ~ !step 1 acc 1;!step 2 acc 2;!step 1 acc 3;!step 2 acc 4
-          reward ~ 4   ~ start again     ~ {"step":1,"reward":1};{"step":2,"reward":2};{"step":1,"reward":3};{"step":2,"reward":4}
-          time   ~ 1.2 ~ the unit of     ~ time: 950ms;time: 1.2s
+          Acc@1  ~ 100 49.5 ~ !Test: [6/6]  Acc@1: 100.000 ( 49.500)  Acc@5: 100.0 (80.0)
+          acc    ~ 90 71.5  ~ acc 90.0% (avg: 71.5%)
+          acc    ~ 0.9 0.7  ~ acc: 0.9 0.7 0.8
+          acc    ~ 0.9 0.7  ~ acc: 0.9, 0.7 time: 3
+          acc    ~ 0.5 0.7  ~ acc 0.5 -> 0.7
+          acc    ~ 1 2      ~ val acc 1, train acc 2
+          acc    ~ 1 2      ~ val acc 1;test acc 2
+          acc    ~ 1200 35  ~ 1200 acc 35 ms
+          acc    ~ 1 3      ~ acc=1;Lowest acc 3 epochs ago
+          params ~ 2410 0   ~ Total params: 2,410;Frozen params: 0
+          acc    ~ 0.5 0.9  ~ [val] epoch 1 acc 0.5;[train] epoch 1 acc 0.9
+          acc    ~ 0.5 0.9  ~ epoch 1 student acc 0.5;epoch 1 teacher acc 0.9
+          acc    ~ 0.6 0.1  ~ epoch 1 acc 0.5;epoch 2 acc 0.6;baseline acc 0.1
+          acc    ~ 0.5 0.9  ~ {"mode": "val", "acc": 0.5};{"mode": "train", "acc": 0.9}
+          acc    ~ 1 2      ~ {"step":1,"acc":1};acc=2
+          acc    ~ 1 2      ~ {"acc":1};acc=2
+          acc    ~ 1 2      ~ acc=1;!INFO acc=2
           """)
-  void ambiguous_output_keeps_its_value_and_raises_a_doubt(
-      String name, double value, String doubt, String output) {
+  void an_ambiguous_number_ends_the_search_with_a_pattern_for_each_candidate(
+      String name, String values, String output) {
     Report result = read(name, output);
-    assertThat(result.reward()).isEqualTo(value);
-    assertDoubt(result, doubt);
+    assertThat(result.endsSearch()).isTrue();
+    assertThat(result.failure()).contains(output.replaceFirst(".*;", "").replace("!", ""));
+
+    List<Double> settled = new ArrayList<>();
+    for (MatchResult suggested : SUGGESTION.matcher(result.failure()).results().toList()) {
+      patterns.put(name, LinePattern.of(suggested.group(1)));
+      settled.add(read(name, output).reward());
+    }
+    assertThat(settled).isEqualTo(Stream.of(values.split(" ")).map(Double::valueOf).toList());
   }
 
   @ParameterizedTest
@@ -149,26 +175,124 @@ class DoubtfulReadingTest {
       quoteCharacter = '`',
       textBlock =
           """
-          ^ +all .* ([0-9.]+) ~ 0.927   ~               ~ Class P loss;   all 453 0.901 0.927
-          [(] *([0-9.]+)      ~ 71.1    ~               ~ !loss: 100.0 (\033[32m 71.1\033[0m)
-          x \u2502 ([^ ]+)    ~ 0.5     ~               ~ x \u2502 Value;x \u2502 0.5
-          is ([0-9.]+)        ~ 0.5     ~               ~ It is 0.5.;loss=3;{"loss": 4};NaN loss
-          x=(.*)              ~ 1200000 ~               ~ x=900k;x=1.2M
-          x=(.*)              ~ 9000    ~               ~ {"open": 1,;x=9,000
-          x=([0-9.]+)         ~ 1.2     ~ the unit of   ~ x=900k;x=1.2M
-          x=([0-9.]+)         ~ 1       ~ only a part   ~ x=1e-05
-          x=([0-9.]+)         ~ 9       ~ only a part   ~ x=9,000
-          x.*([0-9.]+)        ~ 7       ~ only a part   ~ x 0.927
-          x=([0-9.]+)         ~ 1       ~ matches twice ~ x=1 x=2
-          x=([0-9.]+)         ~ 1       ~ has nan       ~ x=1;x=nan
-          x=([0-9.]+)         ~ 1       ~ stdout counts ~ x=1;!x=2
+          acc    ~ several numbers ~ acc: 0.9/0.7
+          acc    ~ decimal comma   ~ acc=0,91
+          acc    ~ decimal comma   ~ acc=1;acc: 12,5
+          params ~ separator       ~ params: 1.234.567
+          params ~ separator       ~ params: 1_234
+          time   ~ separator       ~ time: 1:02
+          acc    ~ last fold       ~ fold 1 acc 0.8;fold 2 acc 0.7
+          acc    ~ last fold       ~ Fold 1;step 1 acc 1;step 2 acc 2;Fold 2;step 1 acc 3;step 2 acc 4
+          reward ~ val_loss        ~ {"loss": 0.1, "val_loss": 0.9}
+          reward ~ eval_loss       ~ {'eval_loss': 0.9};{'loss': 0.1, 'learning_rate': 0.01}
           """)
-  void only_its_pattern_gives_a_number(
-      String pattern, double value, @Nullable String doubt, String output) {
+  void a_number_that_no_pattern_settles_ends_the_search(String name, String reason, String output) {
+    Report result = read(name, output);
+    assertThat(result.endsSearch()).isTrue();
+    assertThat(result.failure()).contains(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      textBlock =
+          """
+          1200 ~ ms  ~ x: 950ms;x: 1.2s
+          2    ~ second ~ x: 1 second;x: 2 second
+          1100 ~ KB  ~ x: 900 KB;x: 1.1 MB
+          2048 ~ MiB ~ x: 3 MiB;x: 2 GiB
+          1.5  ~ m   ~ x 1m30s
+          1.25 ~ h   ~ x: 1 h 15 min
+          1200 ~ MFLOPs ~ x: 900 MFLOPs;x: 1.2 GFLOPs
+          """)
+  void a_value_is_converted_to_the_first_unit(double value, String unit, String output) {
+    Report result = read("x", output);
+    assertThat(result.reward()).isEqualTo(value);
+    assertThat(result.remarks().units()).containsExactly(new Remarks.NamedText("x", unit));
+  }
+
+  @Test
+  void a_declared_unit_is_that_of_the_values_and_of_the_bound() {
+    constraints = List.of(new Constraint("time", 0, 1000));
+    score = TrialSettings.Score.BEST;
+    String output = "step 1 acc=1 time: 950 ms;step 2 acc=2 time: 1.2 s";
+    assertThat(read("acc", output).failure()).contains("unit = ms or unit = s");
+
+    units = Map.of("time", "s");
+    Report result = read("acc", output.replace("1.2 s", "1200000 ms"));
+
+    assertThat(result.number("time")).isEqualTo(0.95);
+    assertThat(result.remarks().quotesByName().get("time")).endsWith("950 ms (read as 0.95 s)");
+    assertThat(read("acc", "acc=1 time: 3 MB").endsSearch()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      textBlock =
+          """
+          acc    ~ step 1 acc 1;step 2 acc 2;step 1 acc 3;step 2 acc 4
+          acc    ~ !step 1 acc 1;!step 2 acc 2;!step 1 acc 3;!step 2 acc 4
+          reward ~ {"step":1,"reward":1};{"step":2,"reward":2};{"step":1,"reward":3};{"step":2,"reward":4}
+          acc    ~ step 1 acc 0.5;step 2 acc 4%
+          acc    ~ !step 1;acc=5;!step 2;acc=4
+          acc    ~ acc=5;acc=4
+          """)
+  void steps_that_cannot_be_compared_end_only_a_search_that_compares_them(
+      String name, String output) {
+    assertThat(read(name, output).reward()).isEqualTo(4);
+    score = TrialSettings.Score.BEST;
+    assertThat(read(name, output).endsSearch()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          ^ +all .* ([0-9.]+) ~ 0.927   ~ Class P loss;   all 453 0.901 0.927
+          [(] *([0-9.]+)      ~ 71.1    ~ !loss: 100.0 (\033[32m 71.1\033[0m)
+          x \u2502 ([^ ]+)    ~ 0.5     ~ x \u2502 Value;x \u2502 0.5
+          is ([0-9.]+)        ~ 0.5     ~ It is 0.5.;loss=3;{"loss": 4};NaN loss
+          x=(.*)              ~ 1200000 ~ x=900k;x=1.2M
+          x=(.*)              ~ 9000    ~ {"open": 1,;x=9,000
+          x=([0-9.]+)         ~ 1200    ~ x=900k;x=1.2M
+          x=([0-9.]+)         ~ 2       ~ x=nan;y=inf x=2
+          """)
+  void only_its_pattern_gives_a_number(String pattern, double value, String output) {
     patterns.put("loss", LinePattern.of(pattern));
     Report result = read("loss", output);
     assertThat(result.reward()).isEqualTo(value);
-    assertDoubt(result, doubt);
+    assertDoubt(result, null);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      textBlock =
+          """
+          x=([0-9.]+)  ~ only a part     ~ x=1e-05
+          x=([0-9.]+)  ~ only a part     ~ x=9,000
+          x.*([0-9.]+) ~ only a part     ~ x 0.927
+          x=([0-9.]+)  ~ decimal comma   ~ x=0,91
+          x=([0-9,]+)  ~ decimal comma   ~ x=0,91
+          x=([0-9.]+)  ~ matches twice   ~ x=1 x=2
+          x=(.*)       ~ a text in place ~ x=1;x=high
+          x=([0-9.]+)  ~ and stderr      ~ x=1;!x=2
+          """)
+  void a_pattern_that_may_take_the_wrong_number_ends_the_search(
+      String pattern, String reason, String output) {
+    patterns.put("loss", LinePattern.of(pattern));
+    Report result = read("loss", output);
+    assertThat(result.endsSearch()).isTrue();
+    assertThat(result.failure()).contains(reason);
+  }
+
+  @Test
+  void a_pattern_for_digits_does_not_pass_over_nan() {
+    patterns.put("loss", LinePattern.of("x=([0-9.]+)"));
+    assertThat(read("loss", "x=1;x=nan").isInvalid()).isTrue();
   }
 
   @Test
@@ -215,8 +339,6 @@ class DoubtfulReadingTest {
   @Test
   void steps_are_missed_only_if_a_setting_needs_them() {
     assertDoubt(read("acc", "acc=2;acc=1"), null);
-    score = TrialSettings.Score.BEST;
-    assertDoubt(read("acc", "acc=2;acc=1"), "no step was found");
     stepName = "epoch";
     assertDoubt(read("acc", "acc=2"), "no step \"epoch\"");
     patterns.put(stepName, LinePattern.of("Round (.)"));
@@ -263,7 +385,7 @@ class DoubtfulReadingTest {
             "x ".repeat(100) + "acc=1;{\"texts\": {\"a\": \"" + "b".repeat(999) + "\"}}",
             200);
     assertDoubt(all.get(0), "a text was cut");
-    assertThat(all.stream().map(Report::remarks).toList().toString()).hasSizeLessThan(45_000);
+    assertThat(all.stream().map(Report::remarks).toList().toString()).hasSizeLessThan(50_000);
   }
 
   @Test

@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.actornas.programs.trial.EvaluationMethod;
 import org.actornas.programs.trial.Scoring;
-import org.actornas.programs.trial.StepWatch;
 import org.actornas.programs.trial.TrialSettings;
 import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
@@ -26,8 +25,7 @@ class OutputReadingTest {
   private static final Objective LOSS = new Objective("loss", Objective.Goal.MIN, -1);
 
   private final List<String> steps = new ArrayList<>();
-  private final List<String> doubts = new ArrayList<>();
-  private final StepWatch watch = new StepWatch(0, Scoring.DEFAULT);
+  private final List<String> rejections = new ArrayList<>();
   private TrialSettings.Score score = TrialSettings.Score.LAST;
   private Objective main = new Objective("acc", Objective.Goal.MAX, -1);
   private List<Constraint> constraints = List.of();
@@ -46,15 +44,8 @@ class OutputReadingTest {
               }
 
               @Override
-              public void doubted(String reason) {
-                if (watch.isNew(reason)) {
-                  doubts.add(reason);
-                }
-              }
-
-              @Override
-              public void sawUnit(String name, String unit) {
-                watch.changedUnit(name, unit).ifPresent(this::doubted);
+              public void rejected(String reason) {
+                rejections.add(reason);
               }
             });
     for (String line : lines) {
@@ -98,7 +89,6 @@ class OutputReadingTest {
         "saved m-acc=0.3.pt",
         "acc:  45%|##",
         "acc 10:30",
-        "acc=0,91",
         "acc: [1, 2]",
         "acc info",
         "!acc=1"
@@ -200,32 +190,19 @@ class OutputReadingTest {
       delimiter = '|',
       textBlock =
           """
-          acc: 1, best acc: 2                     | 1   | []
-          best acc: 1;best acc: 2                 | 2   | []
-          epoch 1 loss 3 acc 2 lr 4               | 2   | []
-          val acc 1, train acc 2                  | 2   | two values
-          val acc 1;test acc 2                    | 2   | different words
-          {"epoch":1,"acc":1};Final: {"acc":2}    | 2   | []
-          {"epoch":1,"acc":1};acc=2               | 1   | the JSON counts
-          {"acc":0};acc=2                         | 2   | the text counts
-          {"acc":0};!acc=2                        | 0   | stdout counts
-          acc=512B                                | 512 | []
-          acc=1;acc=[2]                           | 2   | []
-          1200 acc 35 ms                          | 35  | between two numbers
-          acc=1;Restoring best acc 3 epochs ago   | 1   | []
-          acc=1;Lowest acc 3 epochs ago           | 1   | in a sentence
-          !Epoch 1;acc=1;!Epoch 2;acc=2           | 2   | no curve
+          acc: 1, best acc: 2                     | 1
+          best acc: 1;best acc: 2                 | 2
+          epoch 1 loss 3 acc 2 lr 4               | 2
+          {"epoch":1,"acc":1};Final: {"acc":2}    | 2
+          {"acc":0};!acc=2                        | 0
+          acc=512B                                | 512
+          acc=1;acc=[2]                           | 2
+          acc=1;Restoring best acc 3 epochs ago   | 1
+          !Epoch 1;acc=1;!Epoch 2;acc=2           | 2
           """)
-  void only_an_ambiguous_output_gets_a_warning(String lines, double value, String warning) {
+  void a_clear_output_is_not_rejected(String lines, double value) {
     assertThat(read(lines.split(";", -1)).reward()).isEqualTo(value);
-    assertThat(doubts.toString()).contains(warning);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"950ms, 1.2s", "900 KB, 1.1 MB", "900M, 7B"})
-  void a_unit_that_changes_between_trials_gets_one_warning(String first, String second) {
-    List.of(first, first, second, second).forEach(value -> read("acc=" + value));
-    assertThat(doubts).singleElement().asString().contains("the unit of");
+    assertThat(rejections).isEmpty();
   }
 
   @ParameterizedTest
@@ -242,11 +219,11 @@ class OutputReadingTest {
   }
 
   @Test
-  void a_best_step_with_numbers_of_another_stream_gets_a_warning() {
+  void a_best_step_with_numbers_of_another_stream_is_rejected() {
     score = TrialSettings.Score.BEST;
     constraints = List.of(new Constraint("gap", 0, 5));
     read("epoch 1 acc=2", "!gap=1", "epoch 2 acc=1", "!gap=2");
-    assertThat(doubts).singleElement().asString().contains("the best step");
+    assertThat(rejections).singleElement().asString().contains("the best step");
   }
 
   @Test

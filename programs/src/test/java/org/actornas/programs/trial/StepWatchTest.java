@@ -52,15 +52,4 @@ class StepWatchTest {
     assertThat(watch.succeeded(with()).orElseThrow()).contains("only at the last step, 6");
     assertThat(sparse.succeeded(with())).isEmpty();
   }
-
-  @Test
-  void an_ignored_validation_loss_is_named_once() {
-    StepWatch watch = new StepWatch(0, Scoring.DEFAULT);
-    List<Report.NamedNumber> losses =
-        List.of(new Report.NamedNumber("loss", 0.1), new Report.NamedNumber("val_loss", 0.9));
-
-    assertThat(watch.ignoredLoss(Report.of(-0.1, losses)).orElseThrow()).contains("val_loss");
-    assertThat(watch.ignoredLoss(Report.of(-0.1, losses))).isEmpty();
-    assertThat(new StepWatch(0, Scoring.DEFAULT).ignoredLoss(Report.of(0.8, losses))).isEmpty();
-  }
 }

@@ -14,4 +14,10 @@ public sealed interface FailureCause {
 
   /** The program ended normally, but gave no number that can be used. No file stores this cause. */
   record NoResult() implements FailureCause {}
+
+  /**
+   * The trial shows that the search would give a wrong result, so the search ends. No file stores
+   * this cause.
+   */
+  record Rejected() implements FailureCause {}
 }

@@ -10,7 +10,7 @@ import java.util.Map;
  * @param doubts why its result may not be what the user meant, each with a remedy
  * @param texts what the program has recorded
  * @param quotes the printed line of each objective and constraint
- * @param units the first unit after each of these numbers in a text, which may be empty
+ * @param units the unit of each of these numbers that a text gave, which may be empty
  */
 public record Remarks(
     List<String> doubts, List<NamedText> texts, List<NamedText> quotes, List<NamedText> units) {
@@ -31,12 +31,6 @@ public record Remarks(
       Map<String, String> quotes,
       Map<String, String> units) {
     return new Remarks(doubts, listed(texts), listed(quotes), listed(units));
-  }
-
-  /** The doubt about a number that has come with two units. */
-  public static String changedUnit(String name, String first, String second) {
-    return "the unit of \"%s\" changes from \"%s\" to \"%s\", but nas compares only the numbers. Print it in one unit"
-        .formatted(name, first, second);
   }
 
   public Map<String, String> textsByName() {

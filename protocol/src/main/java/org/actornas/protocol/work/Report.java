@@ -159,10 +159,21 @@ public record Report(
     return cause.orElse(null) instanceof FailureCause.NoResult;
   }
 
+  /** Returns a failure with this report's course that ends the search. */
+  public Report rejected(String reason) {
+    Optional<FailureCause> rejected = Optional.of(new FailureCause.Rejected());
+    return new Report(Double.NaN, List.of(), reason, false, promotions, course, rejected, facts);
+  }
+
+  /** Whether the failure ends the search. */
+  public boolean endsSearch() {
+    return cause.orElse(null) instanceof FailureCause.Rejected;
+  }
+
   /** Whether another attempt or another node may succeed. */
   @JsonIgnore
   public boolean isWorthRepeating() {
-    return hasMalfunctioned() && !lacksResult();
+    return hasMalfunctioned() && !lacksResult() && !endsSearch();
   }
 
   /** Whether the program itself has failed. */
@@ -204,6 +215,11 @@ public record Report(
   /** The report of a program that failed. */
   public static Report failed(String failure) {
     return new Report(Double.NaN, List.of(), failure);
+  }
+
+  /** The report of a trial that ends the search before it runs. */
+  public static Report rejection(String reason) {
+    return failed(reason).rejected(reason);
   }
 
   public boolean hasFailed() {

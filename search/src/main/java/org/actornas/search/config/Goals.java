@@ -15,6 +15,7 @@ import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.trial.Constraint;
 import org.actornas.protocol.trial.Objective;
 import org.actornas.protocol.trial.Objectives;
+import org.actornas.protocol.work.Units;
 import org.actornas.search.text.Printable;
 
 /**
@@ -27,12 +28,14 @@ public record Goals(
   /**
    * An objective or a constraint, and the pattern that finds its number.
    *
+   * @param unit the unit to which printed values are converted
    * @param steering the known costs of a constraint that steers, of which there may be none
    */
   public record Entry<T>(
       String name,
       T goal,
       Optional<LinePattern> pattern,
+      Optional<String> unit,
       Optional<List<CostTable.Term>> steering) {}
 
   /** The predictor keeps a model for each objective and constraint. */
@@ -44,12 +47,13 @@ public record Goals(
           list(
               "objectives",
               "{ name = accuracy, goal = max }",
-              Set.of("name", "goal", "pattern"),
+              Set.of("name", "goal", "pattern", "unit"),
               Goals::objective),
           list(
               "constraints",
               "{ name = params, max = 1e6 }",
-              Set.of("name", "min", "max", "pattern", WrittenCost.STEER, WrittenCost.ESTIMATE),
+              Set.of(
+                  "name", "min", "max", "pattern", "unit", WrittenCost.STEER, WrittenCost.ESTIMATE),
               Goals::constraint));
 
   static final Key<Optional<LinePattern>> STEP_PATTERN =
@@ -108,7 +112,15 @@ public record Goals(
     return patterns;
   }
 
-  /** Reports patterns that could not be applied. */
+  /** Returns the declared units, by the names of their numbers. */
+  public Map<String, String> units() {
+    Map<String, String> units = new LinkedHashMap<>();
+    Stream.concat(objectiveEntries.stream(), constraintEntries.stream())
+        .forEach(entry -> entry.unit().ifPresent(one -> units.putIfAbsent(entry.name(), one)));
+    return units;
+  }
+
+  /** Reports patterns and units that could not be applied. */
   static void checkPatterns(SettingsReader keys) {
     for (String path : List.of("objectives", "constraints")) {
       keys.compare(
@@ -116,8 +128,9 @@ public record Goals(
           "evaluation.kind",
           (List<Entry<?>> entries, ProblemKind kind) ->
               (kind.reads(ProblemKind.Keys.COMMAND) && !kind.reads(ProblemKind.Keys.SUPERNET))
-                  || entries.stream().allMatch(entry -> entry.pattern().isEmpty()),
-          "expected no pattern with nas.evaluation.kind = %s, which returns its numbers by name. A pattern reads the output of kind = command");
+                  || entries.stream()
+                      .allMatch(entry -> entry.pattern().isEmpty() && entry.unit().isEmpty()),
+          "expected no pattern or unit with nas.evaluation.kind = %s, which returns its numbers by name. A pattern reads the output of kind = command");
     }
     keys.compare(
         "constraints",
@@ -131,6 +144,17 @@ public record Goals(
                           .allMatch(own -> own.equals(first.get(entry.name()))));
         },
         "an objective of the same name has another pattern. Write the pattern once, or use two names");
+    keys.compare(
+        "constraints",
+        "objectives",
+        (List<Entry<Constraint>> constraints, List<Entry<Objective>> objectives) -> {
+          Map<String, String> first = new Goals(objectives, constraints).units();
+          return constraints.stream()
+              .allMatch(
+                  entry ->
+                      entry.unit().stream().allMatch(own -> own.equals(first.get(entry.name()))));
+        },
+        "an objective of the same name has another unit. Write the unit once");
   }
 
   /** Applies the keys to a problem's own objectives. */
@@ -158,6 +182,7 @@ public record Goals(
                       name,
                       read.apply(name, entry),
                       pattern(entry),
+                      unit(entry),
                       WrittenCost.steering(name, entry, config));
               require(
                   all.put(name, parsed) == null,
@@ -208,6 +233,14 @@ public record Goals(
               require(value.unwrapped() instanceof String, "expected a pattern in quotes");
               return LinePattern.of(text(entry, "pattern"));
             });
+  }
+
+  private static Optional<String> unit(ConfigObject entry) {
+    String unit = text(entry, "unit");
+    require(
+        unit.isEmpty() || Units.isKnown(unit),
+        "expected a unit of time or size, such as ms, s, MB or GiB");
+    return Optional.of(unit).filter(Units::isKnown);
   }
 
   private static String text(ConfigObject entry, String key) {

@@ -13,6 +13,7 @@ import org.actornas.programs.Program;
 import org.actornas.programs.ProgramWorkload;
 import org.actornas.programs.files.SharedFiles;
 import org.actornas.programs.files.TrialFiles;
+import org.actornas.programs.trial.DecisionReads;
 import org.actornas.programs.trial.EvaluationMethod;
 import org.actornas.programs.trial.LinePattern;
 import org.actornas.programs.trial.Scoring;
@@ -39,7 +40,10 @@ public final class ConfiguredTrials {
     return new ProgramWorkload(
         methods,
         config.problem()::json,
-        new StepWatch(config.evaluation().compareFromStep(), scoring(config)),
+        new StepWatch(
+            config.evaluation().compareFromStep(),
+            scoring(config),
+            Optional.of(new DecisionReads(config.problem().space()))),
         System::currentTimeMillis,
         System::nanoTime);
   }
@@ -58,13 +62,16 @@ public final class ConfiguredTrials {
         !config.goals().objectives().isEmpty() || !objectives.main().measuresReward(),
         config.hasCommand() ? trial.stepName() : Scoring.DEFAULT.stepName(),
         trial.score(),
-        patterns);
+        patterns,
+        config.goals().units(),
+        config.evaluation().compareFromStep() > 0);
   }
 
   /** Runs the {@link SearchProgram} of a configuration. */
   static Workload ofProgram(SearchConfig config) {
     AtomicBoolean works = new AtomicBoolean();
-    SharedFiles shared = new SharedFiles(config.evaluation().program());
+    SharedFiles shared =
+        new SharedFiles(config.evaluation().program(), config.problem().objectives());
     return workload(
         config,
         seat -> shared.watching(program(config, seat, works), RunFile.EVALUATIONS.in(seat.run())));
