@@ -196,7 +196,7 @@ final class FetchCommand implements Callable<Integer> {
     return Files.move(arrived, best);
   }
 
-  /** If the node cannot export an unfinished model, the user still gets the rest. */
+  /** Fails if the node cannot export an unfinished model, but downloads the rest. */
   private Path downloadBest(Map.Entry<String, String> run, Path usual)
       throws CommandException, ClusterException, InterruptedException {
     try {
@@ -206,12 +206,11 @@ final class FetchCommand implements Callable<Integer> {
         throw e;
       }
       Path rest = download("best", List.of(run), "best", usual);
-      spec.commandLine()
-          .getErr()
-          .println(
-              Diagnostic.warning("files-missing", Printable.of(String.valueOf(e.getMessage())))
-                  .line());
-      return rest;
+      throw new CommandException(
+          ExitCode.UNREADABLE_RUN,
+          "%s. The other files are in %s"
+              .formatted(Printable.of(String.valueOf(e.getMessage())), rest),
+          e);
     }
   }
 

@@ -102,6 +102,18 @@ class FetchCommandTest {
   }
 
   @Test
+  void a_model_that_cannot_be_exported_is_a_failure_but_the_rest_arrives() throws IOException {
+    Path best = SmallRuns.copy(runs.resolve("resumed/best"), best("damaged", SearchStage.STOPPED));
+    Files.delete(best.resolve("result.json"));
+
+    Ended ended = fetch("damaged", home);
+
+    assertThat(ended.code()).isEqualTo(ExitCode.UNREADABLE_RUN.code());
+    assertThat(ended.err()).contains("can't be exported", home.toString());
+    assertThat(home.resolve("architecture.json")).exists();
+  }
+
+  @Test
   void existing_files_stay() throws IOException {
     Path own = Files.writeString(home.resolve("result.json"), "mine");
 
