@@ -30,8 +30,6 @@ x-environment: &environment
   NAS_SEEDS: core:25520
   NAS_PORT: "25520"
   NAS_HTTP_PORT: "8558"
-  # the nodes use no TLS, so do not publish their ports 25520 and 25521
-  NAS_TRUSTED_NETWORK: "true"
   NAS_CLUSTER_DIRECTORY: /home/nas/cluster
   NAS_RUNS: /home/nas/runs
 
@@ -50,9 +48,16 @@ services:
   worker:
     <<: *node
     # all replicas have the name worker, so each one announces its address
-    entrypoint: [sh, -c, 'NAS_HOST=$$(hostname -i) exec bin/nas "$$@"', nas]
+    entrypoint:
+      - sh
+      - -c
+      - NAS_HOST=$$(hostname -i) NAS_TOKEN=$$(cat /mnt/core/cluster/http-token) exec bin/nas "$$@"
+      - nas
     command: [node, --config=conf/worker.conf, --set=cluster.http.host=0.0.0.0]
     environment: *environment
+    # a worker joins with the token that the core node has created
+    depends_on: { core: { condition: service_healthy } }
+    volumes: ["core:/mnt/core:ro"]
     deploy: { replicas: 2 }
     restart: unless-stopped
     # PyTorch's data loaders need more than a container's 64 MiB

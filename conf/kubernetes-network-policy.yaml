@@ -1,4 +1,4 @@
-# The nodes use no TLS, so this policy admits only other nodes and Prometheus. It has no effect unless the
+# The metrics need no token, so this policy admits only other nodes and Prometheus. It has no effect unless the
 # cluster's network plugin enforces policies. Health checks and kubectl port-forward need no rule.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -15,7 +15,6 @@ spec:
         - podSelector:
             matchExpressions:
               - { key: app, operator: In, values: [actor-nas-core, actor-nas-worker] }
-    # this port also serves the runs
     - ports:
         - { port: 8558 }
       from:

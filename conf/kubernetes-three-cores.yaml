@@ -7,7 +7,11 @@
 # The runs need a storage class that several machines can mount (ReadWriteMany) and that keeps data after
 # fsync.
 #
-# Replace YOUR-TOKEN, and name this file in kustomization.yaml. That file adds the namespace and the image,
+# All pods need the cluster's token, so create it first:
+#
+#   openssl rand -hex 24 | kubectl -n YOUR-NAMESPACE create secret generic actor-nas --from-file=token=/dev/stdin
+#
+# Name this file in kustomization.yaml. That file adds the namespace and the image,
 # and says how to apply both.
 #
 # Then make the web server of a core pod reachable from your machine. This command keeps running. Run
@@ -15,9 +19,10 @@
 #
 #   kubectl -n YOUR-NAMESPACE port-forward statefulset/actor-nas-core 8558
 #
-# In another terminal, submit a search with the token that you have chosen:
+# In another terminal, read the token, and submit a search:
 #
-#   NAS_TOKEN=YOUR-TOKEN nas submit --epochs 5
+#   export NAS_TOKEN=$(kubectl -n YOUR-NAMESPACE exec actor-nas-core-0 -- printenv NAS_TOKEN)
+#   nas submit --epochs 5
 #   nas top
 #
 # NAS_CORE_NODES is the number of core pods. It must be the same in all pods, including those of
@@ -25,9 +30,8 @@
 # replicas, and only while no pod runs.
 #
 # Kubernetes checks the health of the pods from outside. So the web server listens on all addresses of
-# a pod, and uses HTTP without encryption. Everybody who reaches the pods can read the state of the
-# search, and everybody who sees the traffic can read the token. So kustomization.yaml adds
-# kubernetes-network-policy.yaml. The nodes use no TLS here; see docs/security.md.
+# a pod, and uses HTTP without encryption. Everybody who reaches the pods can read their metrics, so
+# kustomization.yaml adds kubernetes-network-policy.yaml. See docs/security.md.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -67,14 +71,6 @@ spec:
   ports:
     - { name: akka, port: 25520, targetPort: akka }
     - { name: http, port: 8558, targetPort: http }
----
-# the web server's token: at least 16 letters and digits
-apiVersion: v1
-kind: Secret
-metadata:
-  name: actor-nas
-stringData:
-  token: YOUR-TOKEN
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -147,13 +143,11 @@ spec:
             # requested CPUs, and not the machine's. On one CPU, Java would change its collector.
             - name: NAS_JAVA_OPTS
               value: -XX:MaxRAMPercentage=50 -XX:ActiveProcessorCount=$(REQUESTED_CPUS) -XX:+UseG1GC
-            # the nodes use no TLS, and rely on kubernetes-network-policy.yaml
-            - { name: NAS_TRUSTED_NETWORK, value: "true" }
+            - name: NAS_TOKEN
+              valueFrom: { secretKeyRef: { name: actor-nas, key: token } }
             - { name: NAS_CLUSTER_DIRECTORY, value: /data/cluster }
             - { name: NAS_RUNS, value: /runs }
             - { name: NAS_CORE_NODES, value: "3" }
-            - name: NAS_TOKEN
-              valueFrom: { secretKeyRef: { name: actor-nas, key: token } }
           ports:
             - { name: akka, containerPort: 25520 }
             - { name: weights, containerPort: 25521 }
@@ -230,8 +224,8 @@ spec:
             # requested CPUs, and not the machine's. On one CPU, Java would change its collector.
             - name: NAS_JAVA_OPTS
               value: -XX:MaxRAMPercentage=50 -XX:ActiveProcessorCount=$(REQUESTED_CPUS) -XX:+UseG1GC
-            # the nodes use no TLS, and rely on kubernetes-network-policy.yaml
-            - { name: NAS_TRUSTED_NETWORK, value: "true" }
+            - name: NAS_TOKEN
+              valueFrom: { secretKeyRef: { name: actor-nas, key: token } }
             - { name: NAS_PORT, value: "25520" }
             - { name: NAS_HTTP_PORT, value: "8558" }
             - { name: NAS_CLUSTER_DIRECTORY, value: /tmp/cluster }

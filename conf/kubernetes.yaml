@@ -9,16 +9,20 @@
 # below. The user has the number 10001. It can write to /tmp and to its home folder, where TensorFlow
 # is unpacked.
 #
+# All pods need the cluster's token, so create it first:
+#
+#   openssl rand -hex 24 | kubectl -n YOUR-NAMESPACE create secret generic actor-nas --from-file=token=/dev/stdin
+#
 # kustomization.yaml adds the namespace and the image, and says how to apply this file.
 #
 # Then make the web server of the core pod reachable from your machine. This command keeps running:
 #
 #   kubectl -n YOUR-NAMESPACE port-forward statefulset/actor-nas-core 8558
 #
-# In another terminal, read the token that the core node has created, and submit a search:
+# In another terminal, read the token, and submit a search:
 #
-#   (umask 077; kubectl -n YOUR-NAMESPACE exec actor-nas-core-0 -- cat /data/cluster/http-token > token)
-#   nas submit --token-file token --epochs 5
+#   export NAS_TOKEN=$(kubectl -n YOUR-NAMESPACE exec actor-nas-core-0 -- printenv NAS_TOKEN)
+#   nas submit --epochs 5
 #   nas top
 #
 # To remove a worker, reduce the number of replicas. The worker's node then gives its leases back and
@@ -28,9 +32,8 @@
 #   kubectl -n YOUR-NAMESPACE scale deployment actor-nas-worker --replicas=1
 #
 # Kubernetes checks the health of the pods from outside. So the web server listens on all addresses of
-# a pod, and uses HTTP without encryption. Everybody who reaches the pods can read the state of the
-# search, and everybody who sees the traffic can read the token. So kustomization.yaml adds
-# kubernetes-network-policy.yaml. The nodes use no TLS here; see docs/security.md.
+# a pod, and uses HTTP without encryption. Everybody who reaches the pods can read their metrics, so
+# kustomization.yaml adds kubernetes-network-policy.yaml. See docs/security.md.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -111,8 +114,8 @@ spec:
             # requested CPUs, and not the machine's. On one CPU, Java would change its collector.
             - name: NAS_JAVA_OPTS
               value: -XX:MaxRAMPercentage=50 -XX:ActiveProcessorCount=$(REQUESTED_CPUS) -XX:+UseG1GC
-            # the nodes use no TLS, and rely on kubernetes-network-policy.yaml
-            - { name: NAS_TRUSTED_NETWORK, value: "true" }
+            - name: NAS_TOKEN
+              valueFrom: { secretKeyRef: { name: actor-nas, key: token } }
             - { name: NAS_CLUSTER_DIRECTORY, value: /data/cluster }
             - { name: NAS_RUNS, value: /data/runs }
           ports:
@@ -187,8 +190,8 @@ spec:
             # requested CPUs, and not the machine's. On one CPU, Java would change its collector.
             - name: NAS_JAVA_OPTS
               value: -XX:MaxRAMPercentage=50 -XX:ActiveProcessorCount=$(REQUESTED_CPUS) -XX:+UseG1GC
-            # the nodes use no TLS, and rely on kubernetes-network-policy.yaml
-            - { name: NAS_TRUSTED_NETWORK, value: "true" }
+            - name: NAS_TOKEN
+              valueFrom: { secretKeyRef: { name: actor-nas, key: token } }
             - { name: NAS_PORT, value: "25520" }
             - { name: NAS_HTTP_PORT, value: "8558" }
             - { name: NAS_CLUSTER_DIRECTORY, value: /tmp/cluster }

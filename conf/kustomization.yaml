@@ -1,9 +1,9 @@
-# The settings of a cluster on Kubernetes that differ from site to site. Replace the words in capitals. Then,
-# in the folder above this one:
+# The settings of a cluster on Kubernetes that differ from site to site. Replace the words in capitals, and
+# create the token as kubernetes.yaml says. Then, in the folder above this one:
 #
 #   kubectl apply -k conf
 resources:
-  # or kubernetes-three-cores.yaml, which also needs a token
+  # or kubernetes-three-cores.yaml
   - kubernetes.yaml
   - kubernetes-network-policy.yaml
   # for a Prometheus that scrapes the nodes:

@@ -3,6 +3,7 @@ package org.actornas.cluster;
 import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.PoisonPill;
+import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -26,7 +27,6 @@ import akka.io.Tcp;
 import akka.management.cluster.bootstrap.ClusterBootstrap;
 import akka.management.javadsl.AkkaManagement;
 import com.typesafe.config.Config;
-import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -48,6 +48,7 @@ import org.actornas.cluster.metrics.NodeMetrics;
 import org.actornas.protocol.HostProtocol;
 import org.actornas.protocol.cluster.NodeDescription;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.transfer.TlsContexts;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.config.ClusterConfig;
@@ -98,12 +99,17 @@ public final class ClusterNode {
   private final CompletableFuture<Done> ending = new CompletableFuture<>();
   private final SearchConfig settings;
   private final String name;
+  private final HttpToken token;
   private final ActorSystem<SpawnProtocol.Command> system;
 
   private ClusterNode(
-      SearchConfig settings, String name, ActorSystem<SpawnProtocol.Command> system) {
+      SearchConfig settings,
+      String name,
+      HttpToken token,
+      ActorSystem<SpawnProtocol.Command> system) {
     this.settings = settings;
     this.name = name;
+    this.token = token;
     this.system = system;
   }
 
@@ -115,7 +121,7 @@ public final class ClusterNode {
    * @param code the version and commit of the program
    * @param pages a function that creates the routes that a core node serves in addition to {@link
    *     HttpApi}. They need the token
-   * @throws SearchFailedException if an address or a port cannot be used
+   * @throws SearchFailedException if an address, a port or the token cannot be used
    */
   public static ClusterNode start(
       SearchConfig settings,
@@ -125,10 +131,12 @@ public final class ClusterNode {
       NodeParts parts,
       Function<ActorSystem<?>, Route> pages)
       throws SearchFailedException, InterruptedException {
-    Config config = NodeAkka.of(settings.cluster(), name, code, akka);
+    HttpToken token = new HttpToken(settings.cluster(), System.getenv());
+    TlsContexts certificates = NodeAkka.certificates(settings.cluster(), token);
+    ActorSystemSetup setup = NodeAkka.of(settings.cluster(), certificates, name, code, akka);
     ActorSystem<SpawnProtocol.Command> system;
     try {
-      system = ActorSystem.create(SpawnProtocol.create(), NodeAkka.SYSTEM, config);
+      system = ActorSystem.create(SpawnProtocol.create(), NodeAkka.SYSTEM, setup);
     } catch (RuntimeException e) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
@@ -139,9 +147,9 @@ public final class ClusterNode {
                   ListenFailure.text(e)),
           e);
     }
-    ClusterNode node = new ClusterNode(settings, name, system);
+    ClusterNode node = new ClusterNode(settings, name, token, system);
     try {
-      node.begin(code, parts, pages);
+      node.begin(code, certificates, parts, pages);
       return node;
     } catch (SearchFailedException | RuntimeException | InterruptedException e) {
       system.terminate();
@@ -150,8 +158,8 @@ public final class ClusterNode {
   }
 
   /**
-   * Checks that a node uses TLS, or that only trusted machines can reach it. Call this quick check
-   * before any slow startup step.
+   * Checks that a node has certificates or a token. Call this quick check before any slow startup
+   * step.
    *
    * @throws SearchFailedException if a check fails; the message names the configuration key at
    *     fault
@@ -160,11 +168,13 @@ public final class ClusterNode {
     NodeAkka.requireProtection(settings.cluster());
   }
 
-  private void begin(String code, NodeParts parts, Function<ActorSystem<?>, Route> pages)
+  private void begin(
+      String code, TlsContexts certificates, NodeParts parts, Function<ActorSystem<?>, Route> pages)
       throws SearchFailedException, InterruptedException {
     ClusterConfig cluster = settings.cluster();
     NodeSettings node =
-        new NodeSettings(settings, name, Runtime.getRuntime().availableProcessors());
+        new NodeSettings(
+            settings, name, Runtime.getRuntime().availableProcessors(), Optional.of(certificates));
     SubmittedRuns searches = new SubmittedRuns(node, code, Clock.system(ZoneId.systemDefault()));
     WorkFolders work =
         new WorkFolders(node.folder().path(), String.valueOf(cluster.joining().seeds()));
@@ -223,13 +233,17 @@ public final class ClusterNode {
     }
     system.systemActorOf(LogCourier.create(name, parts.log(), host), "log-courier", Props.empty());
     ServerBinding server = serve(host, searches.uploads(), disk, parts.metrics(), pages);
+    String http = server.localAddress().getHostString() + ":" + server.localAddress().getPort();
     LogEvent.NODE_STARTED.log(
         LOG,
         name,
         cluster.roles().stream().map(ClusterConfig.Role::label).toList(),
         self(),
-        server.localAddress().getHostString() + ":" + server.localAddress().getPort(),
+        http,
         cluster.isWorker() ? devices() : List.of());
+    if (cluster.isCore()) {
+      LogEvent.PAGE_SERVED.log(LOG, "http://" + http, token.source());
+    }
     join();
   }
 
@@ -324,8 +338,10 @@ public final class ClusterNode {
       Function<ActorSystem<?>, Route> pages)
       throws SearchFailedException, InterruptedException {
     ClusterConfig.Http http = settings.cluster().access().http();
+    Optional<AccessToken> access =
+        settings.cluster().isCore() ? Optional.of(token.read()) : Optional.empty();
     try {
-      HttpApi api = new HttpApi(system, host, token(), this::missing, metrics, disk);
+      HttpApi api = new HttpApi(system, host, access, this::missing, metrics, disk);
       Route health = AkkaManagement.get(system).getRoutes();
       Route all =
           settings.cluster().isCore()
@@ -341,7 +357,7 @@ public final class ClusterNode {
           .toCompletableFuture()
           .get()
           .addToCoordinatedShutdown(Duration.ofSeconds(2), Adapter.toClassic(system));
-    } catch (ExecutionException | IOException e) {
+    } catch (ExecutionException e) {
       throw new SearchFailedException(
           Reason.CONFIGURATION,
           "the web server can't listen to nas.cluster.http.host and port, %s:%d: %s"
@@ -353,16 +369,6 @@ public final class ClusterNode {
   /** Why this node is not a member of a cluster; empty if it is a member. */
   private Optional<String> missing() {
     return Membership.missing(settings.cluster(), Cluster.get(system).selfMember().status());
-  }
-
-  private Optional<AccessToken> token() throws IOException {
-    ClusterConfig cluster = settings.cluster();
-    if (!cluster.isCore()) {
-      return Optional.empty();
-    }
-    String given = cluster.access().http().token();
-    return Optional.of(
-        given.isEmpty() ? HttpToken.kept(cluster.storage().directory()) : new AccessToken(given));
   }
 
   /** Makes the node leave the cluster and end. Returns at once. */

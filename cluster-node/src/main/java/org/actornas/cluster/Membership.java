@@ -49,6 +49,6 @@ final class Membership {
   private static String tls(ClusterConfig node) {
     return node.access().tls().enabled()
         ? "Is nas.cluster.tls on there too, with a certificate of the same authority?"
-        : "nas.cluster.tls is off here: is it off there too?";
+        : "Does it have the same token (NAS_TOKEN, else the file http-token), and is nas.cluster.tls off there too?";
   }
 }

@@ -2,18 +2,22 @@ package org.actornas.cluster;
 
 import akka.actor.Address;
 import akka.actor.AddressFromURIString;
+import akka.actor.BootstrapSetup;
+import akka.actor.setup.ActorSystemSetup;
+import akka.remote.artery.tcp.SSLEngineProviderSetup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.actornas.cluster.security.ClusterTls;
 import org.actornas.cluster.security.NodeCertificates;
+import org.actornas.cluster.security.TokenCertificate;
+import org.actornas.cluster.security.TokenEngines;
 import org.actornas.cluster.security.UnusableCertificateException;
 import org.actornas.protocol.log.LogEvent;
+import org.actornas.protocol.transfer.TlsContexts;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.config.ClusterConfig;
@@ -34,12 +38,14 @@ final class NodeAkka {
   /**
    * Creates the Akka configuration from the configuration of the node.
    *
+   * @param certificates the result of {@link #certificates}
    * @param name the name of the node, which users see
    * @param code the version and commit of the program
    * @param own the user's Akka configuration, which takes precedence
    * @throws SearchFailedException if a certificate cannot be used
    */
-  static Config of(ClusterConfig cluster, String name, String code, Config own)
+  static ActorSystemSetup of(
+      ClusterConfig cluster, TlsContexts certificates, String name, String code, Config own)
       throws SearchFailedException {
     Map<String, Object> keys = new LinkedHashMap<>();
     keys.put("akka.remote.artery.canonical.hostname", cluster.address().host());
@@ -57,13 +63,25 @@ final class NodeAkka {
       // this route lists the members' addresses without a token, and only pods need it
       keys.put("akka.management.http.routes.cluster-bootstrap", "");
     }
-    return tls(cluster.access().tls())
-        .withFallback(VersionCheck.identity(name, code))
-        .withFallback(own)
-        .withFallback(ConfigFactory.parseMap(keys))
-        .withFallback(ConfigFactory.parseResourcesAnySyntax("cluster-akka"))
-        .withFallback(ConfigFactory.defaultReference())
-        .resolve();
+    Config config =
+        tls(cluster.access().tls())
+            .withFallback(VersionCheck.identity(name, code))
+            .withFallback(own)
+            .withFallback(ConfigFactory.parseMap(keys))
+            .withFallback(ConfigFactory.parseResourcesAnySyntax("cluster-akka"))
+            .withFallback(ConfigFactory.defaultReference())
+            .resolve();
+    ActorSystemSetup setup = ActorSystemSetup.create(BootstrapSetup.create(config));
+    return certificates instanceof TokenCertificate derived
+        ? setup.and(SSLEngineProviderSetup.create(system -> new TokenEngines(derived)))
+        : setup;
+  }
+
+  /** Returns the certificates of the configuration, or else the one that follows from the token. */
+  static TlsContexts certificates(ClusterConfig cluster, HttpToken token)
+      throws SearchFailedException {
+    ClusterConfig.Tls tls = cluster.access().tls();
+    return tls.enabled() ? NodeCertificates.of(tls) : new TokenCertificate(token.read());
   }
 
   /**
@@ -72,7 +90,7 @@ final class NodeAkka {
    */
   private static Config tls(ClusterConfig.Tls tls) throws SearchFailedException {
     if (!tls.enabled()) {
-      return ConfigFactory.empty();
+      return ConfigFactory.parseMap(Map.of("akka.remote.artery.transport", "tls-tcp"));
     }
     ClusterTls checked = checked(tls);
     checked.warnings().forEach(warning -> LogEvent.CERTIFICATE_DOUBTFUL.log(LOG, warning));
@@ -80,8 +98,7 @@ final class NodeAkka {
   }
 
   /**
-   * Checks the certificates if the node uses TLS. Otherwise, checks that only trusted machines can
-   * reach the node.
+   * Checks the certificates of the configuration, or else the token.
    *
    * @throws SearchFailedException if a check fails; the message names the configuration key at
    *     fault
@@ -89,20 +106,8 @@ final class NodeAkka {
   static void requireProtection(ClusterConfig cluster) throws SearchFailedException {
     if (cluster.access().tls().enabled()) {
       checked(cluster.access().tls());
-    } else if (!cluster.access().trustedNetwork() && !isLoopback(cluster.address().host())) {
-      throw new SearchFailedException(
-          Reason.CONFIGURATION,
-          "other machines can reach nas.cluster.host, %s, but nas.cluster.tls.enabled is false, so each of them could join the cluster. Use certificates, which nas certs creates, or set nas.cluster.trusted-network = true if you trust all of these machines"
-              .formatted(cluster.address().host()));
-    }
-  }
-
-  /** Whether the host name resolves to a loopback address. False if it cannot be resolved. */
-  private static boolean isLoopback(String host) {
-    try {
-      return InetAddress.getByName(host).isLoopbackAddress();
-    } catch (UnknownHostException e) {
-      return false;
+    } else {
+      var _ = new HttpToken(cluster, System.getenv()).read();
     }
   }
 

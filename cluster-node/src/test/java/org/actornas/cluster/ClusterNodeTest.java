@@ -23,9 +23,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.actornas.cluster.log.LogOutbox;
 import org.actornas.cluster.metrics.NodeMetrics;
+import org.actornas.protocol.transfer.TlsContexts;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.json.JsonText;
 import org.actornas.search.TestMachine;
+import org.actornas.search.config.ClusterConfig;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.kept.KeptTrials;
@@ -58,11 +60,13 @@ class ClusterNodeTest {
 
   @BeforeEach
   void start_a_cluster() throws Exception {
+    ClusterConfig own = node().cluster();
+    TlsContexts certificates = NodeAkka.certificates(own, new HttpToken(own, System.getenv()));
     core =
         ActorSystem.create(
             Behaviors.empty(),
             NodeAkka.SYSTEM,
-            NodeAkka.of(node().cluster(), "core-of-the-test", "code", ConfigFactory.empty()));
+            NodeAkka.of(own, certificates, "core-of-the-test", "code", ConfigFactory.empty()));
     Cluster cluster = Cluster.get(core);
     cluster.manager().tell(Join.create(cluster.selfMember().address()));
     Awaitility.await()

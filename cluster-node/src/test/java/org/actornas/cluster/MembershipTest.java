@@ -31,7 +31,7 @@ class MembershipTest {
         .get()
         .asString()
         .contains("not in a cluster yet", "a.example:1, b.example:2", "core node run there")
-        .contains("nas.cluster.tls is off here");
+        .contains("NAS_TOKEN");
     assertThat(
             Membership.missing(
                 node(

@@ -315,7 +315,8 @@ class SearchHostTest {
                               .on(1)
                               .settings(),
                           "core",
-                          1),
+                          1,
+                          Optional.empty()),
                       "code",
                       Clock.systemUTC()),
                   1,

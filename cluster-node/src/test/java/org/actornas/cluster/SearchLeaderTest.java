@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.actornas.cluster.hosting.NodeSettings;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.cluster.SearchStage;
@@ -50,7 +51,8 @@ class SearchLeaderTest {
                     .on(1)
                     .settings(),
                 "core",
-                1),
+                1,
+                Optional.empty()),
             "code",
             Clock.systemUTC());
     runs.begin("run", config);

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import org.actornas.checkpoint.Disk;
 import org.actornas.cluster.hosting.NodeSettings;
 import org.actornas.runs.SearchFailedException;
@@ -35,7 +36,8 @@ class SubmittedRunsTest {
                     .on(1)
                     .settings(),
                 "core-1",
-                1),
+                1,
+                Optional.empty()),
             "code",
             Clock.systemUTC());
   }

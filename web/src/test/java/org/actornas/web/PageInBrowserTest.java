@@ -220,7 +220,7 @@ class PageInBrowserTest {
     show("#/compare?run=run-enas-memory");
     browser.awaitTexts("a[href^='api/report']", "Open the report");
 
-    browser.awaitTab(browser.link("Open the report"), "Report on run");
+    browser.awaitTab(browser.link("Open the report"), "Search report");
   }
 
   @Test

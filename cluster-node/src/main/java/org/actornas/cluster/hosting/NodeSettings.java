@@ -1,7 +1,9 @@
 package org.actornas.cluster.hosting;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.protocol.transfer.TlsContexts;
 import org.actornas.runs.HostedSearch;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
@@ -19,8 +21,9 @@ import org.actornas.search.problem.SentText;
  * @param own this node's configuration
  * @param name the name of this node, which users see
  * @param cores the number of CPU cores of this machine
+ * @param tls the certificates for transfers of weights and files
  */
-public record NodeSettings(SearchConfig own, String name, int cores) {
+public record NodeSettings(SearchConfig own, String name, int cores, Optional<TlsContexts> tls) {
   private static final String ORIGIN = "the submitted configuration";
 
   public HostedRuns folder() {
@@ -59,7 +62,7 @@ public record NodeSettings(SearchConfig own, String name, int cores) {
   public static LatestModel latestModel(SearchConfig own, Path run)
       throws SearchFailedException, InvalidConfigException {
     SearchConfig here =
-        new NodeSettings(own, "", 1)
+        new NodeSettings(own, "", 1, Optional.empty())
             .onCore(
                 LifeCycle.stored(run).settings(),
                 String.valueOf(run.getFileName()),

@@ -6,10 +6,8 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
-import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
-import org.actornas.cluster.security.NodeCertificates;
 import org.actornas.protocol.ControllerProtocol;
 import org.actornas.protocol.WeightsProtocol;
 import org.actornas.protocol.transfer.TransferSettings;
@@ -86,13 +84,12 @@ public record WeightsLinks(NodeSettings node) {
   }
 
   private TransferSettings transfer(SearchConfig search, long memory, long largest) {
-    ClusterConfig.Tls tls = node.own().cluster().access().tls();
     return new TransferSettings(
         memory,
         largest,
         TRANSFER_PIECE_TIMEOUT,
         search.workers().leaseTimeout(),
         TRANSFER_RETRY,
-        tls.enabled() ? Optional.of(NodeCertificates.of(tls)) : Optional.empty());
+        node.tls());
   }
 }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 
 /** The options of commands that send requests to a cluster. */
 final class ClusterOptions {
-  private static final String TOKEN = "NAS_TOKEN";
+  private static final String TOKEN = HttpToken.VARIABLE;
   private static final Duration START = Duration.ofSeconds(30);
   private static final Path DEFAULT_TOKEN = Path.of("cluster", HttpToken.FILE);
 

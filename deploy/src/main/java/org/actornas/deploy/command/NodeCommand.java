@@ -4,12 +4,14 @@ import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.server.Route;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.actornas.cluster.ClusterNode;
+import org.actornas.cluster.HttpToken;
 import org.actornas.cluster.NodeParts;
 import org.actornas.cluster.hosting.NodeSettings;
 import org.actornas.cluster.log.LogOutbox;
@@ -39,6 +41,8 @@ import picocli.CommandLine.Option;
 
 @Command(description = "Start a node of a cluster. It runs until nas drain or a signal ends it.")
 final class NodeCommand implements Callable<Integer> {
+  private static final Duration CORE_START = Duration.ofMinutes(1);
+
   private final PrintStream out;
 
   @Option(
@@ -77,6 +81,8 @@ final class NodeCommand implements Callable<Integer> {
                   "nas.cluster.leave-when-idle frees only the pod of a Job. A Deployment starts the node again")
               .line());
     }
+    new HttpToken(cluster, System.getenv())
+        .await(CORE_START, reason -> out.println("still waiting: " + reason));
     String name = name(cluster);
     TerminalProbe probe = TerminalProbe.ofThisProcess();
     try (Interruption interruption = Interruption.listen(this::announceEnd);

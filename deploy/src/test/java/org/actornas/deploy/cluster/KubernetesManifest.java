@@ -89,15 +89,6 @@ record KubernetesManifest(List<JsonNode> objects) {
                     && texts(rule.path("verbs")).toList().contains(verb));
   }
 
-  /** Returns a value of a secret. */
-  String secret(String name, String key) {
-    JsonNode value = get("Secret", name).path("stringData").path(key);
-    if (!value.isTextual()) {
-      throw new AssertionError("no " + key + " in secret " + name);
-    }
-    return value.asText();
-  }
-
   static Stream<String> texts(JsonNode array) {
     return elements(array).map(JsonNode::asText);
   }

@@ -49,13 +49,9 @@ class KubernetesManifestTest {
               elements(pods.container().path("volumeMounts"))
                   .map(mount -> mount.path("name").asText())
                   .toList());
-      for (JsonNode variable : pods.container().path("env")) {
-        JsonNode key = variable.path("valueFrom").path("secretKeyRef");
-        if (key.isObject()) {
-          assertThat(manifest.secret(key.path("name").asText(), key.path("key").asText()))
-              .isNotEmpty();
-        }
-      }
+      assertThat(pods.variable("NAS_TOKEN").orElseThrow().at("/valueFrom/secretKeyRef"))
+          .as("the secret that docs/compose.md creates")
+          .hasToString("{\"name\":\"actor-nas\",\"key\":\"token\"}");
     }
     assertThat(
             manifest.find(
@@ -222,7 +218,8 @@ class KubernetesManifestTest {
     for (JsonNode workload : manifest.workloads()) {
       KubernetesManifest.Template pods = new KubernetesManifest.Template(workload);
       assertThat(pods.variables())
-          .filteredOn(name -> !List.of("NAS_JAVA_OPTS", "REQUESTED_CPUS").contains(name))
+          .filteredOn(
+              name -> !List.of("NAS_JAVA_OPTS", "NAS_TOKEN", "REQUESTED_CPUS").contains(name))
           .isSubsetOf(variables(file(pods)));
     }
   }

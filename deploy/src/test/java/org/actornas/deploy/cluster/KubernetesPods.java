@@ -32,7 +32,6 @@ final class KubernetesPods implements AutoCloseable {
 
   private final TestCluster cluster;
   private final KubernetesManifest manifest;
-  private final Map<String, String> secrets;
   private final String network;
   private final KubernetesApi api;
   private final AtomicBoolean allowed;
@@ -46,15 +45,10 @@ final class KubernetesPods implements AutoCloseable {
   record Pod(String name, String address, NodeProcess node, Map<String, Path> volumes) {}
 
   private KubernetesPods(
-      TestCluster cluster,
-      KubernetesManifest manifest,
-      Map<String, String> secrets,
-      String network,
-      AtomicBoolean allowed)
+      TestCluster cluster, KubernetesManifest manifest, String network, AtomicBoolean allowed)
       throws Exception {
     this.cluster = cluster;
     this.manifest = manifest;
-    this.secrets = secrets;
     this.network = network;
     this.allowed = allowed;
     this.api =
@@ -68,17 +62,15 @@ final class KubernetesPods implements AutoCloseable {
    * Creates an empty set of pods. Skips the test if the machine has only one loopback address.
    *
    * @param example name of the manifest
-   * @param secrets values for the example's secret, by key
    */
-  static KubernetesPods of(TestCluster cluster, String example, Map<String, String> secrets)
-      throws Exception {
+  static KubernetesPods of(TestCluster cluster, String example) throws Exception {
     // avoids the addresses of other tests that run at the same time
     long number = ProcessHandle.current().pid();
     String network = "127.%d.%d.".formatted(1 + number / 250 % 250, number % 250);
     assumeTrue(
         isOfThisMachine(network + API), () -> network + API + " is no address of this machine");
     return new KubernetesPods(
-        cluster, KubernetesManifest.read(example), secrets, network, new AtomicBoolean(true));
+        cluster, KubernetesManifest.read(example), network, new AtomicBoolean(true));
   }
 
   private static boolean isOfThisMachine(String address) {
@@ -203,9 +195,7 @@ final class KubernetesPods implements AutoCloseable {
       if (from.path("fieldRef").path("fieldPath").asText().equals("status.podIP")) {
         value = address;
       } else if (from.has("secretKeyRef")) {
-        JsonNode key = from.path("secretKeyRef");
-        String written = manifest.secret(key.path("name").asText(), key.path("key").asText());
-        value = secrets.getOrDefault(key.path("key").asText(), written);
+        value = TestCluster.TOKEN + "\n"; // as openssl prints it
       } else if (value.startsWith("/")) {
         value = path(value, own, volumes).toString();
       }

@@ -9,7 +9,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
@@ -122,7 +121,7 @@ class KubernetesTest {
   }
 
   private KubernetesPods pods() throws Exception {
-    return KubernetesPods.of(cluster, KubernetesManifest.ONE_CORE, Map.of());
+    return KubernetesPods.of(cluster, KubernetesManifest.ONE_CORE);
   }
 
   private static void awaitAlone(KubernetesPods.Pod pod) {

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -26,9 +25,7 @@ class KubernetesThreeCoresTest {
 
   @Test
   void three_core_pods_survive_the_loss_of_the_leader() throws Exception {
-    try (KubernetesPods pods =
-        KubernetesPods.of(
-            cluster, KubernetesManifest.THREE_CORES, Map.of("token", TestCluster.TOKEN))) {
+    try (KubernetesPods pods = KubernetesPods.of(cluster, KubernetesManifest.THREE_CORES)) {
       Instant start = Instant.now();
       List<KubernetesPods.Pod> cores = new ArrayList<>();
       for (int ordinal = 0; ordinal < pods.manifest().core().replicas(); ordinal++) {

@@ -132,8 +132,7 @@ class PartitionTest {
         .core(
             number,
             network.on(number),
-            "nas.cluster.http.host = \"%s\"".formatted(TestNetwork.address(number)),
-            "nas.cluster.trusted-network = true")
+            "nas.cluster.http.host = \"%s\"".formatted(TestNetwork.address(number)))
         .start();
   }
 
@@ -143,8 +142,7 @@ class PartitionTest {
         .worker(
             number,
             network.on(number),
-            "nas.cluster.host = \"%s\"".formatted(TestNetwork.address(number)),
-            "nas.cluster.trusted-network = true")
+            "nas.cluster.host = \"%s\"".formatted(TestNetwork.address(number)))
         .start();
   }
 }

@@ -140,8 +140,7 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
                         "nas.cluster.roles = [core]",
                         "nas.cluster.host = \"%s\"".formatted(address.substring(0, colon)),
                         "nas.cluster.port = " + address.substring(colon + 1),
-                        "nas.cluster.weights-port = 0",
-                        "nas.cluster.http.token = " + TOKEN),
+                        "nas.cluster.weights-port = 0"),
                     Stream.of(settings))
                 .toList());
     cores.add(core);
@@ -174,6 +173,7 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
           directory = "%s"
           seeds = [%s]
           http.port = 0
+          http.token = %s
         }
         nas.run.directory = "%s"
         nas.log.console-level = debug
@@ -182,6 +182,7 @@ final class TestCluster implements BeforeEachCallback, AfterEachCallback {
                 name,
                 home,
                 seeds.stream().map(seed -> '"' + seed + '"').collect(Collectors.joining(", ")),
+                TOKEN,
                 folder().resolve("runs"));
     Files.writeString(
         home.resolve("node.conf"), own + patience + String.join("\n", settings) + "\n");

@@ -3,7 +3,6 @@ package org.actornas.deploy.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,26 +27,12 @@ class NodeCommandTest {
   }
 
   @Test
-  void a_node_that_other_machines_can_reach_needs_certificates_or_a_trusted_network() {
-    for (String host : List.of("192.0.2.7", "0.0.0.0", "::")) {
-      SmallSearch.Ended ended =
-          SmallSearch.plain(
-              "node", "--set=cluster.directory=" + folder, "--set=cluster.host=" + host);
-
-      assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());
-      assertThat(ended.err())
-          .contains("nas.cluster.host, " + host, "nas certs", "nas.cluster.trusted-network = true");
-    }
-  }
-
-  @Test
-  void the_user_can_trust_the_network() {
+  void a_node_needs_an_address_of_its_machine() {
     SmallSearch.Ended ended =
         SmallSearch.plain(
             "node",
             "--set=cluster.directory=" + folder,
-            "--set=cluster.host=192.0.2.7", // a reserved address that no machine has
-            "--set=cluster.trusted-network=true");
+            "--set=cluster.host=192.0.2.7"); // a reserved address that no machine has
 
     assertThat(ended.code()).isEqualTo(ExitCode.CONFIGURATION.code());
     assertThat(ended.err()).contains("can't listen to nas.cluster.host and port, 192.0.2.7");

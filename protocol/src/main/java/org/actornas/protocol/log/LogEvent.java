@@ -610,6 +610,10 @@ public enum LogEvent implements Labelled {
       List.of("name", "roles", "address", "http", "devices"),
       "A node listens for other nodes at `address` and for HTTP at `http`. `devices` lists"
           + " its workers' devices. The node has not joined the cluster yet."),
+  PAGE_SERVED(
+      Level.INFO,
+      List.of("address", "token_in"),
+      "A core node serves its page, which asks for the token in this file, variable or key."),
   NODE_JOINED(
       Level.INFO,
       List.of("name", "seconds"),

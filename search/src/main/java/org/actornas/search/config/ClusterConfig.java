@@ -49,9 +49,13 @@ public record ClusterConfig(
   }
 
   /** The settings of the node's web server. If the token is empty, a core node creates one. */
-  public record Http(String host, int port, String token, List<String> allowedHosts) {}
+  public record Http(String host, int port, String token, List<String> allowedHosts) {
+    public static boolean isToken(String text) {
+      return text.matches("[\\x21-\\x7e]{16,}");
+    }
+  }
 
-  /** TLS between nodes. */
+  /** The node's certificates. If they are not enabled, the keys of TLS follow from the token. */
   public record Tls(boolean enabled, Path key, Path certificate, Path authority) {}
 
   public ClusterConfig {

@@ -61,7 +61,7 @@ final class ClusterKeys {
                   text(
                       "cluster.http.token",
                       "at least 16 letters and digits, or nothing",
-                      token -> token.isEmpty() || token.matches("[\\x21-\\x7e]{16,}")),
+                      token -> token.isEmpty() || ClusterConfig.Http.isToken(token)),
                   Key.texts(
                       "cluster.http.allowed-hosts",
                       "a list of host names without ports, such as [nas.example.org]",
