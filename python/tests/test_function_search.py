@@ -110,7 +110,12 @@ class FunctionSearchTest(SearchCase):
     def test_a_step_may_have_more_digits_than_a_float(self):
         space = {"width": [8, 16], "ratio": {"min": 0, "max": 14 / 3, "step": 1 / 3}}
 
-        found = search(lambda choices: Mlp(choices["width"]), space=space, parameters=700)
+        def build(choices):
+            model = Mlp(choices["width"])
+            model.ratio = choices["ratio"]
+            return model
+
+        found = search(build, space=space, parameters=700)
 
         self.assertAlmostEqual(found.baseline.choices["ratio"], 7 / 3, places=14)
 

@@ -1,6 +1,7 @@
 """The numbers of search_model() and shrink() are those of the model that the user gets."""
 
 import copy
+import dataclasses
 import json
 import math
 import statistics
@@ -146,10 +147,13 @@ class OrderTest(unittest.TestCase):
             ):
                 self.assertEqual(self.grouped(valid, metric), {"valid"})
 
-    def test_groups_of_train_cannot_validate(self):
+    def test_rows_of_the_groups_in_train_validate_only_a_mean_of_rows(self):
         train = DataLoader(TensorDataset(self.of_queries, self.labels), 20)
 
-        self.assertRaisesRegex(actornas.ConfigurationError, "Pass valid", self.grouped, train, max, name="train")
+        self.assertRaisesRegex(
+            actornas.ConfigurationError, "Pass valid", self.grouped, train, roc_auc_score, name="train"
+        )
+        self.assertEqual(self.grouped(train, lambda y, own: (own - y).abs().mean(), name="train"), set())
 
     def test_shuffled_rows_sorted_classes_and_a_time_series_are_no_groups(self):
         order, wide = self.labels.argsort(), torch.stack([self.scores] * 2, 1)
@@ -230,6 +234,20 @@ class ReferenceTest(unittest.TestCase):
         with torch.autocast("cpu"):
             self.assertEqual(self.said(model), "")
         model[1] = nn.Tanh()
+        self.assertRegex(self.said(model), "gives other outputs")
+
+    def test_a_model_that_takes_a_dataclass_is_checked_as_a_whole(self):
+        class Reading(nn.Linear):
+            factor = 1
+
+            def forward(self, batch):
+                return self.factor * super().forward(batch.x)
+
+        model, kind = Reading(3, 2), dataclasses.make_dataclass("Batch", ["x"])
+        reference.write(self.folder, model, lambda own: own(kind(torch.randn(20, 3))))
+
+        self.assertEqual(self.said(model), "")
+        model.factor = 2
         self.assertRegex(self.said(model), "gives other outputs")
 
     def test_rounding_is_no_error_even_if_the_model_amplifies_it(self):

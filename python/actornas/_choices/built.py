@@ -13,6 +13,7 @@ import torch
 
 from .._client.configuration import as_json
 from .._job import task
+from .._job.scoring import silent_metrics
 from .._runtime.randomness import seed_all
 from .._supernet.recipe import Choices
 from .._supernet.split import Split
@@ -118,17 +119,18 @@ class BuiltNet(Supernet):
         return None
 
     def step_of(self, choices: Choices) -> str:
-        """Describes the first step of a model's training, and its loss in evaluation mode."""
+        """Describes the first step of a model's training, and its numbers in evaluation mode."""
         batches = [to_device(copy.deepcopy(self._first_batch), self._device) for _ in range(2)]
         seed_all(0)
         start_training(model := self._plain(choices))
         torch.autograd.backward(loss := self.task.loss(model, batches[0]))
         gradients = (one.grad for one in model.parameters() if one.grad is not None)
-        with torch.no_grad():
-            evaluated = self.task.loss(model.eval(), batches[1])
-        tensors = loss, evaluated, *gradients, *model.buffers()
+        tensors, numbers = (loss, *gradients, *model.buffers()), {}
+        with torch.no_grad(), contextlib.suppress(Exception), silent_metrics():  # evaluate may reject this batch
+            numbers = self.task.numbers(model.eval(), batches[1])
+        rounded = [f"{number:.5g}" for number in numbers.values() if number is not None]
         sizes = [f"{float(one.detach().to_dense().float().abs().sum()):.5g}" for one in tensors]
-        return repr((sizes, self._read_by_optimizer(model, choices)))
+        return repr((sizes, rounded, self._read_by_optimizer(model, choices)))
 
     def _read_by_optimizer(self, model: Any, choices: Choices) -> Choices:
         own: Any = self._job.optimizer

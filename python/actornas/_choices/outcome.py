@@ -165,7 +165,9 @@ class Outcome:
             one.get("min", -math.inf) <= baseline.numbers.get(one["name"], math.nan) <= one.get("max", math.inf)
             for one in constraints
         )
-        return is_within and meets_constraints and self._beats(baseline, found)
+        # `settings` may have set other objectives.
+        ranked_by = [one["name"] for one in self._trials._shown["objectives"] if one["name"] != self._bounds.measure]
+        return ranked_by == [self._job.objective] and is_within and meets_constraints and self._beats(baseline, found)
 
     def _in_place_of(self, beaten: FoundModel) -> FoundModel:
         found = self._model(_BASELINE)

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import contextlib
 import dataclasses
+import enum
 import random
 import statistics
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import Any
 
 import torch
@@ -25,12 +26,27 @@ _NOTABLE = 0.01
 _SHARE_OF_SPREAD, _ROUNDING = 0.1, 1e-3
 
 
+class _Pooling(enum.Enum):
+    """What a number is for all rows at once, beside its mean over the batches."""
+
+    SAME = enum.auto()
+    OTHER = enum.auto()
+    SETTLED = enum.auto()
+    """It has only one value, because `evaluate` says which, or because its rows cannot be joined."""
+
+
 @torch.no_grad()
 def check_order(data: Data, task: Task, model: torch.nn.Module, device: torch.device, has_loss: bool) -> frozenset[str]:
     """Returns the splits whose batches are groups. No number may join their rows."""
     splits, grouped = data.splits(), set()
     if task.evaluate and "valid" not in splits and splits["train"].is_loader:
-        _require_no_groups(splits["train"], data.batch_size)
+        order = RowOrder(splits["train"], data.batch_size)
+        poolings = _poolings(splits["train"], order, task, model, device) if order.has_groups() else {}
+        if any(pooling is not _Pooling.SAME for pooling in poolings.values()):
+            raise ConfigurationError(
+                "The batches of train are groups, such as queries, and rows that are held out of it would mix them. "
+                "Pass valid with whole groups for evaluate."
+            )
     for name in (name for name in splits if name != "train"):
         checks_loss = has_loss and name == "valid" and not _has_own_batches(data.parts[name])
         if not (checks_loss or task.evaluate):
@@ -39,7 +55,7 @@ def check_order(data: Data, task: Task, model: torch.nn.Module, device: torch.de
         if checks_loss and order.is_sorted_by_class():
             _require_same_loss(lambda rows: task.loss(model, to_device(splits["valid"].take(rows), device)), order)
         if task.evaluate and order.has_groups():
-            _require_one_meaning(name, splits[name], order, task, model, device)
+            _require_one_meaning(name, _poolings(splits[name], order, task, model, device))
             grouped.add(name)
     return frozenset(grouped)
 
@@ -47,14 +63,6 @@ def check_order(data: Data, task: Task, model: torch.nn.Module, device: torch.de
 def _has_own_batches(part: object) -> bool:
     """Whether it is a loader with a batch sampler of the user's."""
     return isinstance(part, torch.utils.data.DataLoader) and part.batch_size is None
-
-
-def _require_no_groups(train: Split, batch_size: int) -> None:
-    if RowOrder(train, batch_size).has_groups():
-        raise ConfigurationError(
-            "The batches of train are groups, such as queries, and rows that are held out of it would mix them. "
-            "Pass valid with whole groups for evaluate."
-        )
 
 
 def _require_same_loss(loss: Callable[[list[RowKey]], Any], order: RowOrder) -> None:
@@ -87,20 +95,27 @@ def _require_same_loss(loss: Callable[[list[RowKey]], Any], order: RowOrder) -> 
         )
 
 
-def _require_one_meaning(
-    name: str, split: Split, order: RowOrder, task: Task, model: torch.nn.Module, device: torch.device
-) -> None:
+def _poolings(
+    split: Split, order: RowOrder, task: Task, model: torch.nn.Module, device: torch.device
+) -> dict[str, _Pooling]:
+    """Measures the numbers of `evaluate` on some batches, both for all their rows and for each batch."""
     scorer = Scorer(dataclasses.replace(task, loss=lambda model, batch: 0.0))
     jobs = [(0, step, rows) for step, rows in enumerate(order.batches)]
     whole = {}
     with contextlib.suppress(Exception):  # other checks explain a function that fails
         whole = scorer.numbers(lambda batch: scorer.of_batch(model, to_device(batch, device)), split, jobs)
-    for number, pairs in scorer.of_batches.items():
-        values, counts = ([*column] for column in zip(*pairs))
-        if differ(whole[number], mean(values, counts), _NOTABLE):
-            raise ConfigurationError(
-                f"The batches of {name} are no random samples of its rows, and {number} has another value for all rows "
-                "than its mean over the batches. Say which you want: let evaluate return "
-                "(statistics.fmean, [float(value)]) if each batch is a group, such as a query, "
-                "or (function, targets, outputs) for all rows."
-            )
+    poolings = dict.fromkeys(whole.keys() - {"loss"}, _Pooling.SETTLED)
+    for name in poolings.keys() & scorer.of_batches.keys():
+        values, counts = ([*column] for column in zip(*scorer.of_batches[name]))
+        poolings[name] = _Pooling.OTHER if differ(whole[name], mean(values, counts), _NOTABLE) else _Pooling.SAME
+    return poolings
+
+
+def _require_one_meaning(split: str, poolings: Mapping[str, _Pooling]) -> None:
+    if names := sorted(name for name, pooling in poolings.items() if pooling is _Pooling.OTHER):
+        raise ConfigurationError(
+            f"The batches of {split} are no random samples of its rows, and {names[0]} has another value for all rows "
+            "than its mean over the batches. Say which you want: let evaluate return "
+            "(statistics.fmean, [float(value)]) if each batch is a group, such as a query, "
+            "or (function, targets, outputs) for all rows."
+        )

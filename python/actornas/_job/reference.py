@@ -7,6 +7,7 @@ and ranges.
 from __future__ import annotations
 
 import contextlib
+import dataclasses
 import itertools
 import json
 import math
@@ -60,10 +61,11 @@ def check(folder: Path, model: torch.nn.Module) -> None:
     """Raises ConfigurationError if a loaded module computes something else. A folder without the file passes."""
     if not (folder / OUTPUTS).exists():
         return
+    module = on_cpu(working_copy(model))
     for path, entry in json.loads((folder / OUTPUTS).read_bytes()).items():
         try:
             with own_generators(), torch.no_grad():
-                fault = "" if _computes(model, path, entry) else "gives other outputs"
+                fault = "" if _computes(module, model, path, entry) else "gives other outputs"
         except Exception as error:  # noqa: BLE001 - a changed forward may raise anything
             fault = f"fails with {error!r:.200}"
         if fault:
@@ -76,10 +78,10 @@ def check(folder: Path, model: torch.nn.Module) -> None:
             raise ConfigurationError(text)
 
 
-def _computes(model: torch.nn.Module, path: str, entry: _Entry) -> bool:
+def _computes(working: torch.nn.Module, model: torch.nn.Module, path: str, entry: _Entry) -> bool:
     """Whether the outputs differ from the stored ones by no more than another processor or PyTorch explains."""
     with Precision() as precision:
-        found = _outputs(member(on_cpu(working_copy(model)), path), entry)
+        found = _outputs(member(working, path), entry)
     is_coarse = precision.has_16_bits or torch.get_float32_matmul_precision() == "medium"
     share = _COARSE_ROUNDING if is_coarse else _ROUNDING
     return _are_among(entry["outputs"], found, share) or _are_among(
@@ -148,6 +150,8 @@ def _described(value: Any, rows: int | None, integer: int | None) -> object:
         return value
     if type(value) in (list, tuple):
         return {type(value).__name__: [_described(part, rows, integer) for part in value]}
+    if dataclasses.is_dataclass(value) and not isinstance(value, Mapping):
+        value = {field.name: getattr(value, field.name) for field in dataclasses.fields(value)}
     if isinstance(value, Mapping) and all(isinstance(key, str) for key in value):
         return {"dict": {key: _described(part, rows, integer) for key, part in value.items()}}
     if type(value) is not torch.Tensor:
