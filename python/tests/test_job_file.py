@@ -13,18 +13,41 @@ from actornas._function.pickling import ClusterPickler
 
 
 class JobFileTest(unittest.TestCase):
-    def test_slices_share_one_storage_and_keep_their_values(self) -> None:
+    def test_views_of_a_whole_tensor_share_its_storage(self) -> None:
         x = torch.randn(1000, 100)
-        tensors = [x[64:], x[:64], x.T[::2], torch.nn.Parameter(x), x[0, 0]]
         file = io.BytesIO()
-        ClusterPickler(file).dump(tensors)
+        ClusterPickler(file).dump([x, x.T, torch.nn.Parameter(x)])
 
-        loaded = pickle.loads(file.getvalue())
+        whole, transposed, parameter = pickle.loads(file.getvalue())
 
         self.assertLess(file.tell(), 1.01 * x.nbytes)
-        for given, found in zip(tensors, loaded):
-            self.assertTrue(torch.equal(given, found))
-            self.assertEqual((type(given), given.requires_grad), (type(found), found.requires_grad))
+        self.assertTrue(torch.equal(whole, x) and torch.equal(transposed, x.T) and torch.equal(parameter, x))
+        self.assertIsInstance(parameter, torch.nn.Parameter)
+
+    def test_a_slice_carries_no_other_element_of_its_tensor(self) -> None:
+        slices = {
+            "rows": lambda x: x[:500],
+            "a few rows": lambda x: x[1:3],
+            "columns": lambda x: x[:, :40],
+            "one element": lambda x: x[2, 2],
+            "windows": lambda x: x[:, 0].unfold(0, 500, 1),
+            "expanded": lambda x: x[:3, :1].expand(3, 9999),
+            "trained": lambda x: x[:500].requires_grad_(),
+        }
+        for name, part in slices.items():
+            with self.subTest(name):
+                secret = torch.full((1000, 100), 12345.678)
+                kept = part(torch.arange(secret.numel()).view_as(secret).float()).detach().long().unique()
+                secret.view(-1)[kept] = torch.randn(len(kept))
+                given, file = part(secret), io.BytesIO()
+                ClusterPickler(file).dump(given)
+
+                found = pickle.loads(file.getvalue())
+
+                self.assertNotIn(torch.tensor(12345.678).numpy().tobytes(), file.getvalue())
+                self.assertLess(file.tell(), 1.01 * secret.nbytes)
+                self.assertTrue(torch.equal(given, found))
+                self.assertEqual(given.requires_grad, found.requires_grad)
 
     def test_each_type_and_layout_arrives(self) -> None:
         x = torch.randn(300, 300)

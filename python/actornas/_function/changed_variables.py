@@ -62,10 +62,17 @@ def _is_temporary(value: object) -> bool:
     )
 
 
+def node_arguments() -> list[str]:
+    """Returns the sys.argv of a node. The caller's may hold secrets."""
+    return [os.path.basename(script) for script in sys.argv[:1]]
+
+
 def _imported(modules: list[str]) -> dict[Variable, str]:
     with tempfile.TemporaryDirectory(prefix="actornas-") as scratch:
         file = Path(scratch, "digests")
-        given = json.dumps([[*map(str, sys.path), str(Path(__file__).parents[2])], modules, sys.argv, str(file)])
+        given = json.dumps(
+            [[*map(str, sys.path), str(Path(__file__).parents[2])], modules, node_arguments(), str(file)]
+        )
         with (errors := Path(scratch, "errors")).open("wb") as output:
             command = [sys.executable, "-B", "-c", _START, given]
             try:

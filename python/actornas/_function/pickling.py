@@ -142,31 +142,52 @@ def dumps(value: object, is_limited: bool) -> bytes | None:
     return pickler.buffer.getvalue()
 
 
-class _Storage:
-    """The memory of a tensor. It is pickled without a copy, and loads as a flat tensor."""
+class _Memory:
+    """The elements of a dense tensor. They are pickled without a copy, and load as a flat tensor."""
 
     def __init__(self, tensor: Any) -> None:
         self._tensor = tensor
 
     def __reduce__(self) -> tuple[Any, ...]:
-        storage = self._tensor.untyped_storage()
-        size = storage.nbytes() - storage.nbytes() % self._tensor.element_size()
-        memory = (ctypes.c_char * size).from_address(storage.data_ptr())
+        memory = (ctypes.c_char * self._tensor.nbytes).from_address(self._tensor.data_ptr())
         flat = functools.partial(sys.modules["torch"].frombuffer, dtype=self._tensor.dtype)
         return flat, (pickle.PickleBuffer(memory),)
 
 
-def _is_large_tensor(value: Any) -> bool:
-    """Whether a value is a tensor that its storage and its strides describe, and whose storage is large."""
+def _is_strided_tensor(value: Any) -> bool:
+    """Whether a value is a tensor that its storage and its strides describe."""
     torch = sys.modules.get("torch")
-    if torch is None or type(value) is not torch.Tensor or not value.is_cpu or value.layout != torch.strided:
+    if torch is None or type(value) is not torch.Tensor or value.layout != torch.strided:
         return False
-    extras = (value.requires_grad, value.is_quantized, value.is_nested, value.is_conj(), value.is_neg(), vars(value))
-    return not any(extras) and bool(value.untyped_storage().nbytes() >= _LARGE_STORAGE)
+    return not (value.is_quantized or value.is_nested or value.is_meta)
+
+
+def _has_plain_memory(tensor: Any) -> bool:
+    return tensor.is_cpu and not (tensor.requires_grad or tensor.is_conj() or tensor.is_neg() or vars(tensor))
+
+
+def _is_dense(tensor: Any) -> bool:
+    """Whether the elements fill one stretch of memory, in any order of the dimensions."""
+    order = sorted(range(tensor.dim()), key=tensor.stride, reverse=True)
+    return bool(tensor.permute(order).is_contiguous())
+
+
+def _alone(view: Any) -> Any:
+    """Copies a view into a storage that holds no other value. Overlapping windows go on sharing their elements."""
+    source = view.detach()
+    span = 1 + sum((size - 1) * stride for size, stride in zip(source.shape, source.stride()))
+    if source.numel() <= span:
+        copy = source.clone()
+    else:
+        copy = source.new_zeros(span).as_strided(source.shape, source.stride())
+        unexpanded = tuple(slice(None if stride else 1) for stride in source.stride())
+        copy[unexpanded] = source[unexpanded]
+    vars(copy).update(vars(view))
+    return copy.requires_grad_(view.requires_grad)
 
 
 class ClusterPickler(_ModulePickler):
-    """Writes a storage once for all its slices, and paths in the current folder relative to it.
+    """Writes only the elements of a tensor's slice, and paths in the current folder relative to it.
 
     It names this package's definitions by the aliases of their modules.
 
@@ -180,7 +201,7 @@ class ClusterPickler(_ModulePickler):
         self.modules: set[str] = set()
         self.codes: list[CodeType] = []
         self._places, self._folder = places or {}, os.getcwd()
-        self._storages: dict[object, _Storage] = {}
+        self._storages: dict[object, _Memory] = {}
 
     def persistent_id(self, value: object) -> object:
         if type(value) in (str, PosixPath) and f"{value}/".startswith(f"{self._folder}/"):
@@ -193,15 +214,8 @@ class ClusterPickler(_ModulePickler):
             self.modules |= imported_by(value)
         elif isinstance(value, (ModuleType, type, FunctionType)):
             self.modules.add(str(value.__name__ if isinstance(value, ModuleType) else value.__module__))
-        if _is_large_tensor(value):
-            own = value.untyped_storage()
-            storage = self._storages.setdefault((own.data_ptr(), own.nbytes(), value.dtype), _Storage(value))
-            return sys.modules["torch"].as_strided, (
-                storage,
-                tuple(value.shape),
-                value.stride(),
-                value.storage_offset(),
-            )
+        if _is_strided_tensor(value):
+            return self._reduced_tensor(value)
         if isinstance(value, (type, FunctionType)):
             name = value.__qualname__
             if released := MOVED.get(f"{value.__module__}:{name}"):
@@ -210,6 +224,14 @@ class ClusterPickler(_ModulePickler):
                 if value.__module__ == module and getattr(sys.modules[module], name, None) is value:
                     return pkgutil.resolve_name, (f"{alias}:{name}",)
         return super().reducer_override(value)
+
+    def _reduced_tensor(self, tensor: Any) -> Any:
+        is_dense = _is_dense(tensor)
+        if is_dense and _has_plain_memory(tensor) and tensor.nbytes >= _LARGE_STORAGE:
+            memory = self._storages.setdefault((tensor.data_ptr(), tensor.nbytes, tensor.dtype), _Memory(tensor))
+            return sys.modules["torch"].as_strided, (memory, tuple(tensor.shape), tensor.stride())
+        is_whole = is_dense and tensor.nbytes == tensor.untyped_storage().nbytes()
+        return (tensor if is_whole else _alone(tensor)).__reduce_ex__(pickle.HIGHEST_PROTOCOL)
 
 
 def is_pickled_by_value(module: str) -> bool:

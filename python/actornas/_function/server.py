@@ -28,6 +28,7 @@ from .spawn import FreshProcesses
 COMMAND = ["sh", "-c", 'eval "${ACTORNAS_RELAY:?only actornas.search can continue the search of a function}"']
 
 _VARIABLES = ("NAS_CHANNEL", "NAS_ARCHITECTURE", "NAS_ARCHITECTURE_FILE", "NAS_TRIAL_DIRECTORY", "NAS_DEVICE")
+_SECRETS = ("NAS_TOKEN", "NAS_API_KEY", "NAS_TLS_KEY")  # nas gives a trial none of them
 _TICK_SECONDS = 0.05
 _SIGN_SECONDS = 0.5
 
@@ -167,6 +168,7 @@ class FunctionServer:
             for one in (relay, *self._children.values()):
                 one.close()
             os.environ.update(relay.variables)
+            _set_variables(relay.variables)
             out, err = text_stream(1), text_stream(2)
             with contextlib.redirect_stdout(out), contextlib.redirect_stderr(err):
                 reset_fork()
@@ -242,7 +244,7 @@ def _ending_with(relay: _Relay) -> Iterator[threading.Event]:
 
 
 def _set_variables(source: Mapping[str, str]) -> None:
-    for name in _VARIABLES:
+    for name in _VARIABLES + _SECRETS:
         if name in source:
             os.environ[name] = source[name]
         else:

@@ -45,7 +45,7 @@ class FreshProcesses:
         # The pickler fills its collections while it writes the calls.
         pickler.dump((calls, pickler.definitions, pickler.imports, pickler.sources))
         with (self._folder / "function").open("wb") as file:
-            pickle.dump(Surroundings(state), file)
+            pickle.dump(Surroundings(state, sys.argv), file)
             file.write(pickler.buffer.getbuffer())
         for path in edited_files(own_modules().values()):
             calls.notes.add_warning(

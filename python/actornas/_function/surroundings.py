@@ -15,12 +15,12 @@ from .module_state import LateImports, ModuleState
 class Surroundings:
     """The caller's folder, import path, arguments and modules."""
 
-    def __init__(self, state: ModuleState) -> None:
+    def __init__(self, state: ModuleState, arguments: list[str]) -> None:
         script = vars(sys.modules["__main__"])
         self.state, self.script, self.names = state, script.get("__file__"), set(script)
         self._folder = self._copy = os.getcwd()
         self._path = [os.path.abspath(entry) for entry in map(str, sys.path) if not _is_installed(entry)]
-        self._arguments = sys.argv
+        self._arguments = arguments
 
     def move_to(self, copy: Path) -> None:
         """Lets a copy of the folder replace it. Folders outside come last in the import path."""

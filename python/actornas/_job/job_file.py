@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING, Any
 
 from .._client.diagnostics import warn
 from .._function import module_state
-from .._function.changed_variables import changed_variables, value_of
+from .._function.changed_variables import changed_variables, node_arguments, value_of
 from .._function.pickling import ClusterPickler
 from .._function.surroundings import Surroundings
 from .._runtime import torch_settings
@@ -50,18 +50,19 @@ class Header:
     sources: dict[str, str]
     proof: Proof | None
 
-    def differences(self) -> list[str]:
-        """Compares the modules that this process has imported."""
+    def other_packages(self) -> list[str]:
+        """Compares the packages that this process has imported."""
         versions = _versions(name for name in self.packages if name in sys.modules)
-        sources = _sources(name for name in self.sources if sys.modules.get(name))
         return [
-            *(
-                f"{name} {own} where the caller has {self.packages[name]}"
-                for name, own in versions.items()
-                if own != self.packages[name]
-            ),
-            *(f"another module {name}" for name, own in sources.items() if own != self.sources[name]),
+            f"{name} {own} where the caller has {self.packages[name]}"
+            for name, own in versions.items()
+            if own != self.packages[name]
         ]
+
+    def other_modules(self) -> list[str]:
+        """Compares the user's modules that this process has imported."""
+        sources = _sources(name for name in self.sources if sys.modules.get(name))
+        return [f"another module {name}" for name, own in sources.items() if own != self.sources[name]]
 
 
 def write(job: Provable, device: torch.device, file: Path) -> str:
@@ -82,7 +83,11 @@ def write(job: Provable, device: torch.device, file: Path) -> str:
     ]
     proof = Proof.of(job, device)
     header = Header(
-        Surroundings(state), _python() * bool(seen.codes), _versions({"torch", *packages}), _sources(modules), proof
+        Surroundings(state, node_arguments()),
+        _python() * bool(seen.codes),
+        _versions({"torch", *packages}),
+        _sources(modules),
+        proof,
     )
     with file.open("wb") as content:
         pickle.dump(header, content)
@@ -92,10 +97,10 @@ def write(job: Provable, device: torch.device, file: Path) -> str:
 
 
 def read(file: Path) -> tuple[Any, list[str]]:
-    """Returns the job, and the differences from the caller that have not changed its loss.
+    """Returns the job, and the other versions of packages, which have not changed its loss.
 
     Raises:
-        OtherResultError: This node cannot load the job, or has another loss than the caller.
+        OtherResultError: This node cannot load the job, or has other code or another loss than the caller.
     """
     with file.open("rb") as content:
         header = pickle.load(content)
@@ -129,11 +134,17 @@ def read(file: Path) -> tuple[Any, list[str]]:
             f"This node has the loss {loss:.6g} on a batch where the caller has {header.proof.loss:.6g}."
             + (_having(header) or " Check the files and the environment variables that your code reads")
         )
-    return job, header.differences()
+    if modules := header.other_modules():
+        raise OtherResultError(
+            f"This node has {', and '.join(modules)} than the caller. "
+            "Copy the caller's there, or call from a folder that contains it"
+        )
+    return job, header.other_packages()
 
 
 def _having(header: Header) -> str:
-    return f" It has {', and '.join(found)}." if (found := header.differences()) else ""
+    found = header.other_packages() + header.other_modules()
+    return f" It has {', and '.join(found)}." if found else ""
 
 
 def _python() -> str:
