@@ -62,12 +62,12 @@ public record ProgramSettings(
   }
 
   /**
-   * Checks that the program exists and is executable.
+   * Checks that the program exists and is executable, and that its variables are set.
    *
    * @throws ProgramMissingException if not
    */
   public void requireProgram(Map<String, String> environment) {
-    var _ = commandLine(environment).resolve(command);
+    var _ = commandLine(environment).resolve(SecretVariables.filled(command, System.getenv()));
   }
 
   /** Finds commands as a shell would in the start folder, with the program's variables. */

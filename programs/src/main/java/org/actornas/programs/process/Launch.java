@@ -19,6 +19,7 @@ import org.actornas.programs.command.CommandTemplate;
 import org.actornas.programs.command.DirectoryPlaceholder;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.command.ProgramSettings.WorkingDirectory;
+import org.actornas.programs.command.SecretVariables;
 import org.actornas.programs.trial.TrialFileNames;
 import org.actornas.runs.KeptFiles;
 
@@ -125,12 +126,14 @@ public final class Launch {
       command.addAll(paths.arguments());
     }
     ProcessBuilder builder =
-        new ProcessBuilder(command).directory((runsInStart ? start : own).toFile());
+        new ProcessBuilder(SecretVariables.filled(command, System.getenv()))
+            .directory((runsInStart ? start : own).toFile());
     Map<String, String> variables = builder.environment();
     // Turn off Python's output buffering, so that intermediate results arrive immediately.
     variables.putIfAbsent("PYTHONUNBUFFERED", "1");
     variables.putAll(environment);
     OF_OUTER_TRIAL.forEach(variables::remove);
+    SecretVariables.OURS.forEach(variables::remove);
     if (runsInStart) {
       variables.put("PWD", start.toString());
     } else if (paths.hasModule()) {

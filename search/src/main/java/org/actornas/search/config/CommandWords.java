@@ -3,14 +3,17 @@ package org.actornas.search.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.actornas.programs.command.SecretVariables;
 
 /** Reads a program and its arguments from a list or from one text. */
 final class CommandWords {
@@ -20,7 +23,7 @@ final class CommandWords {
   private static final Pattern PART =
       Pattern.compile(
           "(?Us)\\\\\\n|(?<blank>\\s+)|'(?<single>[^']*)'"
-              + "|\"(?<quoted>(?:[^\"\\\\]++|\\\\.)*+)\"|\\\\(?<escaped>.)|(?<plain>.)");
+              + "|\"(?<quoted>(?:[^\"\\\\]++|\\\\.)*+)\"|\\\\(?<escaped>.)|(?<plain>\\$\\{env:\\w+}|.)");
 
   private static final Pattern ASSIGNMENT = Pattern.compile("\\s*\\w+=");
 
@@ -39,6 +42,34 @@ final class CommandWords {
     return config.getValue(key) instanceof ConfigList list
         ? list.stream().map(CommandWords::argument).toList()
         : Stream.of(config.getString(key).split("\\s+")).filter(word -> !word.isEmpty()).toList();
+  }
+
+  /** Replaces the values of secret variables in a command by their names. */
+  static Config withoutSecrets(Config config, Map<String, String> environment) {
+    if (!config.hasPath(ConfigCheck.COMMAND)) {
+      return config;
+    }
+    ConfigValue command = config.getValue(ConfigCheck.COMMAND);
+    if (!(command instanceof ConfigList words)) {
+      return config.withValue(ConfigCheck.COMMAND, withoutSecrets(command, environment));
+    }
+    List<ConfigValue> hidden =
+        words.stream().map(word -> withoutSecrets(word, environment)).toList();
+    return hidden.equals(List.copyOf(words))
+        ? config
+        : config.withValue(
+            ConfigCheck.COMMAND,
+            ConfigValueFactory.fromIterable(hidden).withOrigin(words.origin()));
+  }
+
+  private static ConfigValue withoutSecrets(ConfigValue word, Map<String, String> environment) {
+    if (!(word.unwrapped() instanceof String text)) {
+      return word;
+    }
+    String hidden = SecretVariables.hidden(text, environment);
+    return hidden.equals(text)
+        ? word
+        : ConfigValueFactory.fromAnyRef(hidden).withOrigin(word.origin());
   }
 
   private static String argument(ConfigValue value) {

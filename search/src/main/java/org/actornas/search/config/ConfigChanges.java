@@ -24,6 +24,7 @@ public record ConfigChanges(String file, String commandLine) {
             WorkerCount.resolve(
                 commandLine.withFallback(layers.file).withFallback(WorkerCount.ONE),
                 layers.resolving));
+    all = CommandWords.withoutSecrets(all, System.getenv());
     if (all.hasPath(CORPUS) && !all.getString(CORPUS).equals(ConfiguredCorpus.GLOSSES)) {
       Path text = Path.of(all.getString(CORPUS)).toAbsolutePath().normalize();
       all = all.withValue(CORPUS, WrittenValue.plain(text.toString(), ResolvedConfig.MACHINE));

@@ -40,7 +40,8 @@ record ConfigCheck(ConfigLayers layers, ConfigMessages messages, Origin origin) 
     List<ConfigProblem> problems = messages.problems();
     Config merged = merged();
     Config values =
-        withProgramDefaults(origin == Origin.ACCEPTED ? merged : withCommandAsList(merged));
+        withProgramDefaults(
+            origin == Origin.ACCEPTED ? merged : withoutSecrets(withCommandAsList(merged)));
     Optional<SearchConfig> read = SearchKeys.read(values, problems);
     boolean isNew = origin == Origin.USER && layers.stored.isEmpty();
     if (isNew || (read.isPresent() && changesDecisions(values))) {
@@ -131,6 +132,17 @@ record ConfigCheck(ConfigLayers layers, ConfigMessages messages, Origin origin) 
           .add(new ConfigProblem(COMMAND, text, place, String.valueOf(e.getMessage())));
       return config;
     }
+  }
+
+  /** A stored command stays as it is, because it is a part of its run's identity. */
+  private Config withoutSecrets(Config config) {
+    Config stored = origin == Origin.RUN && layers.stored.isEmpty() ? layers.file : layers.stored;
+    boolean isStored =
+        stored.isResolved()
+            && stored.hasPath(COMMAND)
+            && config.hasPath(COMMAND)
+            && stored.getValue(COMMAND).equals(config.getValue(COMMAND));
+    return isStored ? config : CommandWords.withoutSecrets(config, System.getenv());
   }
 
   /**

@@ -2,6 +2,7 @@ package org.actornas.search.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
@@ -12,6 +13,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.actornas.programs.command.SecretVariables;
 
 /**
  * The sources of a study as HOCON, without any default. They keep their substitutions of other
@@ -55,9 +57,22 @@ public record GivenSources(
   }
 
   private static String text(Config source) {
+    String text =
+        SUBSTITUTION
+            .matcher(hocon(storable(source).root()))
+            .replaceAll(found -> Matcher.quoteReplacement(selfContained(found)));
     return SUBSTITUTION
-        .matcher(hocon(storable(source).root()))
-        .replaceAll(found -> Matcher.quoteReplacement(selfContained(found)));
+        .matcher(text)
+        .replaceAll(found -> Matcher.quoteReplacement(withoutSecrets(found)));
+  }
+
+  private static String withoutSecrets(MatchResult found) {
+    if (found.group(2) != null) {
+      return found.group();
+    }
+    String value = ConfigFactory.parseString("v = " + found.group()).getString("v");
+    String hidden = SecretVariables.hidden(value, System.getenv());
+    return hidden.equals(value) ? found.group() : ConfigUtil.quoteString(hidden);
   }
 
   /** Replaces an environment variable by its value. */
