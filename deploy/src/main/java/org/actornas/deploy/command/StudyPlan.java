@@ -119,7 +119,7 @@ record StudyPlan(StudyRecord record, Map<String, StudyRun> searches, SearchPlann
    * @param start the folder that has the user's files
    */
   Map<Method, String> requireStrategies(Path start, Optional<Path> study)
-      throws InvalidConfigException, SearchFailedException {
+      throws InvalidConfigException, SearchFailedException, CommandException, IOException {
     Map<Method, String> code = new LinkedHashMap<>();
 
     Set<Method> seen = new HashSet<>();
@@ -135,6 +135,9 @@ record StudyPlan(StudyRecord record, Map<String, StudyRun> searches, SearchPlann
         SearchConfig settings =
             planner.variant(run).with("nas." + StartFolder.KEY, start.toString()).settings();
         if (open.contains(run.method())) {
+          if (study.isPresent()) {
+            CopiedRun.ofThisUser().requireConsent(study.get(), settings, _ -> false);
+          }
           OwnStrategy.require(settings);
         }
         OwnStrategy.fingerprint(settings).ifPresent(hash -> code.put(run.method(), hash));
