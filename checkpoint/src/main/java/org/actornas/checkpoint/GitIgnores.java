@@ -3,8 +3,10 @@ package org.actornas.checkpoint;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.eclipse.jgit.ignore.IgnoreNode;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,15 @@ public final class GitIgnores {
         top == null || top.equals(folder)
             ? new GitIgnores(folder, null, weakest)
             : of(folder.resolveSibling(""), weakest));
+  }
+
+  /** Keeps all files of a folder out of {@code git add}, unless it has rules of its own. */
+  public static void hide(Path folder) throws IOException {
+    try {
+      Files.writeString(folder.resolve(".gitignore"), "*\n", StandardOpenOption.CREATE_NEW);
+    } catch (FileAlreadyExistsException e) {
+      // the user's rules stay
+    }
   }
 
   public GitIgnores in(Path inner) throws IOException {

@@ -31,7 +31,10 @@ public record Project(Path folder) {
 
   public ProjectFiles files() throws IOException {
     return new ProjectFiles(
-        folder, file -> file.endsWith("lab.txt"), List.of(folder.resolve("sent")));
+        folder,
+        file -> file.endsWith("lab.txt"),
+        List.of(folder.resolve("sent")),
+        List.of("--rows=given.csv", "a folder"));
   }
 
   public List<String> taken() throws IOException {

@@ -3,12 +3,15 @@ package org.actornas.deploy.command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.actornas.cluster.client.ClusterClient;
 import org.actornas.cluster.client.ClusterException;
+import org.actornas.programs.files.Credentials;
 import org.actornas.programs.supernet.Caller;
 import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.snapshots.SnapshotArchive;
@@ -16,6 +19,7 @@ import org.actornas.search.config.SearchConfig;
 import org.actornas.search.problem.SentData;
 import org.actornas.search.problem.SnapshotKind;
 import org.actornas.search.text.FailureText;
+import org.actornas.search.text.Printable;
 
 /** Sends the files that {@code evaluation.data} names to a cluster. */
 record DataUpload(ClusterClient client, Consumer<String> lines) {
@@ -47,11 +51,30 @@ record DataUpload(ClusterClient client, Consumer<String> lines) {
               .formatted(data.missing().get(0), data.project()));
     }
     try {
-      return send(data.archive(client::isTokenFile), data);
+      return send(SnapshotArchive.of(data.project(), withoutCredentials(data)), data);
     } catch (IOException e) {
       throw new CommandException(
           ExitCode.CONFIGURATION, "evaluation.data can't be read: " + FailureText.of(e), e);
     }
+  }
+
+  private List<Path> withoutCredentials(SentData data) throws IOException, CommandException {
+    List<Path> sent = new ArrayList<>();
+    List<Path> named = data.paths();
+    for (Path file : data.files()) {
+      String name = Printable.of(data.project().relativize(file).toString());
+      if (Files.isDirectory(file) || !(Credentials.areIn(file) || client.isTokenFile(file))) {
+        sent.add(file);
+      } else if (named.contains(file)) {
+        throw new CommandException(
+            ExitCode.CONFIGURATION,
+            "evaluation.data names %s, which holds a credential, and so is not sent. Put that file into the folder of each worker node, and remove it from this key"
+                .formatted(name));
+      } else {
+        lines.accept("  left out (a credential): " + name);
+      }
+    }
+    return sent;
   }
 
   private String send(SnapshotArchive archive, SentData data)

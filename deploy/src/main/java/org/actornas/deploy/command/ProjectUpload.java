@@ -68,7 +68,7 @@ final class ProjectUpload {
       throws CommandException, ClusterException, InterruptedException {
     try {
       Optional<ProjectFiles> files =
-          search.sendsSnapshot() ? chosen(project, data) : Optional.empty();
+          search.sendsSnapshot() ? Optional.of(chosen(search, project, data)) : Optional.empty();
       List<Path> taken = files.map(ProjectFiles::taken).orElse(List.of());
       ScriptHash script =
           new ScriptHash(
@@ -110,11 +110,9 @@ final class ProjectUpload {
                                     .formatted(Printable.of(place)))
                             .line()));
       } else if (files.isPresent()) {
-        lines.accept(
-            Diagnostic.warning(
-                    "code-not-sent",
-                    "the code is not sent, because only a core node takes it. " + OWN_COPY)
-                .line());
+        throw new CommandException(
+            ExitCode.CLUSTER_REJECTED,
+            "only a core node takes code, and this node is none. Name a core node with --core");
       }
       return version.text();
     } catch (IOException e) {
@@ -177,21 +175,30 @@ final class ProjectUpload {
     return Map.of();
   }
 
-  private Optional<ProjectFiles> chosen(Path project, List<Path> data) throws IOException {
+  private ProjectFiles chosen(SearchConfig search, Path project, List<Path> data)
+      throws IOException, CommandException {
     GitView.refusal(project)
         .ifPresent(refusal -> lines.accept(Diagnostic.warning("git-failed", refusal).line()));
-    ProjectFiles files = new ProjectFiles(project, client::isTokenFile, data);
-    files
-        .excess()
-        .ifPresent(
-            limit ->
-                lines.accept(
-                    Diagnostic.warning(
-                            "code-not-sent",
-                            "the code is not sent, because %s has more than %s, most of it in %s. %s. To send the code, name the rest in .gitignore"
-                                .formatted(project, limit, largest(project, files), OWN_COPY))
-                        .line()));
-    return Optional.of(files).filter(all -> all.excess().isEmpty());
+    Stream<String> choices =
+        search.space().decisions().stream()
+            .flatMap(decision -> decision.choices().stream())
+            .map(String::valueOf);
+    List<String> arguments = Stream.concat(search.command().stream(), choices).toList();
+    ProjectFiles files = new ProjectFiles(project, client::isTokenFile, data, arguments);
+    if (files.excess().isPresent()) {
+      throw new CommandException(
+          ExitCode.CONFIGURATION,
+          "the code in %s has more than %s, most of it in %s. Name data in evaluation.data, and what the program does not need in .gitignore. If the worker nodes share your folder, set evaluation.snapshot = false"
+              .formatted(project, files.excess().orElseThrow(), largest(project, files)));
+    }
+    String script = new ScriptHash(search.command(), project, files::isCredential).text();
+    if (!script.isEmpty()) {
+      throw new CommandException(
+          ExitCode.CONFIGURATION,
+          "the command uses %s, which holds a key or a password, and so is not sent. Let it read an environment variable, and set that on the worker nodes"
+              .formatted(Printable.of(script.replaceFirst("@\\w+$", ""))));
+    }
+    return files;
   }
 
   private static String largest(Path project, ProjectFiles files) {

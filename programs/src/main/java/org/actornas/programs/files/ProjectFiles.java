@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,16 +33,18 @@ import org.actornas.runs.CodeVersion;
 public final class ProjectFiles {
   private static final int MOST_FILES = 10_000;
   private static final long DATA_BYTES = 5L << 20;
+  private static final long SETTINGS_BYTES = 64 << 10;
   private static final int DATA_FILES = 1_000;
   private static final int MOST_VISITS = 200_000;
   private static final String DATA = "large data";
   private static final String HIDDEN = "hidden";
+  private static final String SECRET = "a credential";
+  private static final String UNNAMED = "neither code, tracked nor named; evaluation.data sends it";
 
   private static final Pattern SOURCE =
       Pattern.compile(
           CommandPaths.CODE.pattern()
-              + "|.+\\.(ya?ml|toml|conf|cfg|ini|gin|pyx|c|cc|cpp|cu|h|hpp|rs|go|m|scala|class)|Makefile");
-  private static final Pattern SECRET = Pattern.compile("(http-)?token|.+\\.(key|pem)");
+              + "|.+\\.(ya?ml|toml|conf|cfg|ini|gin|pyx|c|cc|cpp|cu|h|hpp|rs|go|m|scala|class|so)|Makefile");
   private static final Pattern LOGS =
       Pattern.compile(".+\\.log|(nohup|slurm-.+)\\.out|report\\.html");
   private static final Set<String> ENVIRONMENTS = Set.of("node_modules", "site-packages");
@@ -56,18 +59,57 @@ public final class ProjectFiles {
   /** The endings of the large data, in the order in which it was found. */
   private final List<String> data = new ArrayList<>();
 
+  /** The taken files that may go only if something names them. */
+  private final Set<Path> needName = new HashSet<>();
+
   private int visits;
 
   /**
    * @param isSecret whether a file holds the cluster's token
    * @param sentApart the files and folders that travel in a snapshot of data
+   * @param arguments the words that the program may get, from its command or as choices
    */
-  public ProjectFiles(Path project, Predicate<Path> isSecret, List<Path> sentApart)
+  public ProjectFiles(
+      Path project, Predicate<Path> isSecret, List<Path> sentApart, List<String> arguments)
       throws IOException {
     this.sentApart = sentApart;
     this.project = project;
     this.isSecret = isSecret;
     visit(project, GitView.of(project), "");
+    leaveOutUnnamed(arguments);
+  }
+
+  private void leaveOutUnnamed(List<String> arguments) throws IOException {
+    NamedFiles named = new NamedFiles();
+    arguments.forEach(named::addArgument);
+    Set<Path> unnamed = new HashSet<>(taken);
+    unnamed.retainAll(needName);
+    List<Path> naming = taken.stream().filter(file -> !unnamed.contains(file)).toList();
+    do { // a named file of settings may name further files
+      for (Path file : naming) {
+        if (namesFiles(file)) {
+          named.addSource(file);
+        }
+      }
+      naming = unnamed.stream().filter(file -> named.has(project.relativize(file))).toList();
+      naming.forEach(unnamed::remove);
+    } while (!naming.isEmpty());
+    unnamed.forEach(file -> leftOut.put(file, UNNAMED));
+    // The folder stays, because the program may write to it.
+    taken.replaceAll(file -> unnamed.contains(file) ? file.resolveSibling("") : file);
+    List<Path> distinct = taken.stream().filter(path -> !path.equals(project)).distinct().toList();
+    taken.clear();
+    taken.addAll(distinct);
+  }
+
+  private static boolean namesFiles(Path file) {
+    boolean isSettings = name(file).endsWith(".json") && file.toFile().length() < SETTINGS_BYTES;
+    return Files.isRegularFile(file) && (isSource(file) || isSettings || Files.isExecutable(file));
+  }
+
+  /** Whether a file stays behind because it holds a credential. */
+  public boolean isCredential(Path file) {
+    return SECRET.equals(leftOut.get(file));
   }
 
   /** The files and the empty folders, in a fixed order. */
@@ -128,6 +170,9 @@ public final class ProjectFiles {
         reason = enter(path, git, Files.exists(path.resolve(".git")) ? "" : unwanted);
       } else if (reason.isEmpty()) {
         taken.add(path);
+        if (!isSource(path) && !git.tracks(path)) {
+          needName.add(path);
+        }
       }
       if (!reason.isEmpty()) {
         leftOut.put(path, reason);
@@ -191,8 +236,8 @@ public final class ProjectFiles {
     if (Files.isDirectory(path)) {
       return Files.isSymbolicLink(path) ? ofFolder(path) : "";
     }
-    if (SECRET.matcher(name(path)).matches() || isSecret.test(path)) {
-      return "a secret";
+    if (Credentials.areIn(path) || isSecret.test(path)) {
+      return SECRET;
     }
     return Files.size(path) > DATA_BYTES && !isSource(path) ? DATA : "";
   }

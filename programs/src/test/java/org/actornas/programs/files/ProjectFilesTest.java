@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ProjectFilesTest {
@@ -63,6 +64,7 @@ class ProjectFilesTest {
         .with(
             "a.tmp", "top.py", "outer.py", "in/top.py", "in/a.tmp", "in/kept.tmp", "in/build/a.py")
         .write("in/.gitignore", "!kept.tmp");
+    project.write("train.py", "open('a.tmp'), open('in/kept.tmp')");
     assertThat(project.taken()).containsExactly("in/kept.tmp", "in/top.py", "train.py");
   }
 
@@ -70,6 +72,7 @@ class ProjectFilesTest {
   void a_folder_of_data_stays_behind_whole_and_code_beside_data_travels() throws IOException {
     project.with(
         "shards/small.bin", "text/val.bin", "text/prepare.py", "labels.csv", "images/load.py");
+    project.write("train.py", "read('labels.csv', 'shards', 'text', 'images')");
     project.large("shards/large.bin", 6);
     project.large("text/train.bin", 6);
     for (int i = 0; i <= 1000; i++) {
@@ -80,6 +83,64 @@ class ProjectFilesTest {
     assertThat(project.files().excess()).isEmpty();
     project.large("all.jar", 51);
     assertThat(project.files().excess()).contains("50 MiB");
+  }
+
+  @Test
+  void a_file_that_is_no_code_travels_only_if_something_names_it() throws IOException {
+    project.with("customers.csv", "notes", "data/private.csv", "given.csv", "a folder/x.bin");
+    project.with("my rows.csv", "fold_1.npy", "images/cat/1.png", "vocab.txt", "test.tsv");
+    project.write("train.py", "data = read('my rows.csv', f'fold_{n}.npy', 'images', 'a.json')");
+    project.write("a.json", "{\"words\": \"vocab.txt\"}");
+    project.write("run.sh", "wc -l $HERE/test.tsv");
+
+    assertThat(project.taken())
+        .containsExactlyInAnyOrder(
+            "train.py",
+            "run.sh",
+            "a.json",
+            "data",
+            "given.csv",
+            "a folder/x.bin",
+            "my rows.csv",
+            "fold_1.npy",
+            "images/cat/1.png",
+            "vocab.txt",
+            "test.tsv");
+    assertThat(project.files().leftOut()).containsKey(project.folder().resolve("customers.csv"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          true  | id_rsa            | anything
+          true  | prod.env          | A=b
+          true  | secrets.yaml      | a: b
+          true  | client_secret_1.json | {}
+          true  | token.txt         | anything
+          true  | deploy            | -----BEGIN OPENSSH PRIVATE KEY-----<n>b3Blbn
+          true  | gcp.json          | {"k": "-----BEGIN PRIVATE KEY-----\\nMIIE"}
+          true  | config.yaml       | api_key: made-up-value
+          true  | config.toml       | url = "postgres://anna:hunter22@db/rows"
+          true  | env.sh            | export WANDB_API_KEY=0123456789abcdef0123456789
+          true  | upload.py         | login("hf_<30>")
+          false | id_rsa.pub        | ssh-rsa AAAA
+          false | secrets.py        | token = os.environ["HF_TOKEN"]
+          false | model.py          | token = tokenizer_for_model_v2_large.encode(text)
+          false | tokenizer.json    | {"pad_token": "endoftext", "password": 12345678}
+          false | config.yaml       | api_key: ${oc.env:KEY}<n>token: MY_VARIABLE<n>password: null
+          false | mails.csv         | 1,my password: abcdefgh123
+          false | secret_garden.txt | Chapter 1
+          """)
+  void a_credential_stays_behind_although_the_code_names_it(
+      boolean isCredential, String name, String content) throws IOException {
+    Path file = project.write(name, content.replace("<n>", "\n").replace("<30>", "a".repeat(34)));
+    project.write("train.py", "open('%s')".formatted(name));
+
+    assertThat(project.files().isCredential(file)).isEqualTo(isCredential);
+    assertThat(project.taken().contains(name)).isEqualTo(!isCredential);
   }
 
   @Test
@@ -125,6 +186,7 @@ class ProjectFilesTest {
     new Project(dir).write("personal", "credentials.txt\n");
     git(project.folder(), "config", "core.excludesFile", dir.resolve("personal").toString());
     project.with("result.json", "build/made.py", ".config/cache", "credentials.txt");
+    project.write("train.py", "read('own.json', 'result.json', 'a.tmp')");
     project.write(".gitignore", "*.json\nbuild/\n");
     project.write("lib/.gitignore", "*.tmp\n");
 

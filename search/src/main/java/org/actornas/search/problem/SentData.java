@@ -7,9 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.search.config.SearchConfig;
 
 /** The files and folders that {@code evaluation.data} names, in one project. */
@@ -42,23 +40,19 @@ public record SentData(SearchConfig search, Path project) {
 
   /**
    * Lists the files and folders, also behind links. Stops after one more than {@link #MOST_FILES}.
-   *
-   * @param isSecret whether a file holds the cluster's token
    */
-  public SnapshotArchive archive(Predicate<Path> isSecret) throws IOException {
+  public List<Path> files() throws IOException {
     List<Path> files = new ArrayList<>();
     for (Path path : paths()) {
       try (Stream<Path> inside = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
         inside
-            .filter(
-                file ->
-                    Files.isDirectory(file) || (Files.isRegularFile(file) && !isSecret.test(file)))
+            .filter(file -> Files.isDirectory(file) || Files.isRegularFile(file))
             .limit(MOST_FILES + 1L - files.size())
             .forEach(files::add);
       } catch (UncheckedIOException e) {
         throw e.getCause();
       }
     }
-    return SnapshotArchive.of(project, files.stream().sorted().toList());
+    return files.stream().sorted().toList();
   }
 }

@@ -21,6 +21,7 @@ import org.actornas.protocol.transfer.TransferSettings;
 import org.actornas.protocol.transfer.WeightsServer;
 import org.actornas.protocol.weights.WeightsAddress;
 import org.actornas.runs.CodeVersion;
+import org.actornas.runs.snapshots.SnapshotArchive;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.SearchConfig;
@@ -71,7 +72,9 @@ class ArrivingSnapshotTest {
     Files.writeString(Files.createDirectories(dir.resolve("user/data")).resolve("rows.csv"), "1,2");
     ConfigSources sources = sources("[./data/, data/rows.csv]");
     SentData data = new SentData(sources.resolve().settings(), dir.resolve("user"));
-    CodeVersion sent = SavedSnapshot.in(dir.resolve("core/data"), data.archive(any -> false));
+    CodeVersion sent =
+        SavedSnapshot.in(
+            dir.resolve("core/data"), SnapshotArchive.of(data.project(), data.files()));
     zip = sent.in(dir.resolve("core/data"));
     search = sources.option("a test", "run.data", sent.text()).resolve().on(1).settings();
     Duration patience = Duration.ofSeconds(20);

@@ -1,0 +1,93 @@
+package org.actornas.programs.files;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.actornas.programs.command.CommandPaths;
+import org.actornas.programs.command.SecretVariables;
+
+/** Recognizes the files that hold a credential, by their names and by their content. */
+public final class Credentials {
+  private static final Pattern NAME =
+      Pattern.compile(
+          "(?i)id_(rsa|dsa|ecdsa|ed25519)(?!.*\\.pub).*|.+\\.(key|pem|p12|pfx|jks|keystore|ppk|kdbx|tfvars|tfstate)"
+              + "|.*\\.env|\\.env\\..+|\\.envrc|[._]netrc|\\.(pypirc|npmrc|pgpass|git-credentials|s3cfg|boto|htpasswd)"
+              + "|kaggle\\.json|kubeconfig|rclone\\.conf|stored_tokens"
+              + "|(.*[._-])?(credentials?|secrets?|passwords?|api[_-]?keys?|service[_-]?account)"
+              + "([_-][^.]*)?(\\.(json|ya?ml|toml|ini|cfg|conf|properties))?"
+              + "|((http|hf|access|auth|api|github|wandb)[_-])?token(\\.(txt|json))?"
+              + "|(api[_-]?key|credentials|password|secret)\\.txt");
+
+  private static final Set<String> FOLDERS =
+      Set.of(".ssh", ".aws", ".azure", ".gnupg", ".kube", ".docker");
+
+  private static final Pattern SETTINGS =
+      Pattern.compile("(?i).+\\.(json|ya?ml|toml|ini|cfg|conf|gin|properties)|Makefile");
+
+  /** A longer file of settings is data, such as a vocabulary or a table. */
+  private static final int LONGEST_SETTINGS = 64 << 10;
+
+  private static final int LONGEST_CODE = 1 << 20;
+
+  private static final Pattern PRIVATE_KEY =
+      Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY[A-Z ]*-----(\\r?\\n|\\\\n)[\\w/+]");
+
+  /** Matches the start of an assignment to a name such as {@code api_key}, but not pad_token. */
+  private static final String ASSIGNMENT =
+      "(?i)(?:api[_-]?key|(?:secret|access|private)[_-]?key|secret|passw(?:or)?d"
+          + "|(?:(?<![\\w-])|(?:hf|hub|auth|api|access|refresh|github|gitlab|wandb|bot|nas)[_-])token)"
+          + "[\"']?]?[ \\t]*[:=][ \\t]*";
+
+  /** Leaves out numbers, paths and the names of variables. */
+  private static final Pattern IN_SETTINGS =
+      Pattern.compile(
+          ASSIGNMENT + "[\"']?(?!(?-i:[A-Z_]+|[\\d.]+)[\"'\\s,}]|[./~])[\\w/+=.!@#%*-]{8}");
+
+  /** Code also assigns expressions and placeholders, so only a literal with a digit counts. */
+  private static final Pattern IN_CODE =
+      Pattern.compile(
+          ASSIGNMENT
+              + "[\"']?(?=[\\w/+=-]*\\d)(?=[\\w/+=-]*[a-z])[a-z0-9][\\w/+=-]{19,}+(?![(.\\[])");
+
+  private Credentials() {}
+
+  public static boolean areIn(Path file) throws IOException {
+    String name = String.valueOf(file.getFileName());
+    String folder = String.valueOf(file.resolveSibling("").getFileName());
+    if (FOLDERS.contains(folder)) {
+      return true;
+    }
+    if (CommandPaths.CODE.matcher(name).matches() || name.endsWith(".ipynb")) {
+      return hasOne(start(file, LONGEST_CODE), IN_CODE);
+    }
+    if (NAME.matcher(name).matches()) {
+      return true;
+    }
+    if (Files.size(file) > LONGEST_SETTINGS) {
+      return false;
+    }
+    String text = start(file, LONGEST_SETTINGS);
+    if (SETTINGS.matcher(name).matches()) {
+      return hasOne(text, IN_SETTINGS);
+    }
+    // Rows of data may quote a key, so any other file counts only if it begins with one.
+    return PRIVATE_KEY.matcher(text).lookingAt()
+        || SecretVariables.KNOWN_FORM.matcher(text).lookingAt();
+  }
+
+  private static boolean hasOne(String text, Pattern assignment) {
+    return PRIVATE_KEY.matcher(text).find()
+        || SecretVariables.KNOWN_FORM.matcher(text).find()
+        || assignment.matcher(text).find();
+  }
+
+  static String start(Path file, int bytes) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(bytes), StandardCharsets.UTF_8);
+    }
+  }
+}
