@@ -74,6 +74,18 @@ class SavedModelTest(unittest.TestCase):
         self.assertAlmostEqual(answer["saved"]["loss"], saved(X + 0.5).square().mean().item(), places=3)
         self.assertAlmostEqual(answer["numbers"]["test_loss"], saved(X + 1).square().mean().item(), places=3)
 
+    def test_an_extract_that_decides_one_row_otherwise_ends_no_search(self):
+        def evaluate(model, choices, batch):
+            scores = model(batch[0], choices)[:, 0]
+            return {"accuracy": (scores >= model.layer(batch[0])[:, 0].median()).float().mean()}
+
+        def rounded(model, choices):
+            small = narrow(model, choices)
+            small.bias.data -= 1e-4
+            return small
+
+        self.assertIn("differs from the supernet", doubts(honest(model=Wide, extract=rounded, evaluate=evaluate)))
+
     def test_an_extract_that_fails_ends_the_first_request(self):
         with self.assertRaises(ZeroDivisionError):
             honest(extract=lambda *_: 1 / 0).train(0)

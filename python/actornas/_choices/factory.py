@@ -138,9 +138,9 @@ def architecture_in(choices: Mapping[str, Any]) -> Choices:
     return {name: value for name, value in choices.items() if name not in (RATE, DECAY)}
 
 
-class _Limit(TorchDispatchMode):
+class _Limit(TorchDispatchMode):  # type: ignore[no-untyped-call]
     def __init__(self, most: float) -> None:
-        super().__init__()
+        super().__init__()  # type: ignore[no-untyped-call]
         self._left = most
 
     def __torch_dispatch__(self, func: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:

@@ -25,6 +25,8 @@ from .totals import Numbers, Totals, differ, mean
 _PROGRESS_SECONDS = 0.2
 # A saved model may differ from the supernet by this share, because its sums have another order.
 _ROUNDING = 0.01
+# For this share of the rows, it may then choose another class.
+_NEAR_TIES = 0.03
 _PASS_OWN = "Pass evaluate_saved=lambda saved, batch: {...}"
 # The batches that show whether a number is a mean, and the share by which it may then depend on their size.
 _HALVED_BATCHES, _BY_SIZE = 16, 0.02
@@ -347,13 +349,15 @@ class Server:
         # A time differs between two calls of the same model, and so it proves nothing.
         steady = [name for name in expected if name in found and expected[name] == again[name]]
         if names := [name for name in steady if differ(expected[name], found[name], _ROUNDING)]:
-            self._saved_model_differs(names[0], is_trained=batch is None)
+            rows = len(self._splits["valid"].rows_of(self._seed, 0, self._recipe.eval_batch_size))
+            are_ties = all(_differ_by_few_rows(expected[name], found[name], rows) for name in names)
+            self._saved_model_differs(names[0], may_be_rounding=batch is None or are_ties)
         return evaluate, found if batch == 0 else self._measure(evaluate, "valid", None)
 
-    def _saved_model_differs(self, number: str, is_trained: bool) -> None:
-        """An `extract` that has passed before the search may still round a near tie otherwise."""
+    def _saved_model_differs(self, number: str, may_be_rounding: bool) -> None:
+        """The result of a right `extract` may decide a near tie otherwise. That must not end a search."""
         recipe, text = self._recipe, f"The saved model differs from the supernet in {number}."
-        if recipe.evaluate_saved or (recipe.extract and is_trained):
+        if recipe.evaluate_saved or (recipe.extract and may_be_rounding):
             self._doubts[f"{text} The results of the finals are those of the saved model"] = None
             return
         remedy = "Check extract" if recipe.extract else "Keep all state in parameters and buffers"
@@ -411,6 +415,14 @@ class Server:
             self._channel.send("progress", **keys())
             self._last_progress = time.monotonic()
         return is_due
+
+
+def _differ_by_few_rows(share: float | None, other: float | None, rows: int) -> bool:
+    """Whether both count rows of a batch, as an accuracy does, and few of those differ."""
+    if share is None or other is None:
+        return False
+    are_counts = all(abs(value * rows - round(value * rows)) < _ROUNDING for value in (share, other))
+    return are_counts and round(abs(share - other) * rows) <= 1 + _NEAR_TIES * rows
 
 
 def _common_blocks(first: Learner, second: Learner) -> dict[str, bytearray]:
