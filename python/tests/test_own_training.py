@@ -23,7 +23,7 @@ def job(model=None, x=X, y=0.1 * Y, rate=0.02):
     torch.manual_seed(0)
     model = model or nn.Sequential(LayerChoice([nn.Linear(8, 8), nn.Linear(8, 8)]))
     task = Task(lambda model, batch: F.mse_loss(model(batch[0]), batch[1]), None, None)
-    data = Data({"train": (x, y), "valid": (x + 1e-4, y)}, 32, None)
+    data = Data({"train": (x, y), "valid": (x, y)}, 32, None)
     return Job(model, task, data, functools.partial(optimizer, rate=0.02), None, None, rate=rate)
 
 

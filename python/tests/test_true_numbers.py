@@ -18,6 +18,7 @@ from actornas._job.measuring import Measurement
 from actornas._job.order_check import check_order
 from actornas._job.scoring import Scorer
 from actornas._job.task import Data, Task
+from sklearn.datasets import load_digits
 from sklearn.metrics import f1_score, ndcg_score, roc_auc_score
 from torch import nn
 from torch.nn import functional as F
@@ -164,6 +165,8 @@ class OrderTest(unittest.TestCase):
             DataLoader(TensorDataset(sparse, self.labels), 20),
             DataLoader(TensorDataset(wide[order], self.labels[order]), 20),
             (self.scores.cumsum(0), self.labels),
+            DataLoader(TensorDataset(self.scores.cumsum(0), self.labels), 20),
+            DataLoader(TensorDataset(*map(torch.tensor, load_digits(return_X_y=True))), 64),
         ):
             self.assertEqual(self.grouped(valid, roc_auc_score), set())
 

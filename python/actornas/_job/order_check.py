@@ -41,7 +41,8 @@ def check_order(data: Data, task: Task, model: torch.nn.Module, device: torch.de
     splits, grouped = data.splits(), set()
     if task.evaluate and "valid" not in splits and splits["train"].is_loader:
         order = RowOrder(splits["train"], data.batch_size)
-        poolings = _poolings(splits["train"], order, task, model, device) if order.has_groups() else {}
+        has_groups = order.has_groups(_has_own_batches(data.parts["train"]))
+        poolings = _poolings(splits["train"], order, task, model, device) if has_groups else {}
         if any(pooling is not _Pooling.SAME for pooling in poolings.values()):
             raise ConfigurationError(
                 "The batches of train are groups, such as queries, and rows that are held out of it would mix them. "
@@ -54,7 +55,7 @@ def check_order(data: Data, task: Task, model: torch.nn.Module, device: torch.de
         order = RowOrder(splits[name], data.batch_size)
         if checks_loss and order.is_sorted_by_class():
             _require_same_loss(lambda rows: task.loss(model, to_device(splits["valid"].take(rows), device)), order)
-        if task.evaluate and order.has_groups():
+        if task.evaluate and order.has_groups(_has_own_batches(data.parts[name])):
             _require_one_meaning(name, _poolings(splits[name], order, task, model, device))
             grouped.add(name)
     return frozenset(grouped)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import itertools
+import math
 from collections.abc import Sequence
 from time import monotonic
 
@@ -18,7 +19,7 @@ _COLUMNS_PER_TENSOR = 128
 _ROWS_PER_CLASS = 4
 # The means of random batches give a chi-squared of about 1 for each batch. These lie far beyond chance.
 _CHI_SQUARED_PER_BATCH, _MARGIN = 3, 25
-_TIMES_CHANCE, _MORE_JUMPS = 3, 4
+_STANDARD_ERRORS = 2
 
 
 class RowOrder:
@@ -30,15 +31,16 @@ class RowOrder:
 
     def __init__(self, split: Split, batch_size: int) -> None:
         self._split = split
-        given = [rows for _, _, rows in split.jobs(0, batch_size)]
+        self._given = given = [rows for _, _, rows in split.jobs(0, batch_size)]
         read: dict[int, list[torch.Tensor]] = {}
         end = monotonic() + _SECONDS
         for place in drawn_rows(0, 0, len(given), _MOST_BATCHES):
             if len(read) < _LEAST_BATCHES or monotonic() < end:
                 read[place] = self._tables(given[place])
-        self.batches = [given[place] for place in sorted(read)]
+        self._places = sorted(read)
+        self.batches = [given[place] for place in self._places]
         # For each tensor of a batch, its tables in all batches.
-        self._tensors = [_equally_wide(own) for own in zip(*(read[place] for place in sorted(read)))]
+        self._tensors = [_equally_wide(own) for own in zip(*(read[place] for place in self._places))]
 
     def is_sorted_by_class(self) -> bool:
         """Whether each number that belongs to a row as a whole has a few values, which come one after another."""
@@ -46,24 +48,36 @@ class RowOrder:
         varying = [column for column in labels if len(set(column)) > 1]
         return len(self.batches) > 1 and bool(varying) and all(map(_is_sorted_class, varying))
 
-    def has_groups(self) -> bool:
-        """Whether the rows of a batch belong together, as the candidates for one query do."""
+    def has_groups(self, are_declared: bool) -> bool:
+        """Whether the rows of a batch belong together, as the candidates for one query do.
+
+        Args:
+            are_declared: whether the user has listed the batches. Otherwise they are only cuts through the rows, which
+                may drift as those of a time series do.
+        """
         if len(self.batches) < 2 or self.is_sorted_by_class():
             return False
-        if not any(map(_has_unlike_batches, self._tensors)):
-            return False
-        # Without a loader, the batches are only cuts through the rows, which may be those of a time series.
-        return self._split.is_loader or (len(self.batches[0]) > 1 and self._changes_between_batches())
+        unlike = [*map(_unlike_columns, self._tensors)]
+        return any(columns.any() for columns in unlike) and (are_declared or self._change_at_cuts(unlike))
 
-    def _changes_between_batches(self) -> bool:
-        """Whether some column jumps further after a batch than anywhere within it, more often than by chance."""
-        extended = [self._tables([*rows, rows[-1] + 1]) for rows in self.batches if rows[-1] + 1 < self._split.size]
-        for tables in map(_equally_wide, zip(*extended)):
-            jumps = torch.stack(tables).diff(dim=1).abs()  # [batches, rows, columns]
-            is_largest = jumps[:, -1] > jumps[:, :-1].amax(1)
-            if (is_largest.sum(0) > _TIMES_CHANCE * len(tables) / jumps.shape[1] + _MORE_JUMPS).any():
-                return True
-        return False
+    def _change_at_cuts(self, unlike: list[torch.Tensor]) -> bool:
+        """Whether these columns change more from one batch to the next than between the halves of a batch."""
+        places = [place for place in self._places if place + 1 < len(self._given)]
+        following = zip(*(self._tables(self._given[place + 1]) for place in places))
+        within = across = 0.0
+        for tables, successors, columns in zip(self._tensors, following, unlike):
+            deviation = torch.cat(tables).std(0)
+            for table, successor in zip(tables, successors):
+                half, width = len(table) // 2, min(table.shape[1], successor.shape[1])
+                if not 0 < half <= len(successor):
+                    continue
+                means = torch.stack(
+                    [part[:, :width].mean(0) for part in (table[:half], table[-half:], successor[:half])]
+                )
+                squares = (means.diff(dim=0) / deviation[:width])[:, columns[:width]].square().sum(1)
+                within, across = within + float(squares[0]), across + float(squares[1])
+        # The logarithm of a ratio of two such sums has a standard error of about 2 / sqrt(n).
+        return across > within * math.exp(_STANDARD_ERRORS * 2 / math.sqrt(len(places)))
 
     def _tables(self, rows: list[RowKey]) -> list[torch.Tensor]:
         """Returns each tensor of a batch as [rows, columns]."""
@@ -87,10 +101,9 @@ def _is_sorted_class(labels: list[float]) -> bool:
     return runs == len(set(labels)) <= len(labels) / _ROWS_PER_CLASS
 
 
-def _has_unlike_batches(tables: list[torch.Tensor]) -> bool:
-    """Whether the means of some column differ between the batches by more than chance."""
+def _unlike_columns(tables: list[torch.Tensor]) -> torch.Tensor:
+    """Marks the columns whose means differ between the batches by more than chance."""
     whole = torch.cat(tables)
     varies = whole.amax(0) > whole.amin(0)
     squares = torch.stack([len(table) * (table.mean(0) - whole.mean(0)).square() for table in tables]).sum(0)
-    chi_squared = squares[varies] / whole.var(0)[varies]
-    return bool((chi_squared > _CHI_SQUARED_PER_BATCH * (len(tables) - 1) + _MARGIN).any())
+    return varies & (squares > whole.var(0) * (_CHI_SQUARED_PER_BATCH * (len(tables) - 1) + _MARGIN))
