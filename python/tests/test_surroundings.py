@@ -73,7 +73,7 @@ class SurroundingsTest(unittest.TestCase):
         }
         for name, text in files.items():
             (folder / name).write_text(text)
-        return cls.python(folder, "scripts/call.py", version="1.0", MACHINE="laptop")
+        return cls.python(folder, "scripts/call.py", "--key=made-up-secret", version="1.0", MACHINE="laptop")
 
     @classmethod
     def python(cls, folder, *arguments, version, **variables):
@@ -103,6 +103,14 @@ class SurroundingsTest(unittest.TestCase):
         (self.copy / "scripts/task.py").write_text(TASK.replace("square", "abs"))
 
         self.assertRegex(self.node(), "has the loss .* where the caller has .* another module task")
+
+    def test_a_node_with_another_module_fails_although_its_loss_is_the_same(self):
+        (self.copy / "scripts/task.py").write_text(TASK + "RATE = 10")
+
+        self.assertIn("has another module task than the caller", self.node())
+
+    def test_the_job_lacks_the_callers_arguments(self):
+        self.assertNotIn(b"made-up-secret", (self.copy / "job").read_bytes())
 
     def test_a_slightly_other_loss_without_a_known_cause_is_noticed(self):
         self.assertRegex(self.node(EXTRA="0.2"), "has the loss .* environment variables")
