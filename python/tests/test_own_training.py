@@ -2,6 +2,7 @@
 
 import functools
 import unittest
+from unittest import mock
 
 import torch
 from actornas._choices import soap
@@ -98,4 +99,5 @@ class OwnTrainingTest(unittest.TestCase):
         sequences = torch.zeros(64, 40, 8)
         jobs = job(), job(x=sequences, y=sequences)
 
+        self.enterContext(mock.patch("actornas._supernet.leakage.require_apart"))
         self.assertEqual([Preparation(one, torch.device("cpu"), {}, True).soap_size() for one in jobs], [0, 256])
