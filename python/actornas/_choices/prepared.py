@@ -125,6 +125,7 @@ class Prepared:
             raise ConfigurationError(NO_GRADIENT)
         model.eval()
         self._plain_state.require_no_effect(functools.partial(loss, usual))
+        del self._plain_state  # it would keep the model in memory
         held_out = valid.minibatches(0, range(2), size)
         self._numbers(model)  # evaluate may call further choices
         with torch.no_grad():
