@@ -8,6 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.actornas.checkpoint.GitIgnores;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.SearchFailedException.Reason;
 import org.actornas.search.config.ClusterConfig;
@@ -119,6 +120,10 @@ public final class HttpToken {
       Files.createFile(
           file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
       Files.writeString(file, AccessToken.random().text() + "\n");
+      Path folder = node.storage().directory().toRealPath();
+      if (!Path.of("").toRealPath().startsWith(folder)) { // that would hide the user's own files
+        GitIgnores.hide(folder);
+      }
     } catch (FileAlreadyExistsException known) {
       // the node keeps the token of its last start
     }

@@ -38,6 +38,7 @@ class HttpTokenTest {
     assertThat(token(Map.of()).source()).isEqualTo(file.toString());
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
+    assertThat(folder.resolve(".gitignore")).hasContent("*");
   }
 
   @Test

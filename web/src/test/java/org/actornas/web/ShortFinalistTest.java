@@ -64,7 +64,8 @@ class ShortFinalistTest {
 
   @Test
   void a_short_cell_that_was_no_finalist_is_rejected() {
-    assertThatThrownBy(() -> get("api/cell?run=a&decisions=1")).hasMessageContaining("code: 400");
+    assertThatThrownBy(() -> get("api/cell?run=a&decisions=1"))
+        .hasMessageContaining("but was: 400");
   }
 
   @Test

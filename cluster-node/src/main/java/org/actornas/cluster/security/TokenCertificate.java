@@ -50,17 +50,12 @@ public final class TokenCertificate implements TlsContexts {
   }
 
   /**
-   * The JDK computes a public key only while it generates a pair. The private key of Ed25519 is
-   * just 32 random bytes, so the generator gets the secret in their place.
+   * The JDK computes a public key only while it generates a pair. If SHA1PRNG is seeded before its
+   * first use, its output depends only on that seed.
    */
   private static KeyPair keys(byte[] secret) throws GeneralSecurityException {
-    SecureRandom given =
-        new SecureRandom() {
-          @Override
-          public void nextBytes(byte[] bytes) {
-            System.arraycopy(secret, 0, bytes, 0, bytes.length);
-          }
-        };
+    SecureRandom given = SecureRandom.getInstance("SHA1PRNG");
+    given.setSeed(secret);
     KeyPairGenerator generator = KeyPairGenerator.getInstance("Ed25519");
     generator.initialize(NamedParameterSpec.ED25519, given);
     return generator.generateKeyPair();
