@@ -11,6 +11,7 @@ import shrink_models
 import torch
 import transformers
 from actornas._job.outputs import outputs
+from actornas._shrink.data import without_repeats
 from actornas._shrink.network import Network
 from actornas._shrink.restoring import write_unused
 from shrink_case import Custom, custom, prepare, write
@@ -149,13 +150,14 @@ class OwnClassTest(ModuleCase):
         )
 
     def test_a_second_head_keeps_its_input_and_its_weights(self):
-        def build():
+        def build(seed=1):
+            torch.manual_seed(seed)
             head = nn.Sequential(nn.Linear(16, 24), nn.BatchNorm1d(24), nn.Linear(24, 2))
             nn.init.normal_(head[1].running_mean)
             layers = nn.Linear(8, 24), nn.Linear(24, 16), nn.Linear(16, 3), head
             return Custom(lambda x, a, b, c, _: c(b(a(x).relu())), *layers).eval()
 
-        model, features = build(), torch.randn(4, 16)
+        model, features = build(0), torch.randn(4, 16)
         prepared = prepare(model, *TASK)
         write(prepared, prepared.job.space.uniform(0.5), self.folder)
 
@@ -294,8 +296,9 @@ class ModesTest(ModuleCase):
         model = TwoModes()
         logits = nn.Sequential.forward(model.eval(), self.DATA[0])
 
-        warnings.simplefilter("error", UserWarning)
-        with self.assertRaisesRegex(UserWarning, 'in training mode and .* in evaluation mode.*mode="train"'):
+        with self.assertRaisesRegex(
+            actornas.ConfigurationError, 'in training mode and .* in evaluation mode.*mode="train"'
+        ):
             prepare(model, classify, self.DATA)
         for mode, output in {"train": logits, "eval": logits.softmax(1)}.items():
             found = prepare(model, classify, self.DATA, mode=mode).quality["loss"]
@@ -308,7 +311,9 @@ class ModesTest(ModuleCase):
         for rate in 0.5, 0.001:
             layers = nn.Linear(8, 16), StochasticDepth(rate, "row"), nn.Dropout(), nn.Linear(16, 3)
 
-            self.assertEqual(custom(lambda x, *layers: nn.Sequential(*layers)(x), *layers).distinctions, [])
+            self.assertEqual(
+                custom(lambda x, *layers: nn.Sequential(*layers)(x), *layers).original.training, frozenset()
+            )
 
     def test_a_forward_that_is_rarely_random_and_has_another_loss_in_training_mode_is_named(self):
         class Dropping(nn.Sequential):
@@ -317,12 +322,17 @@ class ModesTest(ModuleCase):
                 return logits * torch.empty_like(logits).bernoulli_(0.9999) if self.training else logits.softmax(1)
 
         torch.manual_seed(0)
-        warnings.simplefilter("error", UserWarning)
-        with self.assertRaisesRegex(UserWarning, "The forward of Dropping is random"):
+        with self.assertRaisesRegex(actornas.ConfigurationError, "The forward of Dropping is random"):
             prepare(Dropping(nn.Linear(8, 16), nn.Linear(16, 3)), classify, self.DATA)
 
 
 class EarlyTrialTest(unittest.TestCase):
+    def test_a_repeated_text_cannot_both_train_and_validate(self):
+        self.assertEqual(without_repeats({"train": ["a", "b", "a"]}), {"train": ["a", "b"]})
+        self.assertEqual(without_repeats({"train": [["a", "b"], ["a", "c"]] * 2})["train"], [["a", "b"], ["a", "c"]])
+        for data in {"train": ["a", "a"], "valid": ["b"]}, {"train": [[1], [1]]}:
+            self.assertIs(without_repeats(data), data)
+
     def test_the_file_of_a_recurrent_model_reads_sequences_of_any_length(self):
         model, loss, data = shrink_models.recurrent()
 

@@ -36,6 +36,17 @@ def widened(value: Any) -> Any:
     return like(value, changed)
 
 
+def without_repeats(parts: dict[str, Any]) -> dict[str, Any]:
+    """Drops the repeated texts or pairs of a `train` of which a part validates. They would be in both parts."""
+    train = parts["train"]
+    if "valid" in parts or not isinstance(train, list):
+        return parts
+    keys = [tuple(row) if isinstance(row, (list, tuple)) else (row,) for row in train]
+    if not all(isinstance(text, str) for key in keys for text in key):
+        return parts
+    return {**parts, "train": list(dict(zip(keys, train)).values())}
+
+
 @dataclasses.dataclass
 class Rows(Data):
     """Data of which a part of `train` may validate.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import dataclasses
 import functools
 import math
 import statistics
@@ -13,6 +14,7 @@ from .._supernet.recipe import Choices
 from .._supernet.split import Batch
 from . import amounts, delivery, libraries, quality, remarks, repair
 from .calibration import Calibration
+from .data import without_repeats
 from .designs import Designs
 from .distance import DISTANCE
 from .distillation import Part, Teacher
@@ -63,6 +65,7 @@ def shrink(request: Request) -> SmallerModels:
 
 def trace(request: Request) -> tuple[Prepared, Plan]:
     """Finds what can shrink, and each fault of the call that shows before the calibration."""
+    request = dataclasses.replace(request, data=without_repeats(request.data))
     library = libraries.of(request.model)
     original = Original(library.with_defaults(request) if library else request)
     original.check()
