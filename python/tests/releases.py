@@ -3,6 +3,7 @@
 import json
 import os
 import subprocess
+import sys
 import zipfile
 from pathlib import Path
 
@@ -34,11 +35,13 @@ def history(run):
 
 
 class ReleaseCase(SearchCase):
-    """Runs in the folder of the release that brought search_model."""
+    """Runs in the folder of a release."""
+
+    RELEASE = "format-15-choices"
 
     def setUp(self):
         super().setUp()
-        os.chdir(unpacked("format-15-choices"))
+        os.chdir(unpacked(self.RELEASE))
 
     def output(self, *command, **variables):
         ended = execute(*command, env=os.environ | variables)
@@ -47,7 +50,7 @@ class ReleaseCase(SearchCase):
 
     def assert_finishes(self, run, *command):
         kept = history(run)[:-2]  # the last lines of a killed run may be newer than its checkpoint
-        printed = self.output(*command)
+        printed = self.output(*command, NAS_PYTHON=sys.executable)
         self.assertTrue(json.loads((run / "run.json").read_bytes())["complete"])
         self.assertEqual(history(run)[: len(kept)], kept)
         self.assertNotIn(b"checkpoint-damaged", (run / "logs/local.jsonl").read_bytes())
