@@ -11,8 +11,8 @@ services:
       additional_contexts: { actor-nas: "service:core" }
       # set these to the versions of the Python that submits the search
       args:
-        PYTHON: "3.13"
-        PYTORCH: "2.10"
+        PYTHON: "3.14"
+        PYTORCH: "2.14"
         # what your model imports, from conda-forge and from PyPI, such as "torchvision transformers=5.9"
         PACKAGES: ""
         PIP_PACKAGES: ""

@@ -17,7 +17,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 330
     container:
-      image: debian:12
+      image: debian:13
       # The tests mount file systems, create network namespaces, and expect that ended processes are reaped.
       options: --privileged --init --shm-size=2g
     steps:

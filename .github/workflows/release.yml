@@ -20,7 +20,7 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - run: test "$GITHUB_REF_NAME" = "v$(.ci/set-version)"
       - run: .ci/release "$RUNNER_TEMP/release"
       - run: gh release create "$GITHUB_REF_NAME" --draft --notes 'See CHANGELOG.md.' "$RUNNER_TEMP"/release/*

@@ -18,15 +18,11 @@ import stat
 import subprocess
 import sys
 import tempfile
+import tomllib
 import zipfile
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
-
-if sys.version_info >= (3, 11):
-    import tomllib
-else:
-    import tomli as tomllib
 
 # The platform tag for each variant of TensorFlow's native library. Its JNI part needs glibc 2.34.
 _MANYLINUX = "manylinux_2_34"
@@ -42,7 +38,7 @@ def build_wheel(wheel_directory: str, config_settings: object = None, metadata_d
     """Builds the program in the current folder, and packs it for this machine."""
     maven = ["./mvnw", "--batch-mode", "-q", "-pl", "deploy", "-am", "-Dunchecked", "package"]
     if subprocess.run(maven, stdin=subprocess.DEVNULL, check=False).returncode:
-        sys.exit("Maven could not build actor-nas. It needs a JDK, 17 or newer. The wheel of a release needs no build.")
+        sys.exit("Maven could not build actor-nas. It needs a JDK, 25 or newer. The wheel of a release needs no build.")
     return pack(Path("deploy/target/actor-nas"), Path(wheel_directory), is_local=True)
 
 

@@ -164,7 +164,7 @@ final class PythonStrategy implements Explorer {
       return new Supervisor(settings, variables, () -> {});
     } catch (ProgramMissingException e) {
       throw new IllegalArgumentException(
-          "Set NAS_PYTHON to the path of Python 3.9 or newer. " + e.getMessage(), e);
+          "Set NAS_PYTHON to the path of Python 3.14 or newer. " + e.getMessage(), e);
     }
   }
 
