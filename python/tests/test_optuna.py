@@ -27,7 +27,7 @@ SPACE = {
 
 
 def accuracy(choices):
-    return 1 - (choices["x"] - 0.3) ** 2 + choices["units"] / 1e5
+    return 1 - (choices["x"] - 0.3) ** 2 + choices["units"] / 1e5 + 0 * bool(choices["act"])
 
 
 class OptunaTest(SearchCase):
@@ -86,7 +86,7 @@ class OptunaTest(SearchCase):
             actornas.report(auc=0.5, step=6)
             seen.append(sum(one.category is UserWarning for one in raised))
             time.sleep(0.3)
-            return choices["dropout"]
+            return choices["dropout"] * choices["n"]
 
         with warnings.catch_warnings(record=True) as raised:
             warnings.simplefilter("always")

@@ -31,7 +31,7 @@ class ProgramResumeTest {
             """
             nas {
               search-space.decisions = [{ name = x, choices = [a, b, c, d, e, f] }]
-              evaluation { kind = command, command = [sh, fit.sh, data], compare-from-step = 1 }
+              evaluation { kind = command, command = [sh, fit.sh, data, "{x}"], compare-from-step = 1 }
               search { epochs = 1, controller-steps = 2 }
               run { id = r, strategy = random }
               workers { retry-delay = 1 ms, max-attempts = 2 }

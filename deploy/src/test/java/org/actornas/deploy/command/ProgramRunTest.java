@@ -303,7 +303,7 @@ class ProgramRunTest {
 
   @Test
   void a_program_that_always_fails_ends_the_search() throws IOException {
-    Ended ended = run(SPACE, "command", List.of("sh", "-c", "echo no >&2; exit 9"));
+    Ended ended = run(SPACE, "command", List.of("sh", "-c", "echo no {units} >&2; exit 9"));
 
     assertThat(ended.code()).isEqualTo(ExitCode.SEARCH_FAILED.code());
     assertThat(ended.err())

@@ -23,7 +23,7 @@ class WinnerTest {
             """
             nas {
               search-space.decisions = [{ name = net, choices = [steady, other] }]
-              evaluation { kind = command, command = [sh, "%s"], attempts = 1 }
+              evaluation { kind = command, command = [sh, "%s", "{net}"], attempts = 1 }
               search { epochs = 3, controller-steps = 4 }
               run { strategy = random, directory = "%s" }
               %s

@@ -55,13 +55,15 @@ public final class StartFolder {
   /**
    * Adds the folder of a new search to its configuration.
    *
-   * @throws SearchFailedException if the command line names a folder that does not exist
+   * @throws SearchFailedException if the command line names a folder that does not exist, or the
+   *     program there cannot read a decision
    */
   public static ConfigSources record(ConfigSources sources)
       throws InvalidConfigException, SearchFailedException {
     ResolvedConfig resolved = sources.resolve();
     StartFolder start = new StartFolder(resolved.settings());
     Path folder = start.given(resolved).orElseGet(start::ofNewSearch);
+    UnreadDecisions.reject(resolved.settings(), folder);
     return sources.option(ResolvedConfig.MACHINE, KEY, folder.toString());
   }
 
