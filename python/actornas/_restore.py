@@ -19,7 +19,7 @@ def restore(
     Args:
         run: The run's name or folder, the folder of `nas fetch`, or the `path` of one model.
         model: The function of that call, or a module that is built like the one in it. It stays unchanged. After
-            shrink(), layers that `loss` does not use need their trained weights.
+            an unfinished shrink(), layers that `loss` does not use need their trained weights.
         bound: The bound of the model, if the run has several.
         device: The device of the result.
         space: That of the function. It is needed only if a choice is no JSON value, such as a class or a tuple.
