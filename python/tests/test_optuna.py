@@ -27,7 +27,7 @@ SPACE = {
 
 
 def accuracy(choices):
-    return 1 - (choices["x"] - 0.3) ** 2 + choices["units"] / 1e5 + 0 * bool(choices["act"])
+    return 1 - (choices["x"] - 0.3) ** 2 + choices["units"] / 1e5
 
 
 class OptunaTest(SearchCase):
