@@ -166,6 +166,14 @@ public final class SearchBuilder {
   }
 
   /**
+   * Lets a language model of the recipe one-stage look up its training text, which it then
+   * contains.
+   */
+  public SearchBuilder lookup() {
+    return set("search-space.lookup", true);
+  }
+
+  /**
    * Sets any key of the configuration, such as {@code set("evaluation.attempts", 1)}.
    *
    * @param key the key without the prefix {@code nas.}

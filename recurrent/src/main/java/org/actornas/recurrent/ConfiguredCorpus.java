@@ -16,6 +16,7 @@ import org.actornas.text.corpus.GlossCorpus;
 import org.actornas.text.corpus.Lexicon;
 import org.actornas.text.corpus.RawText;
 import org.actornas.text.corpus.Reading;
+import org.actornas.text.corpus.SeenLines;
 import org.actornas.text.corpus.Split;
 import org.actornas.text.corpus.Vocabulary;
 import org.slf4j.Logger;
@@ -28,14 +29,16 @@ import org.slf4j.LoggerFactory;
  * @param maxScored about the most tokens of the validation split, and of the test split; 0 for no
  *     limit
  * @param base the folder of the model that the run trains further, whose tokens the text gets
+ * @param seen the lines that are not scored, because an earlier model has trained on them
  */
-public record ConfiguredCorpus(String path, Reading reading, int maxScored, Optional<Path> base) {
+public record ConfiguredCorpus(
+    String path, Reading reading, int maxScored, Optional<Path> base, SeenLines seen) {
   /** The special path that selects the bundled corpus. */
   public static final String GLOSSES = "glosses";
 
   /** A corpus with tokens of its own. */
   public ConfiguredCorpus(String path, Reading reading, int maxScored) {
-    this(path, reading, maxScored, Optional.empty());
+    this(path, reading, maxScored, Optional.empty(), SeenLines.NONE);
   }
 
   public boolean isGlosses() {
@@ -88,7 +91,8 @@ public record ConfiguredCorpus(String path, Reading reading, int maxScored, Opti
                 ? GlossCorpus.load(reading, words)
                 : CorpusFolder.load(Path.of(path), reading, words);
       }
-      return maxScored == 0 ? whole : whole.scoringAtMost(maxScored);
+      Corpus unseen = seen.removedFrom(whole);
+      return maxScored == 0 ? unseen : unseen.scoringAtMost(maxScored);
     } catch (CorpusException e) {
       throw TrainingChecks.unusable(e);
     }

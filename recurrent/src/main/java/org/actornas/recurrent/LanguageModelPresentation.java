@@ -53,6 +53,10 @@ final class LanguageModelPresentation extends CellPresentation {
       "The training is unfinished. nas generate writes with the model so far";
   private static final String RESUMABLE = UNFINISHED + ", and nas resume continues its training.";
 
+  /** The figures are those of "One stage" in docs/benchmarks.md. */
+  private static final String GAIN_OF_LOOKUP =
+      "With --lookup, a model contains its training text, and predicts better. The model of the demo's text then needs 13 % fewer bits per byte.";
+
   private final Recipe recipe;
   private final boolean hasFinals;
   private final Wording wording;
@@ -217,6 +221,7 @@ final class LanguageModelPresentation extends CellPresentation {
     comparison
         .flatMap(LstmComparison::contents)
         .or(() -> run.leader().filter(this::hasLookup).map(any -> TextIndex.note()))
+        .or(() -> comparison.flatMap(any -> gainOfLookup()))
         .ifPresent(notes::add);
     comparison
         .map(both -> both.note(run.yardstick().map(Yardstick::value).orElse(Double.NaN)))
@@ -244,6 +249,11 @@ final class LanguageModelPresentation extends CellPresentation {
                   .formatted(noun())));
     }
     return notes;
+  }
+
+  private Optional<Diagnostic> gainOfLookup() {
+    return Optional.of(Diagnostic.note("lookup-offered", GAIN_OF_LOOKUP))
+        .filter(any -> recipe.lacksLookup());
   }
 
   private boolean hasLookup(Trial trial) {

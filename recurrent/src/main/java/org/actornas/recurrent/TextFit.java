@@ -97,7 +97,8 @@ public record TextFit(Map<String, Object> values, FitRequest request, Fit chosen
                 corpus.path(),
                 corpus.reading().withVocabulary(subwords),
                 corpus.maxScored(),
-                corpus.base())
+                corpus.base(),
+                corpus.seen())
             .load()
             .tokens(Split.VALID)
             .length;

@@ -51,6 +51,7 @@ import org.actornas.runs.plan.Variants;
 import org.actornas.runs.plan.WinnerRules;
 import org.actornas.runs.results.EpochsFile;
 import org.actornas.tensorflow.SessionSettings;
+import org.actornas.text.corpus.SeenLines;
 import org.actornas.worker.engine.Engine;
 import org.actornas.worker.engine.Workload;
 import org.junit.jupiter.api.io.TempDir;
@@ -208,7 +209,11 @@ class RecurrentProblemTest {
     RecurrentProblem further =
         new RecurrentProblem(
             new ConfiguredCorpus(
-                first.corpus().path(), first.corpus().reading(), 0, Optional.of(base)),
+                first.corpus().path(),
+                first.corpus().reading(),
+                0,
+                Optional.of(base),
+                SeenLines.NONE),
             first.schedule().ofOneModel(),
             first.validation(),
             new FurtherRecipe(first.recipe(), first.recipe().cells().cell(model(first)), base),

@@ -24,7 +24,7 @@ public record Repetition(double share) {
   public Optional<String> warning() {
     return Optional.of(
             sentence()
-                + " The scores reward learning by heart, and are too good for a new text. Remove duplicates, or give a folder with your own train.txt, valid.txt and test.txt.")
+                + " So the scores hold only for a text with the same formulas and templates.")
         .filter(any -> share >= MUCH);
   }
 }

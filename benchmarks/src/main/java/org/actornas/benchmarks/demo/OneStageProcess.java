@@ -27,14 +27,17 @@ import org.actornas.text.corpus.Corpus;
 import org.actornas.text.corpus.Split;
 
 /**
- * Compares the recipe one-stage with compressors, with its default model, and with two random
- * searches. Each seed has one core.
+ * Compares the recipe one-stage with compressors, with its lookup, with its default model, and with
+ * two random searches. Each seed has one core.
  */
 public final class OneStageProcess {
   /** The defaults are tuned on other seeds. */
   private static final List<Integer> SEEDS = List.of(4, 5);
 
   private static final int SECONDS = 100;
+
+  /** Perl's library and the dictionary GCIDE have a few bytes of Latin-1. */
+  static final String ANY_BYTES = "--set=corpus.formats=complete";
 
   private OneStageProcess() {}
 
@@ -84,6 +87,8 @@ public final class OneStageProcess {
             "--time=" + seconds + "s",
             "--workers=1",
             "--seed=" + seed,
+            "--lookup",
+            ANY_BYTES,
             "--set=corpus.max-scored-tokens=0");
     JsonNode model = search.requiredAt("/finals/winner");
     return Result.of("Longer training", "%s, %d s, seed %d".formatted(text, seconds, seed))
@@ -93,8 +98,9 @@ public final class OneStageProcess {
   }
 
   private static Result row(String text, int seed, Path runs) throws Exception {
-    JsonNode search = search(text, seed, runs, "enas-memory");
-    JsonNode random = search(text, seed, runs, "random");
+    JsonNode search = search(text, seed, runs, "enas-memory", "--strategy=enas-memory");
+    JsonNode lookup = search(text, seed, runs, "lookup", "--lookup");
+    JsonNode random = search(text, seed, runs, "random", "--strategy=random");
     SearchConfig config = settings(runs, seed);
     Corpus corpus = config.corpus().load();
     Cells cells = config.recipe().cells();
@@ -119,6 +125,7 @@ public final class OneStageProcess {
             "One stage",
             "%s, seed %d: %s".formatted(text, seed, search.required("best_cell").asText()))
         .with("bits per byte", search.requiredAt("/finals/winner/test_bits_per_byte").asDouble())
+        .with("with --lookup", lookup.requiredAt("/finals/winner/test_bits_per_byte").asDouble())
         .with("test perplexity", WorthProcess.test(search, "winner"))
         .with(
             "of the default model",
@@ -138,17 +145,18 @@ public final class OneStageProcess {
         - scored * search.requiredAt("/finals/winner/scoring_microseconds").asDouble() / 1e6;
   }
 
-  private static JsonNode search(String text, int seed, Path runs, String strategy)
+  private static JsonNode search(String text, int seed, Path runs, String name, String option)
       throws IOException, InterruptedException {
     return WorthProcess.run(
         runs,
-        strategy + "-" + seed,
+        name + "-" + seed,
         "--text=" + text,
         "--recipe=one-stage",
         "--time=" + SECONDS + "s",
         "--workers=1",
         "--seed=" + seed,
-        "--strategy=" + strategy);
+        ANY_BYTES,
+        option);
   }
 
   private static SearchConfig settings(Path runs, int seed) throws InvalidConfigException {

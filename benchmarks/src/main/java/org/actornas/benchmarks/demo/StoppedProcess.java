@@ -62,6 +62,7 @@ public final class StoppedProcess {
             "--run-id=" + name,
             "--text=" + ConfiguredCorpus.GLOSSES,
             "--recipe=one-stage",
+            "--lookup",
             "--time=" + seconds + "s",
             "--workers=1",
             "--seed=" + seed,

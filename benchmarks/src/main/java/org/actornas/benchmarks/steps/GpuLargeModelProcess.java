@@ -64,6 +64,7 @@ final class GpuLargeModelProcess {
     ConfigSources sources =
         new ConfigSources()
             .assignment("run.recipe=one-stage")
+            .assignment("corpus.splits=spread")
             .assignment("budget.time=24h")
             .assignment("workers.devices=" + GPU)
             .assignment("corpus.path=" + text(folder, Integer.parseInt(given.get(1))))
@@ -74,6 +75,8 @@ final class GpuLargeModelProcess {
             .assignment("from-scratch.score-streams=" + streams)
             .assignment("evaluation.batch-size=" + streams / 2)
             .assignment("evaluation.split-streams=" + 2 * streams);
+    // the lookup needs the most memory, but a bound rules it out
+    sources.assignment("search-space.lookup=" + !model.contains("from-scratch.parameters"));
     given.stream().skip(3).forEach(sources::assignment);
     config =
         FittedDefaults.of(sources.resolve(), 1, first -> lines.addAll(first.lines()))

@@ -58,6 +58,7 @@ final class GpuOneStageProcess {
   private static SearchConfig config(String text, int batch) throws Exception {
     return new ConfigSources()
         .assignment("run.recipe=one-stage")
+        .assignment("search-space.lookup=true")
         .assignment("corpus.tokens=subwords")
         .assignment("corpus.path=" + text)
         .assignment("corpus.vocabulary.max-size=6500")

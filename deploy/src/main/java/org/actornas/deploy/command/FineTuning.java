@@ -18,6 +18,7 @@ import org.actornas.recurrent.export.BaseModel;
 import org.actornas.recurrent.fit.OpenKeys;
 import org.actornas.recurrent.fit.TextRules;
 import org.actornas.recurrent.form.ArchitectureJson;
+import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.recurrent.speed.CostModel;
 import org.actornas.recurrent.training.TrainingCheckpoints;
 import org.actornas.recurrent.training.TrainingSettings;
@@ -31,18 +32,21 @@ import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.text.FailureText;
 import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.CorpusException;
 import org.actornas.text.corpus.Reading;
+import org.actornas.text.corpus.SeenLines;
 import org.actornas.text.corpus.Split;
 
 /**
  * A training that goes on from the model of a run with another text. It has a folder of its own.
  *
- * @param cell the model, without its lookup if the settings turn that off
+ * @param cell the model, without its lookup unless the user wants this text in it
  * @param corpus the other text, in the tokens of the model
- * @param seen its files that the first text has had too
+ * @param seen its files that the first text has had too, if they are scored
  */
 record FineTuning(
     ArchitectureJson cell, BaseModel base, ResolvedConfig config, Corpus corpus, TextFiles seen) {
+  private static final String SEEN_LINES = "nas.corpus.seen-lines";
   private static final String TRAINING = OpenKeys.TRAINING;
 
   /** The factor on the learning rate. At its first rate, a model overfits a short text at once. */
@@ -104,7 +108,7 @@ record FineTuning(
    * Checks that the model of a run can go on with these settings, and completes them. Writes
    * nothing.
    */
-  static FineTuning of(Path run, ResolvedConfig wanted, ArchitectureJson cell)
+  static FineTuning of(Path run, ResolvedConfig wanted, ArchitectureJson cell, LookupSetting lookup)
       throws CommandException, SearchFailedException {
     BaseModel base;
     try {
@@ -127,8 +131,9 @@ record FineTuning(
             "nas.run.directory",
             run.toAbsolutePath().normalize().resolveSibling("").toString());
     config = unlessGiven(config, "nas.corpus.files", Reading.Listing.GIT.label());
-    if (!wanted.settings().corpus().path().equals(GivenRun.settings(run).corpus().path())) {
-      config = unlessGiven(config, "nas.corpus.formats", Reading.Formats.COMPLETE.label());
+    boolean hasText = hasText(run, config, base);
+    if (!hasText) {
+      config = forOtherText(run, config, base);
     }
     Corpus corpus = config.settings().corpus().load(Optional.of(base.lexicon()));
     TrainingSettings training = config.settings().training();
@@ -148,20 +153,67 @@ record FineTuning(
             config,
             TRAINING + "score-streams",
             TextRules.scoreStreams(shortest, training.testStreams()));
-    FineTuning whole =
-        new FineTuning(cell, base, withMinibatch(config, corpus), corpus, seen(run, base, corpus));
-    return LookupSetting.against(cell.architecture(), wanted, wanted.boundTurnsLookupOff())
-            .isPresent()
-        ? whole.withoutLookup(shape.sizes())
-        : whole;
+    TextFiles seen = hasText || isDistinct(config) ? TextFiles.NONE : seen(run, base, corpus);
+    FineTuning whole = new FineTuning(cell, base, withMinibatch(config, corpus), corpus, seen);
+    RecurrentCell kept = lookup.applyTo(cell.architecture(), hasText);
+    return kept.equals(cell.architecture()) ? whole : whole.reducedTo(kept, shape.sizes());
+  }
+
+  /** Whether the settings give the text of the run, with the same splits. */
+  private static boolean hasText(Path run, ResolvedConfig config, BaseModel base)
+      throws SearchFailedException {
+    return textOf(run, config.settings().corpus(), base).isPresent();
+  }
+
+  /** Reads a text if it is that of the run. */
+  private static Optional<Corpus> textOf(Path run, ConfiguredCorpus text, BaseModel base)
+      throws SearchFailedException {
+    Optional<String> hash = hashOf(run);
+    try {
+      return Optional.of(text.load(Optional.of(base.lexicon())))
+          .filter(corpus -> hash.equals(Optional.of(corpus.hash())));
+    } catch (SearchFailedException e) {
+      return Optional.empty(); // it is gone, or has a format that the run's own rules lack
+    }
+  }
+
+  private static boolean isDistinct(ResolvedConfig config) {
+    return config.settings().corpus().reading().splits() == Reading.Splits.DISTINCT;
+  }
+
+  /** Reads the text by today's rules, and scores none of it on which the model has trained. */
+  private static ResolvedConfig forOtherText(Path run, ResolvedConfig wanted, BaseModel base)
+      throws CommandException, SearchFailedException {
+    ResolvedConfig config = wanted.with(SEEN_LINES, "");
+    config = unlessGiven(config, "nas.corpus.formats", Reading.Formats.STRICT.label());
+    config = unlessGiven(config, "nas.corpus.splits", Reading.Splits.DISTINCT.label());
+    if (!isDistinct(config)) {
+      return config;
+    }
+    ConfiguredCorpus text = config.settings().corpus();
+    Corpus whole =
+        new ConfiguredCorpus(text.path(), text.reading(), 0).load(Optional.of(base.lexicon()));
+    Optional<Corpus> first = textOf(run, GivenRun.settings(run).corpus(), base);
+    if (first.isEmpty() && !seen(run, base, whole).files().isEmpty()) {
+      throw new CommandException(
+          ExitCode.CORPUS,
+          "the model of %s has trained on a part of %s. Its first text has changed or moved, so that part cannot be kept out of the test. Name only the new text, or accept scores that are too good with --set corpus.splits=spread"
+              .formatted(run, text.path()));
+    }
+    try {
+      return config.with(
+          SEEN_LINES, first.map(one -> SeenLines.of(one, whole)).orElse(SeenLines.NONE).bits());
+    } catch (CorpusException e) {
+      throw new CommandException(ExitCode.CORPUS, e);
+    }
   }
 
   /** Keeps all other weights. The widths are fixed, because a bound would now allow larger ones. */
-  private FineTuning withoutLookup(WeightsShape sizes) {
-    ArchitectureJson smaller =
-        new ArchitectureJson(LookupSetting.without(cell.architecture()), cell.nodeForm());
+  private FineTuning reducedTo(RecurrentCell model, WeightsShape sizes) {
+    ArchitectureJson smaller = new ArchitectureJson(model, cell.nodeForm());
     ResolvedConfig fixed =
         config
+            .with(LookupSetting.KEY, false)
             .with(TRAINING + "hidden-size", sizes.hidden())
             .with(TRAINING + "embedding-size", sizes.embedding());
     WeightSet kept =
@@ -193,9 +245,7 @@ record FineTuning(
    */
   private static TextFiles seen(Path run, BaseModel base, Corpus corpus)
       throws CommandException, SearchFailedException {
-    if (hashOf(run).equals(Optional.of(corpus.hash()))) {
-      return TextFiles.NONE; // the splits are the same too
-    }
+
     ConfiguredCorpus first = GivenRun.settings(run).corpus();
     boolean isSamePlace = Path.of(first.path()).equals(corpus.files().text());
     try {

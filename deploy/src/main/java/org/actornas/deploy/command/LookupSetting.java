@@ -1,55 +1,69 @@
 package org.actornas.deploy.command;
 
-import java.util.Optional;
 import org.actornas.recurrent.form.PartKind;
 import org.actornas.recurrent.form.RecurrentCell;
 import org.actornas.search.config.ResolvedConfig;
 
 /**
- * Lets the settings that turn a lookup off keep the text out of a model whose architecture is
- * given.
+ * Decides whether a given model keeps its lookup, and so contains the text that it trains on.
+ *
+ * @param hasOption whether the command has --lookup
  */
-final class LookupSetting {
-  private static final String KEY = "nas.search-space.lookup";
+record LookupSetting(ResolvedConfig config, boolean hasOption) {
+  static final String KEY = "nas.search-space.lookup";
 
-  private LookupSetting() {}
+  /** Whether this command asks for a lookup. What a run has recorded does not count. */
+  private boolean isOn() {
+    return hasOption || (config.isGiven(KEY) && config.merged().getBoolean(KEY));
+  }
+
+  private boolean isOff() {
+    return !isOn() && (config.isGiven(KEY) || config.boundTurnsLookupOff());
+  }
 
   /**
-   * Names the setting of this command that turns a model's lookup off; empty if it has none, or
-   * keeps it.
+   * Returns the model that a new training gets.
    *
-   * @param byBound whether a bound on parameters turns it off
+   * @param hasText whether the model already contains the text of that training
    */
-  static Optional<String> against(RecurrentCell model, ResolvedConfig config, boolean byBound) {
-    if (!model.parts().hasLookup() || config.merged().getBoolean(KEY)) {
-      return Optional.empty();
-    }
-    if (config.isGiven(KEY)) {
-      return Optional.of(config.source(KEY));
-    }
-    return Optional.of("--parameters").filter(any -> byBound);
+  RecurrentCell applyTo(RecurrentCell model, boolean hasText) throws CommandException {
+    requireLookupIfAsked(model);
+    boolean stays = isOn() || (hasText && !isOff());
+    return stays || !model.parts().hasLookup() ? model : without(model);
   }
 
-  static RecurrentCell without(RecurrentCell model) {
-    return new RecurrentCell(
-        model.architecture(), model.output(), model.parts().with(PartKind.LOOKUP, 0));
+  /** Rejects a model that the user has typed, if a setting contradicts it. */
+  void requireTyped(RecurrentCell model) throws CommandException {
+    if (hasOption || config.isGiven(KEY)) {
+      require(model);
+    }
   }
 
-  /** Rejects a training that would export its text against the settings. */
-  static void require(RecurrentCell model, ResolvedConfig config, boolean byBound)
-      throws CommandException {
-    Optional<String> setting = against(model, config, byBound);
-    if (setting.isPresent()) {
+  /** Rejects a model that cannot change, if a setting contradicts it. */
+  void require(RecurrentCell model) throws CommandException {
+    requireLookupIfAsked(model);
+    if (model.parts().hasLookup() && isOff()) {
       throw new CommandException(
           ExitCode.CONFIGURATION,
-          "%s turns the lookup off, but the model is '%s', and so would contain its training text. To train it from scratch without the lookup, give nas train --architecture '%s'. Trained weights go on without it only with another text: nas train RUN --text OTHER --set search-space.lookup=false. To keep the lookup, %s"
+          "%s turns the lookup off, but the model is '%s', and so would contain its training text. To train it from scratch without the lookup, give nas train --architecture '%s'. Trained weights go on without it with --new-run. To keep the lookup, give --lookup"
               .formatted(
-                  setting.get(),
+                  config.isGiven(KEY) ? config.source(KEY) : "--parameters",
                   model,
-                  without(model),
-                  config.isGiven(KEY)
-                      ? "remove that setting"
-                      : "give --architecture '%s'".formatted(model)));
+                  without(model)));
     }
+  }
+
+  private void requireLookupIfAsked(RecurrentCell model) throws CommandException {
+    if (hasOption && !model.parts().hasLookup()) {
+      throw new CommandException(
+          ExitCode.CONFIGURATION,
+          "--lookup keeps the lookup of a model, but '%s' has none. Search with nas run TEXT --lookup, or train from scratch with --architecture 'lstm + lookup 256'"
+              .formatted(model));
+    }
+  }
+
+  private static RecurrentCell without(RecurrentCell model) {
+    return new RecurrentCell(
+        model.architecture(), model.output(), model.parts().with(PartKind.LOOKUP, 0));
   }
 }

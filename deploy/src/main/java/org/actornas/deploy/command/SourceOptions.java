@@ -63,6 +63,11 @@ class SourceOptions {
       description = "Most weights of the language model, such as 500k or 3M; 0 for fixed sizes.")
   private @Nullable String parameters;
 
+  @Option(
+      names = "--lookup",
+      description = "Let the language model look up its training text, which it then contains.")
+  private boolean lookup;
+
   /** The value of the {@link TextArgument}, in the commands that have one. */
   private @Nullable String argument;
 
@@ -79,6 +84,15 @@ class SourceOptions {
 
   final boolean namesText() {
     return text != null || data != null;
+  }
+
+  final boolean asksForLookup() {
+    return lookup;
+  }
+
+  /** Lets a search offer the lookup. */
+  void addLookup(ConfigSources sources) {
+    sources.option("--lookup", "search-space.lookup", true);
   }
 
   final boolean hasPreset() {
@@ -135,6 +149,9 @@ class SourceOptions {
     }
     set(sources, "--recipe", "run.recipe", recipe);
     set(sources, "--parameters", "from-scratch.parameters", parameters);
+    if (lookup) {
+      addLookup(sources);
+    }
     return sources;
   }
 

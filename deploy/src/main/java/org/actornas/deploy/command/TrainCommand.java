@@ -26,7 +26,6 @@ import org.actornas.recurrent.ConfiguredCorpus;
 import org.actornas.recurrent.RecurrentProblem;
 import org.actornas.recurrent.export.BaseModel;
 import org.actornas.recurrent.export.TrainingResult;
-import org.actornas.recurrent.fit.OpenKeys;
 import org.actornas.recurrent.form.ArchitectureJson;
 import org.actornas.recurrent.form.Cells;
 import org.actornas.recurrent.speed.TokenTimesFile;
@@ -246,7 +245,7 @@ final class TrainCommand implements Callable<Integer> {
     FineTuning next = nextOf(run, wanted.absolute());
     TrainingChecks.require(
         next.config().settings().training(), cellsOf(next.cell()), next.corpus());
-    noteLookup(next.cell());
+
     if (next.repeatsFiles()) {
       err.println(Diagnostic.warning("text-seen", TrainingSummary.REPEATS_FILES).line());
     }
@@ -329,7 +328,7 @@ final class TrainCommand implements Callable<Integer> {
     if (earlier.isEmpty() || TrainingRun.goesOn(folder, earlier.get().result(), wanted)) {
       return false;
     }
-    LookupSetting.require(earlier.get().cell(), wanted, wanted.boundTurnsLookupOff());
+    lookup(wanted).require(earlier.get().cell());
     err.println(
         Diagnostic.note(
                 "already-trained",
@@ -385,18 +384,11 @@ final class TrainCommand implements Callable<Integer> {
       throws CommandException, SearchFailedException {
     SearchConfig settings = resolved.settings();
     if (!isBest() || run == null) {
-      ArchitectureJson cell =
-          GivenArchitecture.read(String.valueOf(architecture)).or(settings.recipe().cells());
-      // a bound leaves a lookup alone that the user has typed
-      boolean byBound =
-          settings.training().sizing().bound().isPresent()
-              && resolved.isGiven(OpenKeys.TRAINING + "parameters")
-              && !GivenArchitecture.isArchitecture(String.valueOf(architecture));
-      LookupSetting.require(cell.architecture(), resolved, byBound);
+      ArchitectureJson cell = givenModel(resolved);
       return inOwnFolder(resolved, cell, settings.corpus().load(), Optional.empty());
     }
     ArchitectureJson cell = GivenArchitecture.best(run).or(settings.recipe().cells());
-    LookupSetting.require(cell.architecture(), resolved, resolved.boundTurnsLookupOff());
+    lookup(resolved).require(cell.architecture());
     if (!Run.isTraining(run)) {
       noteOtherSize(run, resolved);
     }
@@ -415,6 +407,32 @@ final class TrainCommand implements Callable<Integer> {
     return new Assignment(run, cell, settings, corpus, base);
   }
 
+  /** A model from a file has its lookup for another text, so it keeps it only on request. */
+  private ArchitectureJson givenModel(ResolvedConfig resolved) throws CommandException {
+    String given = String.valueOf(architecture);
+    ArchitectureJson cell = GivenArchitecture.read(given).or(resolved.settings().recipe().cells());
+    if (GivenArchitecture.isArchitecture(given)) {
+      lookup(resolved).requireTyped(cell.architecture());
+      return cell;
+    }
+    var kept =
+        new ArchitectureJson(lookup(resolved).applyTo(cell.architecture(), false), cell.nodeForm());
+    noteLostLookup(cell, kept);
+    return kept;
+  }
+
+  private LookupSetting lookup(ResolvedConfig resolved) {
+    return new LookupSetting(resolved, config.asksForLookup());
+  }
+
+  private void noteLostLookup(ArchitectureJson given, ArchitectureJson kept) {
+    if (!kept.architecture().equals(given.architecture())) {
+      log(
+          "the new model is %s, and does not contain the text. --lookup keeps the lookup"
+              .formatted(kept.architecture()));
+    }
+  }
+
   private Assignment fineTuning(Path run, ResolvedConfig resolved)
       throws CommandException, SearchFailedException {
     FineTuning next = nextOf(run, resolved);
@@ -424,13 +442,11 @@ final class TrainCommand implements Callable<Integer> {
   private FineTuning nextOf(Path run, ResolvedConfig resolved)
       throws CommandException, SearchFailedException {
     ArchitectureJson cell = GivenArchitecture.best(run).or(resolved.settings().recipe().cells());
-    FineTuning next = FineTuning.of(run, resolved, cell);
+    FineTuning next = FineTuning.of(run, resolved, cell, lookup(resolved));
     log(
         "the model of %s goes on from its weights with %s, and %1$s stays as it is"
             .formatted(run, next.corpus().name()));
-    if (!next.cell().architecture().equals(cell.architecture())) {
-      log("the new model is %s, without the lookup".formatted(next.cell().architecture()));
-    }
+    noteLostLookup(cell, next.cell());
     return next;
   }
 
@@ -464,15 +480,8 @@ final class TrainCommand implements Callable<Integer> {
     Assignment assignment = new Assignment(created.path(), cell, settings, corpus, base);
     write(assignment, origin);
     log("run " + created.id() + " in " + created.path());
-    noteLookup(cell);
-    return assignment;
-  }
 
-  private void noteLookup(ArchitectureJson cell) {
-    if (!json && cell.architecture().parts().hasLookup()) {
-      log(
-          "with its lookup, the new model will contain this text. See docs/parts.md on search-space.lookup=false");
-    }
+    return assignment;
   }
 
   /**

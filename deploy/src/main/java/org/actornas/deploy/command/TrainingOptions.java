@@ -54,6 +54,10 @@ final class TrainingOptions extends SourceOptions {
     return sources;
   }
 
+  /** A training has no search space, so {@link LookupSetting} applies the option to its model. */
+  @Override
+  void addLookup(ConfigSources sources) {}
+
   /** Rejects a length without a unit, or in one that the training does not count. */
   void requireUnit(boolean isSupernet) throws CommandException {
     if (time != null && time.strip().matches("[\\d.]+")) {

@@ -75,7 +75,12 @@ class GivenTextsTest {
     var node = new ConfigSources().assignment("cluster.corpus-path=" + folder).resolve().settings();
 
     var old = new ConfigSources().run(stored).resolve().settings().onNode(node, "old", 1);
-    var fresh = new ConfigSources().resolve().settings().onNode(node, "new", 1);
+    var fresh =
+        new ConfigSources()
+            .assignment("corpus.splits=spread")
+            .resolve()
+            .settings()
+            .onNode(node, "new", 1);
 
     assertThat(old.corpus().load().vocabulary().words())
         .containsExactly("{\"text\":\"a\u00A0b\"}", "<eos>");

@@ -59,6 +59,8 @@ class OneStageRunTest {
                 "run",
                 "--recipe=one-stage",
                 "--text=" + book,
+                "--lookup",
+                "--set=corpus.splits=spread",
                 "--out=" + home,
                 "--run-id=" + id,
                 "--workers=2",
@@ -119,7 +121,6 @@ class OneStageRunTest {
   void the_run_says_that_its_model_contains_the_text_and_trains_no_yardstick() throws IOException {
     assertThat(summary)
         .startsWith("recipe one-stage")
-        .contains("note: a lookup stores the text in the model")
         .containsPattern("The model contains its training text \\(6\\d,\\d+ tokens, \\d+ kB")
         .doesNotContain("from scratch", "LSTM could not");
     assertThat(printed.err()).doesNotContain("warning:");
@@ -234,7 +235,8 @@ class OneStageRunTest {
                 "--verbose",
                 "--run-id=timed"))
         .containsOnlyOnce("Training on from the shared weights")
-        .doesNotContain("training text");
+        .contains("With --lookup")
+        .doesNotContain("The model contains");
     nas("run", "--config", timed.resolve("plan.conf"), "--run-id=again");
 
     assertThat(TrainedResult.whole(timed).orElseThrow().parameters()).isBetween(14_000L, 20_000L);

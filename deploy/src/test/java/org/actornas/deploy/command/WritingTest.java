@@ -14,7 +14,11 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.actornas.recurrent.export.BaseModel;
 import org.actornas.search.SmallRuns;
+import org.actornas.text.corpus.Corpus;
+import org.actornas.text.corpus.Split;
+import org.actornas.text.corpus.TextDecoder;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -339,14 +343,24 @@ class WritingTest {
   }
 
   @Test
-  void a_revision_of_the_first_text_under_another_name_is_doubted(@TempDir Path folder)
+  void a_revision_of_the_first_text_is_doubted_if_its_repeats_stay(@TempDir Path folder)
       throws IOException {
     Path revised =
         Files.writeString(
             folder.resolve("revised.txt"), "Revised\r\n" + story(1, 700, "met", "\r\n"));
 
     assertThat(
-            nas("train", book, "--text", revised, "--out", folder, "--time=1m", "--epochs=1").out())
+            nas(
+                    "train",
+                    book,
+                    "--text",
+                    revised,
+                    "--out",
+                    folder,
+                    "--time=1m",
+                    "--epochs=1",
+                    "--set=corpus.splits=spread")
+                .out())
         .contains("The first model has trained on a part", "before the end of --time");
   }
 
@@ -362,7 +376,7 @@ class WritingTest {
   }
 
   @Test
-  void changed_files_are_named_and_going_on_with_them_is_doubted(@TempDir Path folder)
+  void changed_files_are_named_and_going_on_with_them_is_rejected(@TempDir Path folder)
       throws IOException {
     for (int chapter = 1; chapter <= 3; chapter++) {
       Files.writeString(folder.resolve(chapter + ".txt"), story(chapter, 300, "met", "\n"));
@@ -399,34 +413,71 @@ class WritingTest {
                     .contains("1 changed (1.txt); 1 new (4.txt); 1 missing (3.txt)."));
     assertThat(tried("resume", training, "--text", folder, "--epochs=2").err())
         .contains("1 changed");
-    assertThat(nas("train", training, "--text", folder).out())
-        .contains("The first model has trained on a part of this text");
+    assertThat(tried("train", training, "--text", folder).err())
+        .contains("has trained on a part", "corpus.splits=spread");
   }
 
   @Test
-  void a_model_goes_on_without_its_lookup_if_the_text_must_stay_out(@TempDir Path folder)
+  void a_model_that_goes_on_with_both_texts_is_tested_only_on_lines_that_it_has_not_seen(
+      @TempDir Path folder) throws Exception {
+    Path both = Files.createDirectory(folder.resolve("both"));
+    Path old =
+        Files.writeString(
+            both.resolve("1.txt"), lines(600, "The old page has the line %d.\n"::formatted));
+    Files.writeString(
+        both.resolve("2.txt"), lines(600, "The new page has the line %d.\n"::formatted));
+    Path first = trained("older", "lstm", old, "--epochs=1");
+
+    nas("train", first, "--text", both, "--out", folder, "--run-id=next", "--epochs=1");
+    nas("train", folder.resolve("next"), "--epochs=2");
+
+    nas("corpus", "--config", first.resolve("config.conf"), "--out", folder.resolve("a"));
+    Corpus next =
+        GivenRun.settings(folder.resolve("next"))
+            .corpus()
+            .load(
+                FineTuning.baseOf(folder.resolve("next"), GivenRun.settings(first))
+                    .map(BaseModel::lexicon));
+    for (Split split : List.of(Split.VALID, Split.TEST)) {
+      assertThat(new TextDecoder(next.lexicon()).text(next.tokens(split)).lines())
+          .isNotEmpty()
+          .doesNotContainAnyElementsOf(Files.readAllLines(folder.resolve("a/train.txt")));
+    }
+  }
+
+  @Test
+  void a_model_goes_on_with_another_text_without_its_lookup_unless_asked(@TempDir Path folder)
       throws IOException {
     Path first = trained("looking", "lstm + lookup 64", home.resolve("chapters"), "--epochs=1");
     Path secret = Files.writeString(folder.resolve("secret.txt"), story(7, 500, "saw", "\n"));
     String off = "--set=search-space.lookup=false";
 
-    nas("train", first, "--text", secret, "--out", folder, "--run-id=private", "--epochs=1", off);
-    Path file = Files.writeString(folder.resolve("config.conf"), "nas.search-space.lookup = false");
+    nas("train", first, "--text", secret, "--out", folder, "--run-id=private", "--epochs=1");
     nas(
         "train",
+        "--architecture",
         first,
         "--text",
         secret,
         "--out",
         folder,
-        "--run-id=by-file",
+        "--run-id=anew",
         "--epochs=1",
-        "--config",
-        file);
+        "--set=from-scratch.batch-size=8");
     String open =
-        nas("train", first, "--text", secret, "--out", folder, "--run-id=open", "--epochs=1").err();
+        nas(
+                "train",
+                first,
+                "--text",
+                secret,
+                "--out",
+                folder,
+                "--run-id=open",
+                "--epochs=1",
+                "--lookup")
+            .out();
 
-    for (String run : List.of("private", "by-file")) {
+    for (String run : List.of("private", "anew")) {
       assertThat(folder.resolve(run + "/best/model.safetensors"))
           .content(StandardCharsets.ISO_8859_1)
           .contains("w_recurrent")
@@ -435,16 +486,15 @@ class WritingTest {
     assertThat(folder.resolve("open/best/model.safetensors"))
         .content(StandardCharsets.ISO_8859_1)
         .contains("lookup_text");
-    assertThat(open).contains("will contain this text", "search-space.lookup=false");
+    assertThat(open).contains("The model contains its training text");
+    assertThat(tried("train", book, "--text", secret, "--lookup").err()).contains("has none");
     nas("train", folder.resolve("private"), "--epochs=2");
 
     for (List<Object> model :
         List.<List<Object>>of(
             List.of(first, off),
             List.of(first, "--epochs=9", off),
-            List.of("--architecture=lstm + lookup 64", "--text", secret, "--out", folder, off),
-            List.of(
-                "--architecture", first, "--text", secret, "--out", folder, "--parameters=15k"))) {
+            List.of("--architecture=lstm + lookup 64", "--text", secret, "--out", folder, off))) {
       SmallSearch.Ended ended = tried(Stream.concat(Stream.of("train"), model.stream()).toArray());
 
       assertThat(ended.code()).as(ended.err()).isEqualTo(ExitCode.CONFIGURATION.code());

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
@@ -60,7 +61,10 @@ public final class BestCellFolder {
     Files.createDirectories(folder);
     Files.deleteIfExists(folder.resolve(RESULT));
     writeModel(folder, trained.shape(), trained.weights(), trained.maxHiddenNorm(), corpus);
-    Files.write(folder.resolve(SAMPLES), samples(folder, corpus.lexicon(), trained.seed()));
+    boolean mayQuote = trained.shape().sizes().parts().hasLookup();
+    Predicate<String> isShown = line -> mayQuote || !corpus.isQuotedBy(line);
+    Files.write(
+        folder.resolve(SAMPLES), samples(folder, corpus.lexicon(), trained.seed(), isShown));
     FileChanges.unfenced()
         .write(folder.resolve(RESULT), result(trained).getBytes(StandardCharsets.UTF_8));
   }
@@ -96,7 +100,8 @@ public final class BestCellFolder {
   }
 
   /** Draws sentences that are about a line long at most, and prefers those that are not cut off. */
-  private static List<String> samples(Path folder, Lexicon lexicon, long seed) {
+  private static List<String> samples(
+      Path folder, Lexicon lexicon, long seed, Predicate<String> isShown) {
     Sampling sampling = new Sampling(SAMPLE_TEMPERATURE, 1, false);
     try (ExportedModel model = ExportedModel.open(folder, lexicon)) {
       boolean isRaw = lexicon.reading().isRaw();
@@ -115,7 +120,7 @@ public final class BestCellFolder {
                   .limit(SAMPLE_DRAWS)
                   .sorted(Comparator.comparing(sentence -> !sentence.complete()))
                   .map(TextSampler.Sample::added);
-      return lines.limit(SAMPLE_COUNT).toList();
+      return lines.limit(SAMPLE_COUNT).filter(isShown).toList();
     } catch (IOException | RuntimeException e) {
       // Examples are not worth losing a trained model. nas generate reports the cause.
       return List.of();

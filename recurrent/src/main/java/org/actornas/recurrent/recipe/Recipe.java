@@ -50,6 +50,11 @@ public interface Recipe {
     return cells().layout().sharedParts().hasLookup();
   }
 
+  /** Whether the search would offer a lookup if the user asked for it. */
+  default boolean lacksLookup() {
+    return searches() && cells().layout().standard().isPresent() && !mayLookUp();
+  }
+
   // ---- the sizes
 
   /** The device of {@code search.assumed-device}, for which the minibatch was chosen. */

@@ -15,6 +15,8 @@ final class ConfigLayers {
   private static final String TOKENS = "nas." + SearchKeys.TOKENS.path();
   private static final String PARTS = "nas." + SearchKeys.PARTS.path();
 
+  private static final String TEXT = "nas.corpus.path";
+
   /** The configuration of the run that is continued. */
   Config stored = ConfigFactory.empty();
 
@@ -30,6 +32,9 @@ final class ConfigLayers {
   boolean forCluster;
 
   boolean readsWords;
+
+  /** Whether the file is the whole config.conf of a run. */
+  boolean repeatsRun;
 
   /** What a configuration is for. Only a single search has finals. */
   enum Purpose {
@@ -60,6 +65,9 @@ final class ConfigLayers {
     if (readsWords && !ProgramDefaults.sets(assignments, TOKENS) && isRaw(given)) {
       given = given.withValue(TOKENS, WrittenValue.plain(Reading.Tokens.WORDS.label(), "--data"));
     }
+    if (lendsLookupToOtherText()) {
+      given = given.withValue(OneStageKeys.LOOKUP, WrittenValue.plain(false, "reference.conf"));
+    }
     if (!isDemo) {
       return given;
     }
@@ -84,6 +92,17 @@ final class ConfigLayers {
     return purpose == Purpose.SEARCH
         ? given
         : given.withValue("nas.finals.budget", WrittenValue.plain(0, "a study"));
+  }
+
+  /** A run has recorded its lookup for its own text, and another one may be private. */
+  private boolean lendsLookupToOtherText() {
+    Config typed = commandLine();
+    return repeatsRun
+        && stored.isEmpty()
+        && typed.isResolved()
+        && typed.hasPath(TEXT)
+        && !typed.hasPath(OneStageKeys.LOOKUP)
+        && !typed.getAnyRef(TEXT).equals(file.getAnyRef(TEXT));
   }
 
   private Config over(Config ofPreset) {

@@ -86,7 +86,8 @@ public final class ConfigSources {
                   "%s sets no key: it is empty or has only comments".formatted(path)));
         }
         rejectOtherRoots();
-        if (AddedKeys.areAllThatIsMissing(layers.file)) {
+        layers.repeatsRun = AddedKeys.areAllThatIsMissing(layers.file);
+        if (layers.repeatsRun) {
           layers.file = layers.file.withFallback(AddedKeys.VALUES);
         }
         if (layers.file.isResolved()) { // the note of a repeated run explains another command

@@ -54,7 +54,7 @@ final class OneStageKeys {
 
   private static final String RECIPE = "nas." + NamedRecipe.KEY.path();
   private static final String YARDSTICK = "nas." + SearchKeys.LSTM.path();
-  private static final String LOOKUP = "nas." + SearchKeys.LOOKUP.path();
+  static final String LOOKUP = "nas." + SearchKeys.LOOKUP.path();
 
   private OneStageKeys() {}
 
@@ -70,7 +70,7 @@ final class OneStageKeys {
    * Returns the defaults that a bound changes. A model that contained its text would not be small.
    */
   static Config withinBound(SettingsReader given) {
-    return isName(NamedRecipe.in(given)) && TrainingKeys.PARAMETERS.read(given).orElse(0) > 0
+    return isName(NamedRecipe.in(given)) && isBounded(given)
         ? ConfigFactory.parseMap(
             Map.of(
                 LOOKUP,
@@ -81,6 +81,10 @@ final class OneStageKeys {
                 0),
             FILE)
         : ConfigFactory.empty();
+  }
+
+  private static boolean isBounded(SettingsReader given) {
+    return TrainingKeys.PARAMETERS.read(given).orElse(0) > 0;
   }
 
   /** Whether a stored run has this recipe. */
@@ -106,7 +110,8 @@ final class OneStageKeys {
   }
 
   /**
-   * Returns the demo's recipe and yardstick; nothing if its command needs another recipe.
+   * Returns the demo's recipe, yardstick and lookup; nothing if its command needs another recipe.
+   * Only the demo has a lookup unasked, because its text is public.
    *
    * @param earlier the configuration of the run of its warm start, if it has one
    */
@@ -117,7 +122,14 @@ final class OneStageKeys {
             : suits(given, reader) && earlier.stream().allMatch(OneStageKeys::isIn);
     return applies
         ? ConfigFactory.parseMap(
-            Map.of(RECIPE, NAME.label(), YARDSTICK, Labelled.labelOf(LstmSize.SAME_TIME)), FILE)
+            Map.of(
+                RECIPE,
+                NAME.label(),
+                YARDSTICK,
+                Labelled.labelOf(LstmSize.SAME_TIME),
+                LOOKUP,
+                !isBounded(reader)),
+            FILE)
         : ConfigFactory.empty();
   }
 

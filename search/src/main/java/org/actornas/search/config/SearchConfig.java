@@ -532,7 +532,8 @@ public record SearchConfig(
             text.isEmpty() ? textOnNode() : text,
             corpus.reading(),
             corpus.maxScored(),
-            corpus.base()),
+            corpus.base(),
+            corpus.seen()),
         new Workers(
             node.workers().givenCount(),
             node.workers().devices(),
@@ -558,7 +559,11 @@ public record SearchConfig(
   public SearchConfig withText(Path path) {
     return with(
         new ConfiguredCorpus(
-            path.toString(), corpus.reading().ofCopy(), corpus.maxScored(), corpus.base()));
+            path.toString(),
+            corpus.reading().ofCopy(),
+            corpus.maxScored(),
+            corpus.base(),
+            corpus.seen()));
   }
 
   /** Returns a copy that reads the base model, if it has one, from another folder. */
@@ -566,7 +571,11 @@ public record SearchConfig(
     return recipe instanceof FurtherRecipe further
         ? with(
             new ConfiguredCorpus(
-                corpus.path(), corpus.reading(), corpus.maxScored(), Optional.of(folder)),
+                corpus.path(),
+                corpus.reading(),
+                corpus.maxScored(),
+                Optional.of(folder),
+                corpus.seen()),
             new FurtherRecipe(further.first(), further.model(), folder))
         : this;
   }
@@ -632,6 +641,7 @@ public record SearchConfig(
                 "nas.corpus.text-field",
                 "nas.corpus.documents",
                 "nas.corpus.formats",
+                "nas.corpus.splits",
                 "nas.corpus.max-scored-tokens"));
     settings.put("nas.corpus.files", corpus.reading().listing().label()); // a node may read a copy
     return settings;

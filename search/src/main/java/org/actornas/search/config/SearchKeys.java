@@ -64,6 +64,7 @@ import org.actornas.search.config.Key.Range;
 import org.actornas.tensorflow.Device;
 import org.actornas.tensorflow.GpuMath;
 import org.actornas.text.corpus.Reading;
+import org.actornas.text.corpus.SeenLines;
 import org.actornas.text.corpus.Vocabulary;
 import org.slf4j.event.Level;
 
@@ -116,12 +117,15 @@ final class SearchKeys {
               Key.text("corpus.text-field", "the name of a JSON field or a column", any -> true),
               flag("corpus.documents"),
               choice("corpus.files", Reading.Listing.class),
-              choice("corpus.formats", Reading.Formats.class)),
+              choice("corpus.formats", Reading.Formats.class),
+              choice("corpus.splits", Reading.Splits.class)),
           whole(
               "corpus.max-scored-tokens",
               "0 for no limit, or at least 1000",
               tokens -> tokens == 0 || tokens >= 1000),
-          BaseKeys.FOLDER);
+          BaseKeys.FOLDER,
+          Key.text("corpus.seen-lines", "the value that nas train has recorded", SeenLines::areBits)
+              .as(SeenLines::new));
 
   private static final Key<Integer> NODES = whole("search-space.nodes", 1, RecurrentCell.MAX_NODES);
   static final Key<Boolean> PARTS = flag("search-space.parts");

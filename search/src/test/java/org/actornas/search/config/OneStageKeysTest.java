@@ -43,9 +43,10 @@ class OneStageKeysTest {
     "budget.time=60s run.strategy=random search-space.nodes=3, SAME_TIME, true",
     "from-scratch.parameters=100k, SAME_TIME, false",
     "finals.yardstick=none search-space.lookup=false, NONE, false",
-    "run.recipe=one-stage corpus.tokens=subwords, NONE, true"
+    "run.recipe=one-stage corpus.tokens=subwords, NONE, false",
+    "run.recipe=one-stage corpus.path=book.txt search-space.lookup=true, NONE, true"
   })
-  void only_the_demo_has_a_yardstick_and_a_bound_turns_the_lookup_off(
+  void only_the_demo_has_a_yardstick_and_a_lookup_unasked(
       String keys, LstmSize lstm, boolean looksUp) throws InvalidConfigException {
     Recipe recipe = demo(keys).settings().recipe();
 
@@ -107,6 +108,17 @@ class OneStageKeysTest {
     Identity begun = demo("run.seed=1").settings().searchOf("");
 
     assertThat(begun.settings()).containsKeys("nas.run.recipe", "nas.from-scratch.hidden-size");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"run.seed=2, true", "corpus.path=glosses, true", "corpus.path=private.txt, false"})
+  void the_configuration_of_a_run_has_its_lookup_only_for_its_own_text(
+      String key, boolean looksUp, @TempDir Path run) throws Exception {
+    Path file = Files.writeString(run.resolve("config.conf"), demo("run.seed=1").runText());
+
+    ResolvedConfig repeated = new ConfigSources().file(file).assignment(key).resolve();
+
+    assertThat(repeated.settings().recipe().mayLookUp()).isEqualTo(looksUp);
   }
 
   @Test

@@ -55,6 +55,11 @@ public record Conventions(List<String> lineEnds, String start, boolean conversat
                     >= Math.max(FEWEST_TURNS, SHARE_OF_TURNS * lines)));
   }
 
+  /** Whether the text of conversations has a user and an assistant. */
+  static boolean hasChat(byte[] text) {
+    return count(text, "User: ") > 0 && count(text, Conversation.ANSWER) > 0;
+  }
+
   private static long count(byte[] text, String part) {
     byte[] bytes = part.getBytes(StandardCharsets.US_ASCII);
     return IntStream.range(0, text.length).filter(at -> Documents.has(text, at, bytes)).count();

@@ -144,6 +144,17 @@ public final class Corpus {
         files);
   }
 
+  /** Returns a copy with other tokens in the validation and test splits. */
+  Corpus measuring(int[] ofValid, int[] ofTest) {
+    String unseen = " without the text of the first model";
+    List<Part> parts =
+        List.of(
+            train,
+            new Part(valid.source() + unseen, ofValid),
+            new Part(test.source() + unseen, ofTest));
+    return new Corpus(name, lexicon, parts, doubt, note, files);
+  }
+
   private Part shortened(Part part, int most) {
     int[] tokens = part.tokens();
     if (tokens.length <= most) {
@@ -226,6 +237,12 @@ public final class Corpus {
   public Repetition repetitionOf(Corpus other) {
     return new Repetition(
         new Overlap(lexicon).share(other.tokens(Split.TRAIN), tokens(Split.TEST)));
+  }
+
+  /** Whether a text has a piece of the training split, of about a line. */
+  public boolean isQuotedBy(String text) {
+    int[] quote = lexicon.ids(lexicon.promptTokens(text));
+    return new Overlap(lexicon).share(tokens(Split.TRAIN), quote) > 0;
   }
 
   public Vocabulary vocabulary() {

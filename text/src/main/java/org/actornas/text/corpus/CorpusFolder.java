@@ -35,12 +35,21 @@ public final class CorpusFolder {
     List<String> doubts = new ArrayList<>();
     List<String> notes = new ArrayList<>();
     List<NumberedText> splits = splits(path, reading, doubts, notes);
-    return new CorpusText(nameOf(path), splits.get(0), splits.get(1), splits.get(2))
+    NumberedText train = splits.get(0);
+    if (reading.splits() == Reading.Splits.DISTINCT) {
+      Copies copies =
+          Copies.inTraining(
+              nameOf(path), Lines.of(train), Lines.of(splits.get(1)), Lines.of(splits.get(2)));
+      train = copies.removedFrom(train);
+      notes.add(copies.sentence());
+    }
+    String note = String.join("", notes).strip();
+    return new CorpusText(nameOf(path), train, splits.get(1), splits.get(2))
         .tokenize(
             reading,
             known,
             Misreadings.joined(doubts),
-            notes.stream().findFirst(),
+            Optional.of(note).filter(any -> !note.isEmpty()),
             new TextFiles(path, files(path)));
   }
 
@@ -53,7 +62,7 @@ public final class CorpusFolder {
     List<NumberedText> texts = new ArrayList<>();
     List<Path> files = SplitFiles.of(path);
     if (files.size() > 1) {
-      SplitFiles.unreadParts(path, files).ifPresent(doubts::add);
+      SplitFiles.unreadParts(path, files).map(reading::tolerated).ifPresent(doubts::add);
     }
     for (Path file : files) {
       NumberedText text = Text.read(file, reading, Text.FIELD_OPTION, doubts::add);
@@ -64,7 +73,7 @@ public final class CorpusFolder {
       texts.add(text);
     }
     try {
-      return texts.size() == 1 ? Splitter.split(texts.get(0)) : texts;
+      return texts.size() == 1 ? Splitter.split(texts.get(0), reading.splits()) : texts;
     } catch (CorpusException e) {
       throw e.with(Misreadings.joined(doubts));
     }

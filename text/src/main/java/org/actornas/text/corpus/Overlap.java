@@ -1,25 +1,19 @@
 package org.actornas.text.corpus;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.BitSet;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
  * Measures how much of the test split repeats the training split. It compares pieces of {@value
- * #PIECE} bytes, as Lee et al. (2022) do with tokens. White space does not count, because another
- * edition of a text breaks its lines elsewhere.
+ * PieceHash#LENGTH} bytes, as Lee et al. (2022) do with tokens. White space does not count, because
+ * another edition of a text breaks its lines elsewhere.
  */
 final class Overlap {
-  private static final int PIECE = 50;
 
   /** About this many pieces of the test split are compared. */
   private static final int SAMPLE = 20_000;
-
-  private static final long BASE = 0x9E3779B97F4A7C15L;
-  private static final int FILTER_BITS = 22;
 
   /** The bytes of each token that count. */
   private final byte[][] spellings;
@@ -55,41 +49,22 @@ final class Overlap {
     long stride = 1 + IntStream.of(test).mapToLong(id -> spellings[id].length).sum() / SAMPLE;
     LongStream.Builder sample = LongStream.builder();
     hashPieces(test, stride, sample);
-    long[] pieces = sample.build().sorted().toArray();
-    BitSet filter = new BitSet(1 << FILTER_BITS);
-    LongStream.of(pieces).forEach(hash -> filter.set(slot(hash)));
-    BitSet found = new BitSet();
-    hashPieces(
-        train,
-        1,
-        hash -> {
-          int at = filter.get(slot(hash)) ? Arrays.binarySearch(pieces, hash) : -1;
-          if (at >= 0) {
-            found.set(at);
-          }
-        });
+    long[] pieces = sample.build().toArray();
+    HashCounts found = new HashCounts(LongStream.of(pieces));
+    hashPieces(train, 1, found::count);
     return LongStream.of(pieces)
-        .mapToInt(hash -> found.get(Arrays.binarySearch(pieces, hash)) ? 1 : 0)
+        .mapToInt(hash -> Math.min(1, found.countOf(hash)))
         .average()
         .orElse(0);
   }
 
-  private static int slot(long hash) {
-    return (int) (hash >>> (Long.SIZE - FILTER_BITS));
-  }
-
   /** Passes on the rolling hash of one piece in each stride. */
   private void hashPieces(int[] tokens, long stride, LongConsumer hashes) {
-    long oldest = LongStream.range(0, PIECE).reduce(1, (power, any) -> power * BASE);
-    byte[] piece = new byte[PIECE];
-    long hash = 0;
-    long until = PIECE;
-    int at = 0;
+    PieceHash piece = new PieceHash();
+    long until = PieceHash.LENGTH;
     for (int token : tokens) {
       for (byte next : spellings[token]) {
-        hash = (hash - piece[at] * oldest + next) * BASE;
-        piece[at] = next;
-        at = at + 1 == PIECE ? 0 : at + 1;
+        long hash = piece.add(next);
         if (--until == 0) {
           hashes.accept(hash);
           until = stride;

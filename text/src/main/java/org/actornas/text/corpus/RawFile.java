@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.actornas.text.file.InvalidTextException;
 import org.actornas.text.file.Table;
 import org.actornas.text.file.TextFile;
 import org.actornas.text.subword.Subwords;
@@ -74,7 +75,7 @@ final class RawFile {
     TextFile.read(
         file,
         true,
-        Optional.of(doubts).filter(any -> reading.isExtended()),
+        Optional.of(doubts).filter(any -> reading.repairsBytes()),
         characters -> {
           Optional<Records> records =
               records(file, TextFile.beginning(characters), isNamed, reading, doubts);
@@ -90,14 +91,16 @@ final class RawFile {
       throws IOException {
     String start = TextFile.beginning(file);
     Optional<Records> records = records(file, start, isNamed, reading, doubts);
-    if (records.isEmpty() && isNamed) {
-      Misreadings.ofRawFile(file, start.getBytes(StandardCharsets.UTF_8), reading)
-          .ifPresent(doubts);
+    Optional<String> fault =
+        Misreadings.ofRawFile(file, start.getBytes(StandardCharsets.UTF_8), reading);
+    if (records.isEmpty() && !reading.textField().isEmpty() && fault.isPresent()) {
+      throw new CorpusException(
+          fault.get() + " To read each line as it is, give " + Text.FIELD_OPTION + "=");
     }
     TextFile.read(
         file,
         false,
-        Optional.of(doubts),
+        Optional.of(doubts).filter(any -> reading.repairsBytes()),
         characters -> {
           if (records.isPresent()) {
             records.get().read(characters, rows);
@@ -138,6 +141,21 @@ final class RawFile {
       doubts.accept(name + " " + Misreadings.ofMissingColumn(reading));
     }
     return rows;
+  }
+
+  /**
+   * Whether a file of a folder is meant as a text, unlike a picture or a log of numbers in JSON.
+   */
+  static boolean isMeantAsText(Path file, Reading reading) {
+    try {
+      String start = TextFile.beginning(file);
+      return !RECORDS.matcher(file.toString()).matches()
+          || new JsonRecords("", reading, "", true, any -> {}).beginsWithText(start);
+    } catch (InvalidTextException e) {
+      return !e.isBinary();
+    } catch (IOException e) {
+      return true;
+    }
   }
 
   /** Whether a file is a table of which only the text is read, even in a folder. */

@@ -51,6 +51,37 @@ public final class RawText {
    * @throws CorpusException if there is no text that can be read, or too little
    */
   public static RawText read(Path path, Reading reading) {
+    RawText text = split(path, reading).requiringChat(reading);
+    return reading.splits() == Reading.Splits.DISTINCT ? text.withoutCopies() : text;
+  }
+
+  private RawText withoutCopies() {
+    byte[] train = text(Split.TRAIN);
+    Copies copies =
+        Copies.inTraining(
+            name, Lines.of(train), Lines.of(text(Split.VALID)), Lines.of(text(Split.TEST)));
+    return new RawText(
+        name,
+        List.of(copies.removedFrom(train), text(Split.VALID), text(Split.TEST)),
+        description + copies.sentence(),
+        doubts,
+        files,
+        hasConversations);
+  }
+
+  /** Checks that conversations have both roles of a chat. */
+  private RawText requiringChat(Reading reading) {
+    if (!hasConversations || Conventions.hasChat(text(Split.TRAIN))) {
+      return this;
+    }
+    String fault =
+        reading.tolerated(
+            "The conversations of %s lack the role 'user' or 'assistant', so the model could not chat. Rename the role that asks to 'user', and the one that answers to 'assistant'."
+                .formatted(name));
+    return new RawText(name, splits, description, before(Optional.of(fault), doubts), files, true);
+  }
+
+  private static RawText split(Path path, Reading reading) {
     requireExists(path);
     String name = CorpusFolder.nameOf(path);
     if (!Files.isDirectory(path)) {
@@ -60,7 +91,9 @@ public final class RawText {
           name,
           List.of(text.bytes()),
           "",
-          before(Misreadings.ofRawFile(path, text.bytes(), reading), repairs),
+          before(
+              Misreadings.ofRawFile(path, text.bytes(), reading).map(reading::toleratedAsPlain),
+              repairs),
           new TextFiles(path, List.of(path)),
           text.hasConversations());
     }
@@ -72,7 +105,7 @@ public final class RawText {
         name,
         folder.texts(),
         folder.omissions(),
-        before(SplitFiles.joinedSplits(path), folder.doubts()),
+        before(SplitFiles.joinedSplits(path).map(reading::tolerated), folder.doubts()),
         new TextFiles(path, folder.files().stream().map(path::resolve).toList()),
         folder.hasConversations());
   }
@@ -89,12 +122,7 @@ public final class RawText {
       Path path, String field, String option, Consumer<String> doubts, Consumer<String> rows) {
     Reading reading =
         new Reading(
-            0,
-            Reading.Tokens.SUBWORDS,
-            field,
-            false,
-            Reading.Listing.GIT,
-            Reading.Formats.COMPLETE);
+            0, Reading.Tokens.SUBWORDS, field, false, Reading.Listing.GIT, Reading.Formats.STRICT);
     Consumer<String> advised = doubt -> doubts.accept(doubt.replace(Text.FIELD_OPTION, option));
     boolean areRecords = true;
     try {
@@ -178,8 +206,10 @@ public final class RawText {
                         "Two of %s are the same text, so the scores are too good."
                             .formatted(String.join(", ", names)))
                     .filter(any -> repeats),
-                SplitFiles.unreadParts(folder, files).stream(),
-                Misreadings.ofRawFile(files.get(0), splits.get(0), reading).stream(),
+                SplitFiles.unreadParts(folder, files).map(reading::tolerated).stream(),
+                Misreadings.ofRawFile(files.get(0), splits.get(0), reading)
+                    .map(reading::toleratedAsPlain)
+                    .stream(),
                 repairs.stream())
             .flatMap(some -> some)
             .toList(),
@@ -229,19 +259,9 @@ public final class RawText {
     Conventions conventions =
         Conventions.of(text(Split.TRAIN), hasConversations || !reading.isComplete());
     Lexicon lexicon = Lexicon.of(subwords, reading, conventions);
-    Optional<String> unanswered =
-        Optional.of(
-                "The conversations of %s have no answer with the role 'assistant', so the model will not chat. Name their roles 'user' and 'assistant'."
-                    .formatted(name))
-            .filter(any -> hasConversations && !conventions.conversations());
     String ends =
         documents > 1 ? String.format(Locale.ROOT, " The text has %,d documents.", documents) : "";
     return new Corpus(
-        name,
-        lexicon,
-        parts,
-        Misreadings.joined(before(unanswered, doubts)),
-        Optional.of(description + ends),
-        files);
+        name, lexicon, parts, Misreadings.joined(doubts), Optional.of(description + ends), files);
   }
 }

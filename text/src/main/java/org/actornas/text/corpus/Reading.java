@@ -19,9 +19,28 @@ public record Reading(
     String textField,
     boolean documents,
     Listing listing,
-    Formats formats) {
+    Formats formats,
+    Splits splits) {
+
+  /** How a text is divided into the splits. */
+  public enum Splits implements Labelled {
+    /** As {@link #SPREAD}, and the training split loses the {@link Copies} of the other two. */
+    DISTINCT,
+
+    /** Validation and test get passages that are evenly spread over the text. */
+    SPREAD,
+
+    /**
+     * As {@link #SPREAD}, but a file of words is split in its order. Stored runs depend on this.
+     */
+    ORDERED
+  }
+
   /** Which forms of text are understood. */
   public enum Formats implements Labelled {
+    /** The {@link #COMPLETE} forms. A text is rejected if a part of it would be changed or lost. */
+    STRICT,
+
     /**
      * Also tables under any name, one meaning of quotes in a whole table, and all turns of a
      * record.
@@ -50,6 +69,17 @@ public record Reading(
     GITIGNORE,
     /** All files outside {@code .git}. */
     ALL
+  }
+
+  /** For a text that is not split, or whose splits may repeat each other. */
+  public Reading(
+      int maxVocabulary,
+      Tokens tokens,
+      String textField,
+      boolean documents,
+      Listing listing,
+      Formats formats) {
+    this(maxVocabulary, tokens, textField, documents, listing, formats, Splits.ORDERED);
   }
 
   public Reading(int maxVocabulary, Tokens tokens, String textField) {
@@ -84,12 +114,12 @@ public record Reading(
   }
 
   Reading listing(Listing other) {
-    return new Reading(maxVocabulary, tokens, textField, documents, other, formats);
+    return new Reading(maxVocabulary, tokens, textField, documents, other, formats, splits);
   }
 
   /** These rules with another limit on the vocabulary. */
   public Reading withVocabulary(int most) {
-    return new Reading(most, tokens, textField, documents, listing, formats);
+    return new Reading(most, tokens, textField, documents, listing, formats, splits);
   }
 
   /** Whether at least the extended formats are understood. */
@@ -97,8 +127,36 @@ public record Reading(
     return formats != Formats.BASIC;
   }
 
+  /** Whether all forms of text are understood. */
   public boolean isComplete() {
-    return formats == Formats.COMPLETE;
+    return formats == Formats.COMPLETE || isStrict();
+  }
+
+  boolean isStrict() {
+    return formats == Formats.STRICT;
+  }
+
+  /** Whether a few invalid bytes become U+FFFD. */
+  boolean repairsBytes() {
+    return isExtended() && !isStrict();
+  }
+
+  /** As {@link #tolerated}, for a structure that is read as text. An empty field asks for that. */
+  String toleratedAsPlain(String fault) {
+    return textField.isEmpty() ? fault : tolerated(fault);
+  }
+
+  /**
+   * Passes on a warning that the text is not read as the user intends.
+   *
+   * @throws CorpusException instead, with the strict formats
+   */
+  String tolerated(String fault) {
+    if (isStrict()) {
+      throw new CorpusException(
+          fault + " To read the text anyway, give --set corpus.formats=complete.");
+    }
+    return fault;
   }
 
   /** Whether the user has named a field other than the default one. */

@@ -35,7 +35,7 @@ final class Text {
       TextFile.read(
           file,
           reading.tokens() == Tokens.ASCII_WORDS,
-          Optional.of(doubts).filter(any -> reading.isExtended()),
+          Optional.of(doubts).filter(any -> reading.repairsBytes()),
           characters -> {
             String start = TextFile.beginning(characters);
             Optional<Records> records =
@@ -60,7 +60,9 @@ final class Text {
     if (isJson(name, beginning, reading)) {
       return Optional.of(new JsonRecords(name, reading, option, true, doubts));
     }
-    Misreadings.ofStart(name, cut(beginning), reading, option).ifPresent(doubts);
+    Misreadings.ofStart(name, cut(beginning), reading, option)
+        .map(reading::toleratedAsPlain)
+        .ifPresent(doubts);
     return Optional.empty();
   }
 

@@ -1,6 +1,7 @@
 package org.actornas.text.corpus;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -65,6 +66,7 @@ final class TextFolder {
   private Optional<String> misreading = Optional.empty();
 
   private long misreadBytes;
+  private long misreadJsonBytes;
 
   /**
    * @param ignores whether Git's rules count
@@ -131,11 +133,16 @@ final class TextFolder {
    */
   List<String> doubts() {
     return Stream.of(
-            misreading.filter(any -> misreadBytes > bytes / 2).stream(),
+            misreading.filter(any -> misreadBytes > bytes / 2).map(this::tolerated).stream(),
             doubt.stream(),
             repairs.stream())
         .flatMap(some -> some)
         .toList();
+  }
+
+  /** JSON files may be the greater part of a folder of source code. */
+  private String tolerated(String fault) {
+    return misreadJsonBytes > misreadBytes / 2 ? fault : reading.toleratedAsPlain(fault);
   }
 
   /** A sentence on what was left out, after a space; empty if nothing was. */
@@ -203,7 +210,10 @@ final class TextFolder {
   }
 
   /** Why a file or folder is left out even if Git tracks it. */
-  private static Optional<Omission> unfit(Path entry) throws IOException {
+  private Optional<Omission> unfit(Path entry) throws IOException {
+    if (reading.isStrict() && Files.exists(entry) && !Files.isReadable(entry)) {
+      throw new AccessDeniedException(entry.toString());
+    }
     if (!Files.isReadable(entry) || !(Files.isDirectory(entry) || Files.isRegularFile(entry))) {
       return Optional.of(Omission.UNUSABLE);
     } else if (!Files.isDirectory(entry)) {
@@ -233,12 +243,14 @@ final class TextFolder {
     } catch (RawFile.TooLongException e) {
       throw e;
     } catch (IOException | CorpusException e) {
-      doubt =
-          doubt.or(
-              () ->
-                  Optional.of(
-                      "A file is left out: "
-                          + String.valueOf(e.getMessage()).replaceFirst("\\.?$", ".")));
+      String cause = String.valueOf(e.getMessage()).replaceFirst("\\.?$", ".");
+      if (reading.isStrict() && RawFile.isMeantAsText(file, reading)) {
+        throw new CorpusException(
+            cause
+                + " Mend or remove that file. To read the folder anyway, give --set corpus.formats=complete.",
+            e);
+      }
+      doubt = doubt.or(() -> Optional.of("A file is left out: " + cause));
       return Optional.of(Omission.UNUSABLE);
     }
     if (text.length == 0) {
@@ -253,7 +265,10 @@ final class TextFolder {
     files.add(root.relativize(file));
     Optional<String> misread = Misreadings.ofRawFile(file, text, reading);
     misreading = misreading.or(() -> misread);
-    misreadBytes += misread.isPresent() ? text.length : 0;
+    if (misread.isPresent()) {
+      misreadBytes += text.length;
+      misreadJsonBytes += file.toString().endsWith(".json") ? text.length : 0;
+    }
     return Optional.empty();
   }
 

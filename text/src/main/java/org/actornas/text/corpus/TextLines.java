@@ -83,6 +83,7 @@ public final class TextLines {
     List<String> tokens = new ArrayList<>();
     open(
         in,
+        this::rejectIfStrict,
         (characters, records) -> {
           if (reading.isRaw()) {
             byte[] text = RawFile.text(name, characters, records, reading);
@@ -108,6 +109,7 @@ public final class TextLines {
     Cutter cutter = new Cutter(lines);
     open(
         in,
+        doubts,
         (characters, records) -> {
           if (records.isPresent()) {
             records.get().read(characters, cutter::addRecord);
@@ -121,13 +123,22 @@ public final class TextLines {
     }
   }
 
-  private void open(InputStream in, Use use) {
+  /** One score of a whole text would hide which characters were replaced. */
+  private void rejectIfStrict(String repair) {
+    if (lexicon.reading().isStrict()) {
+      throw new CorpusException(
+          repair + " That would falsify the score, so convert the text to UTF-8.");
+    }
+    doubts.accept(repair);
+  }
+
+  private void open(InputStream in, Consumer<String> repairs, Use use) {
     try {
       TextFile.follow(
           name,
           in,
           reading.isRaw() || reading.tokens() == Tokens.ASCII_WORDS,
-          doubts,
+          repairs,
           characters -> use.accept(characters, records(arrived(characters))));
     } catch (IOException e) {
       throw CorpusException.unreadable(name, e);

@@ -105,7 +105,8 @@ public final class TextFile {
                       "begins as %s, but is incomplete or continues in another encoding. Save it as UTF-8"
                           .formatted(charset));
           if (fault.isPresent()) {
-            throw new InvalidTextException(name, fault.get());
+            throw new InvalidTextException(
+                name, fault.get(), charset.equals(StandardCharsets.UTF_8));
           }
           repairs.accept(
               "%s line %d has the byte 0x%02X, which is not UTF-8 text. All such bytes are read as U+FFFD."

@@ -69,12 +69,6 @@ final class OneStageWords {
               "text-short",
               "the text is short, so from-scratch.epochs may end the training before --time does"));
     }
-    if (recipe.mayLookUp()) {
-      notes.add(
-          Diagnostic.note(
-              "lookup-offered",
-              "a lookup stores the text in the model. To turn it off: --set search-space.lookup=false"));
-    }
     return new FitRemarks("about", new FirstLines(lines, notes));
   }
 
