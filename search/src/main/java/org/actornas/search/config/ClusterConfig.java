@@ -30,7 +30,7 @@ public record ClusterConfig(
   public record Storage(Path directory, String corpusPath) {}
 
   /** The node's access control settings. */
-  public record Access(Http http, Tls tls, boolean trustedNetwork, boolean allowPrograms) {}
+  public record Access(Http http, Tls tls, boolean allowPrograms) {}
 
   /** A node's role. The labels double as Akka cluster roles. */
   public enum Role implements Labelled {

@@ -72,7 +72,6 @@ final class ClusterKeys {
                   file("cluster.tls.key"),
                   file("cluster.tls.certificate"),
                   file("cluster.tls.authority")),
-              flag("cluster.trusted-network"),
               flag("cluster.allow-programs")));
 
   private ClusterKeys() {}
