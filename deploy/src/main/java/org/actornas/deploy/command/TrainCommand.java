@@ -193,6 +193,11 @@ final class TrainCommand implements Callable<Integer> {
     boolean isSupernet = SupernetTraining.appliesTo(wanted.settings(), given);
     config.requireUnit(isSupernet);
     if (isSupernet) {
+      SearchConfig.Run named = wanted.settings().run();
+      Path stored = run == null ? named.directory().resolve(named.id()) : run;
+      if (Files.isRegularFile(RunFile.CONFIG.in(stored))) {
+        CopiedRun.ofThisUser().requireConsent(stored, wanted);
+      }
       return trainSupernet(
           run, run == null ? StartFolder.record(sources).resolve() : wanted, given);
     }

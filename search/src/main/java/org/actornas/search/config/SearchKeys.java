@@ -415,7 +415,7 @@ final class SearchKeys {
                   "run.data",
                   "12 hexadecimal digits, or nothing",
                   hash -> hash.matches("([0-9a-f]{12})?")),
-              size("evaluation.max-files", 0),
+              Key.sizeOrNone("evaluation.max-files"),
               Key.wholeOr("all", "evaluation.keep-files", 1, 1_000_000_000)),
           choice("search.replacement", Replacement.class),
           record(

@@ -87,10 +87,10 @@ final class RawFile {
 
   /** Passes each record of a file to {@code rows}, or else each line. Returns true for records. */
   static boolean forEachRow(
-      Path file, boolean isNamed, Reading reading, Consumer<String> doubts, Consumer<String> rows)
+      Path file, Reading reading, Consumer<String> doubts, Consumer<String> rows)
       throws IOException {
     String start = TextFile.beginning(file);
-    Optional<Records> records = records(file, start, isNamed, reading, doubts);
+    Optional<Records> records = records(file, start, true, reading, doubts);
     Optional<String> fault =
         Misreadings.ofRawFile(file, start.getBytes(StandardCharsets.UTF_8), reading);
     if (records.isEmpty() && !reading.textField().isEmpty() && fault.isPresent()) {

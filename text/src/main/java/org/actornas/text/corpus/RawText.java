@@ -111,11 +111,11 @@ public final class RawText {
   }
 
   /**
-   * Passes the records of tables and of JSON, and the lines of other files, to {@code rows}.
+   * Passes the records of a table or of JSON, or the lines of another file, to {@code rows}.
    *
    * @param field the column or the field that has the text
    * @param option the option that names the field, for advice
-   * @return whether all rows are records
+   * @return whether the rows are records
    * @throws CorpusException if the text cannot be read or decoded
    */
   public static boolean forEachRow(
@@ -124,18 +124,15 @@ public final class RawText {
         new Reading(
             0, Reading.Tokens.SUBWORDS, field, false, Reading.Listing.GIT, Reading.Formats.STRICT);
     Consumer<String> advised = doubt -> doubts.accept(doubt.replace(Text.FIELD_OPTION, option));
-    boolean areRecords = true;
+    requireExists(path);
     try {
-      for (Path file : files(path, reading)) {
-        areRecords &= RawFile.forEachRow(file, !Files.isDirectory(path), reading, advised, rows);
-      }
+      return RawFile.forEachRow(path, reading, advised, rows);
     } catch (IOException e) {
       throw CorpusException.unreadable(path.toString(), e);
     } catch (CorpusException e) {
       throw new CorpusException(
           String.valueOf(e.getMessage()).replace(Text.FIELD_OPTION, option), e);
     }
-    return areRecords;
   }
 
   /** Lists the files that {@link #read} takes its text from, in their order. */
