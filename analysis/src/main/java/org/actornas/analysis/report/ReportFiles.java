@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.actornas.analysis.evidence.ResultTable;
 import org.actornas.analysis.measure.StudyFindings;
 import org.actornas.analysis.report.Section.Gallery;
@@ -15,7 +16,7 @@ import org.actornas.analysis.report.Section.Part;
 import org.actornas.analysis.report.Section.Table;
 import org.actornas.analysis.report.figure.Drawing;
 import org.actornas.analysis.report.figure.Figure;
-import org.actornas.checkpoint.FileChanges;
+import org.actornas.checkpoint.StagedFiles;
 
 /**
  * Writes the report files. The page {@code report.html} is self-contained and works offline. The
@@ -23,17 +24,22 @@ import org.actornas.checkpoint.FileChanges;
  * {@code figures/data/} has the numbers of each run behind them. The output is deterministic.
  */
 public final class ReportFiles {
+  private static final String PAGE = "report.html";
+
   private ReportFiles() {}
 
   /**
-   * Writes the report into a folder and creates the folder if necessary. The files of an earlier
-   * report are replaced atomically, or deleted if this report lacks them. The page is written last.
+   * Writes the report into a folder and creates the folder if necessary. An earlier report is
+   * replaced whole or not at all.
    *
    * @param findings the findings of at least one run
    * @return the path of the page
    */
   public static Path write(Path directory, StudyFindings findings) throws IOException {
-    Study study = Study.of(findings);
+    return replace(directory, empty -> writeAll(empty, Study.of(findings)));
+  }
+
+  private static void writeAll(Path directory, Study study) throws IOException {
     List<Section> sections = sections(study);
     Path folder = Files.createDirectories(directory.resolve("figures"));
     Map<String, byte[]> pictures = new HashMap<>();
@@ -48,8 +54,8 @@ public final class ReportFiles {
             Drawing drawing = figure.drawing();
             byte[] png = drawing.png();
             pictures.put(figure.name(), png);
-            FileChanges.unfenced().write(folder.resolve(figure.name() + ".png"), png);
-            FileChanges.unfenced().write(folder.resolve(figure.name() + ".pdf"), drawing.pdf());
+            Files.write(folder.resolve(figure.name() + ".png"), png);
+            Files.write(folder.resolve(figure.name() + ".pdf"), drawing.pdf());
             write(folder.resolve(figure.name() + ".svg"), drawing.svg());
             write(folder.resolve(figure.name() + ".csv"), figure.csv());
           }
@@ -60,22 +66,26 @@ public final class ReportFiles {
     for (Map.Entry<String, String> file : RawData.of(study).entrySet()) {
       write(data.resolve(file.getKey() + ".csv"), file.getValue());
     }
-    return writePage(directory, Page.of(study, sections, pictures));
+    write(directory.resolve(PAGE), Page.of(study, sections, pictures));
   }
 
   /** Writes a report that has only one table, and returns the path of the page. */
   public static Path write(Path directory, ResultTable only) throws IOException {
     Table table = new Table(only.name(), only.caption(), only.head(), only.rows());
-    write(
-        Files.createDirectories(directory.resolve("figures")).resolve(only.name() + ".csv"),
-        table.csv());
-    return writePage(directory, Page.of(only.title(), table));
+    return replace(
+        directory,
+        empty -> {
+          Path figures = Files.createDirectory(empty.resolve("figures"));
+          write(figures.resolve(only.name() + ".csv"), table.csv());
+          write(empty.resolve(PAGE), Page.of(only.title(), table));
+        });
   }
 
-  private static Path writePage(Path directory, String html) throws IOException {
-    Path page = directory.resolve("report.html");
-    StaleFigures.delete(page, html);
-    write(page, html);
+  private static Path replace(Path directory, StagedFiles.Writer writer) throws IOException {
+    Path page = directory.resolve(PAGE);
+    Set<String> earlier = StaleFigures.listedIn(page);
+    StagedFiles.write(directory, PAGE, writer);
+    StaleFigures.delete(earlier, page);
     return page;
   }
 
@@ -137,6 +147,6 @@ public final class ReportFiles {
   }
 
   private static void write(Path file, String text) throws IOException {
-    FileChanges.unfenced().write(file, text.getBytes(StandardCharsets.UTF_8));
+    Files.write(file, text.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -21,14 +21,18 @@ final class StaleFigures {
 
   private StaleFigures() {}
 
-  /** Deletes the files that an existing page lists, and that its next text does not. */
-  static void delete(Path page, String next) throws IOException {
-    if (!Files.isRegularFile(page)) {
-      return;
-    }
-    Set<String> current = listed(next);
+  /** Returns the files that a page lists; none if there is no page. */
+  static Set<String> listedIn(Path page) throws IOException {
     // this charset also reads a damaged page
-    for (String name : listed(Files.readString(page, StandardCharsets.ISO_8859_1))) {
+    return Files.isRegularFile(page)
+        ? listed(Files.readString(page, StandardCharsets.ISO_8859_1))
+        : Set.of();
+  }
+
+  /** Deletes those of an earlier page's files that the present page does not list. */
+  static void delete(Set<String> earlier, Path page) throws IOException {
+    Set<String> current = listedIn(page);
+    for (String name : earlier) {
       if (!current.contains(name)) {
         Files.deleteIfExists(page.resolveSibling("figures").resolve(name));
       }

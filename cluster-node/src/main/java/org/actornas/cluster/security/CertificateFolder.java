@@ -1,6 +1,7 @@
 package org.actornas.cluster.security;
 
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -217,8 +218,16 @@ public final class CertificateFolder {
     }
 
     void write(CertifiedKey identity) throws IOException {
-      key.write(identity.key());
-      certificate.write(identity.certificate());
+      try {
+        key.write(identity.key());
+        certificate.write(identity.certificate());
+      } catch (FileAlreadyExistsException ofAnotherProcess) {
+        throw ofAnotherProcess;
+      } catch (IOException e) {
+        Files.deleteIfExists(key.path());
+        Files.deleteIfExists(certificate.path());
+        throw e;
+      }
     }
 
     Entry entry(boolean made) throws UnusableCertificateException {

@@ -3,9 +3,11 @@ package org.actornas.deploy.command;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.actornas.checkpoint.StagedFiles;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.text.FailureText;
@@ -40,7 +42,12 @@ final class CorpusCommand implements Callable<Integer> {
   public Integer call() throws InvalidConfigException, CommandException, SearchFailedException {
     Corpus corpus = CorpusChecks.resolve(config.sources()).settings().corpus().load();
     try {
-      CorpusFolder.write(out, corpus);
+      for (Split split : Split.values()) {
+        if (Files.exists(out.resolve(split.label() + ".txt"))) {
+          throw new FileAlreadyExistsException(out.resolve(split.label() + ".txt").toString());
+        }
+      }
+      StagedFiles.write(out, "train.txt", empty -> CorpusFolder.write(empty, corpus));
     } catch (FileAlreadyExistsException e) {
       throw new CommandException(
           ExitCode.CONFIGURATION, "%s exists. Choose another --out".formatted(e.getFile()), e);

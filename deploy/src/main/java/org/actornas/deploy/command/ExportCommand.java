@@ -2,9 +2,11 @@ package org.actornas.deploy.command;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import org.actornas.checkpoint.FileChanges;
 import org.actornas.protocol.architecture.UnrepresentableArchitectureException;
 import org.actornas.protocol.log.Labelled;
 import org.actornas.recurrent.drawing.CellDot;
@@ -71,13 +73,22 @@ final class ExportCommand implements Callable<Integer> {
       console.flush();
     } else {
       try {
-        Files.writeString(out, text);
+        write(out, text);
       } catch (IOException e) {
         throw new CommandException(
             ExitCode.USAGE, "%s can't be written: %s".formatted(out, e.getMessage()), e);
       }
     }
     return ExitCode.OK.code();
+  }
+
+  /** Replaces an existing file by a rename. A device or a pipe can only be written. */
+  private static void write(Path file, String text) throws IOException {
+    if (Files.isRegularFile(file) && !file.toAbsolutePath().startsWith("/dev")) {
+      FileChanges.unfenced().write(file.toRealPath(), text.getBytes(StandardCharsets.UTF_8));
+    } else {
+      Files.writeString(file, text);
+    }
   }
 
   private String text(GivenArchitecture given, NodeForm form) throws CommandException {

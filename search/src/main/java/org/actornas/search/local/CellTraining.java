@@ -15,6 +15,7 @@ import org.actornas.checkpoint.CheckpointFolder.Restored;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.checkpoint.Identity;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.checkpoint.StagedFiles;
 import org.actornas.checkpoint.UnfitFilesException;
 import org.actornas.controller.RunningClock;
 import org.actornas.controller.recorder.EventFile;
@@ -188,12 +189,14 @@ public final class CellTraining {
   }
 
   private void export(TrainedCell trained) throws IOException {
-    Path best = RunFile.BEST.in(plan.directory());
-    Files.createDirectories(best);
-    Files.writeString(RunFile.BEST_SVG.in(plan.directory()), CellSvg.draw(plan.cell()));
-    Files.writeString(RunFile.BEST_DOT.in(plan.directory()), CellDot.draw(plan.cell()));
-    // write this folder last, because result.json marks the export as complete
-    BestCellFolder.write(best, trained, plan.corpus());
+    StagedFiles.write(
+        RunFile.BEST.in(plan.directory()),
+        RunFile.TRAINING_RESULT.fileName(),
+        best -> {
+          Files.writeString(best.resolve(RunFile.BEST_SVG.fileName()), CellSvg.draw(plan.cell()));
+          Files.writeString(best.resolve(RunFile.BEST_DOT.fileName()), CellDot.draw(plan.cell()));
+          BestCellFolder.write(best, trained, plan.corpus());
+        });
   }
 
   /** Writes the curves and the log, and forwards steps, epochs and checkpoints to the listener. */
