@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 /** Says how much a command prints while it searches or trains on this machine. */
 final class OutputOptions {
   /** The warnings that a caller cannot read from the run's files. */
-  private static final Set<String> UNSTORED = Set.of("weights-lost", "run-unreadable");
+  private static final Set<String> UNSTORED = Set.of("run-unreadable");
 
   @Option(names = "--quiet", description = "Write only warnings and the result.")
   private boolean quiet;

@@ -62,6 +62,7 @@ public final class FinishedRun {
   private final SearchParts parts;
   private final Problem problem;
   private final Presentation presentation;
+  private boolean hasLostWinner;
 
   /**
    * @param code the version and commit of the program
@@ -102,6 +103,16 @@ public final class FinishedRun {
     }
     Summary summary = summary(ended, preparing);
     writeFacts(summary, started, workers, devices);
+    if (hasLostWinner) {
+      throw new SearchFailedException(
+          Reason.SEARCH,
+          "the search has ended without a model: the chosen model's weights in %s are lost. The run keeps its trials and the architecture. %s"
+              .formatted(
+                  RunFile.copies(fence.run()),
+                  problem.presentation().program().isEmpty()
+                      ? "nas train trains it again."
+                      : "More budget trains a new model."));
+    }
     if (summary.run().complete()) {
       new WinnerFiles(fence).deleteStates();
       summary.best().ifPresent(best -> logFinished(summary, best.architecture()));
@@ -166,8 +177,7 @@ public final class FinishedRun {
     }
   }
 
-  private Optional<FinalsResult> installWinner(SearchEnd end, List<Diagnostic> doubts)
-      throws SearchFailedException {
+  private Optional<FinalsResult> installWinner(SearchEnd end) throws SearchFailedException {
     if (!(end instanceof SearchEnd.Completed completed) || completed.finals().isEmpty()) {
       return Optional.empty();
     }
@@ -177,15 +187,7 @@ public final class FinishedRun {
             .get()
             .numbers(problem.objectives().main(), parts.config().startingPoints());
     try {
-      if (!new WinnerFiles(fence).install(completed.finals().get(), numbers, problem)) {
-        doubts.add(
-            Diagnostic.warning(
-                "weights-lost",
-                "The chosen model's weights in %s are lost.%s"
-                    .formatted(
-                        RunFile.copies(fence.run()),
-                        presentation.program().isEmpty() ? " nas train trains it again." : "")));
-      }
+      hasLostWinner = !new WinnerFiles(fence).install(completed.finals().get(), numbers, problem);
       return Optional.of(numbers);
     } catch (IOException e) {
       throw new SearchFailedException(
@@ -205,7 +207,7 @@ public final class FinishedRun {
                 parts.corpusFacts(),
                 epochs(doubts),
                 trials(ended.how()))
-            .with(installWinner(ended.how(), doubts))
+            .with(installWinner(ended.how()))
             .ledBy(complete ? Optional.empty() : leader(doubts));
     // a program may raise a doubt in any trial, also in one that the result does not rest on
     boolean needsAll = problem.presentation().program().isPresent() && !result.ranksAllTrials();
