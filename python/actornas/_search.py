@@ -8,16 +8,15 @@ import os
 import re
 import sys
 import tempfile
-import zlib
 from collections.abc import Callable, Mapping, Sequence
 from datetime import timedelta
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
 
-from ._client import configuration, earlier_results, submitting
+from ._client import configuration, earlier_results, inputs, submitting
 from ._client.choice_encoding import DeclaredChoices
 from ._client.diagnostics import Notes, warn
-from ._client.fingerprint import fingerprint
+from ._client.feasibility import require_feasible
 from ._client.launcher import (
     ConfigurationError,
     NasProcess,
@@ -30,17 +29,22 @@ from ._client.results import (
     Trials,
     concluded,
     load,
-    warn_of_old_trials,
     warn_of_stored,
     with_last_failure,
 )
 from ._client.status_line import in_notebook
 from ._function.calls import Calls
+from ._function.reading import require_read
 from ._function.server import COMMAND, FunctionServer
 from ._strategy.given import StrategyServer, strategy_keys
 
 # The path of a socket has at most 104 bytes.
 _LONGEST_FOLDER = 70
+_Result = TypeVar("_Result")
+
+
+class _NotContinuedError(ConfigurationError):
+    """nas does not continue a run with this call, and has left it as it was."""
 
 
 def search(
@@ -79,7 +83,7 @@ def search(
         confirmations: How many trials at the end of the budget repeat the best architectures.
         epochs: The length of a supernet's search.
         objectives: The numbers that count, as in `{"accuracy": "max"}` or `{"top1": {"goal": "max", "pattern": p}}`.
-        constraints: Their limits, as in `{"params": {"max": 1e6}}`. Each may have a `"pattern"` too.
+        constraints: Their limits, as in `{"params": {"max": 1e6}}`. Each may have a `"pattern"` and a `"unit"`.
         early_stopping: The step at which trials are first compared. The best third go on.
         results: Earlier results, which are not trained again: an Optuna study, a data frame, a list of dicts, or the
             path of a CSV file. `evaluations` counts only the new trials.
@@ -88,14 +92,14 @@ def search(
         strategy: How architectures are chosen: a text such as `"random"` or `"my_method.py:propose"`, a function or
             class of your own, or a sampler of Optuna. See docs/own-strategy.md.
         seed: The seed of the search.
-        name: The run's folder in `runs/`. An existing run is continued.
+        name: The run's folder in `runs/`. An existing run is continued, if it has the same inputs.
         settings: Any other keys, as in `{"evaluation.timeout": "2h"}`.
         quiet: Whether to print nothing but warnings.
         cluster: The address of a core node that runs the command, as in `"http://lab:8558"`. NAS_TOKEN has its token.
 
     Raises:
         ConfigurationError: An argument is wrong.
-        SearchError: The search has failed.
+        SearchError: The search has failed, or no trial meets the constraints.
     """
     keys: dict[str, Any] = {"evaluation.kind": "supernet" if supernet else "command"}
     if callable(objective):
@@ -141,31 +145,47 @@ def search(
                 'actornas.report(), and give a command such as ["python3", "train.py"].'
             )
         given_name = str(keys.pop("run.id", None) or "")
-        stem = _stem(objective, {**keys, "cluster": cluster})
-        return concluded(submitting.search(cluster, keys, given_name, stem, quiet), declared, NasWarnings())
+        known = inputs.Inputs({})
+        known.hashes |= submitting.hashes_of_files(keys)
+        stem = _stem(objective, known, {**keys, "cluster": cluster})
+        keys[inputs.KEY] = known.text()
+        trials = submitting.search(cluster, keys, given_name, stem, quiet)
+        return require_feasible(concluded(trials, declared, NasWarnings()), cluster)
+    known = inputs.Inputs({"the function": objective, **_defined_choices(keys)} if callable(objective) else {})
     if callable(objective):
         keys = declared.encode(keys)
+        require_read(objective, keys["search-space.decisions"])
         if keys["workers.count"] == 1 and (gpu := further_gpu(keys)):
             warn(
                 f"workers.devices names gpu:{gpu}, but one worker runs the function in this process, which sees all "
                 f'GPUs. So "cuda" is the first one. Use "cuda:{gpu}", or set CUDA_VISIBLE_DEVICES before Python starts.'
             )
     runs = Path(keys.get("run.directory", "runs")).absolute()
-    folder = runs / str(keys.pop("run.id", None) or next_name(_stem(objective, keys), runs))
+    given_name = str(keys.pop("run.id", None) or "")
+    stem = _stem(objective, known, keys)
+    keys[inputs.KEY] = known.text()
+    calls = functools.partial(Calls, objective, keys, declared) if callable(objective) else None
+
+    def search_in(folder: Path) -> Trials:
+        raised = run(calls, keys, runs, folder, quiet, own)
+        return require_feasible(concluded(load(folder), declared, raised))
+
     try:
-        raised = run(
-            functools.partial(Calls, objective, keys, declared) if callable(objective) else None,
-            keys,
-            runs,
-            folder,
-            quiet,
-            own,
-        )
+        with known.in_use():
+            return in_folder(runs, given_name, stem, search_in)
     except KeyboardInterrupt:
         if (callable(objective) or own is not None) and not quiet:
             print("To continue, repeat the call of search(). nas resume cannot run a function.", file=sys.stderr)
         raise
-    return concluded(load(folder), declared, raised)
+
+
+def _defined_choices(keys: Mapping[str, Any]) -> dict[str, object]:
+    """Returns the functions and classes among the choices. A configuration has only their names."""
+    decisions = keys["search-space.decisions"]
+    listed = [one.get("choices") for one in decisions if isinstance(one, Mapping)]
+    choices = [choice for some in listed if isinstance(some, (list, tuple)) for choice in some]
+    names = [getattr(choice, "__name__", "") for choice in choices]
+    return {f"the choice {name}": choice for name, choice in zip(names, choices) if str(name).isidentifier()}
 
 
 def _with_results(results: Any, keys: Mapping[str, Any]) -> dict[str, Any]:
@@ -240,7 +260,10 @@ def run(
         try:
             nas.wait()
         except ConfigurationError as error:
-            if reason.read_text(encoding="utf-8").strip() != "complete":
+            cause = reason.read_text(encoding="utf-8").strip()
+            if resumes and cause == "configuration":
+                raise _NotContinuedError(str(wrong_argument(error, file))) from None
+            if cause != "complete":
                 raise wrong_argument(error, file) from None
             warn_of_stored(f"in {folder}")
         except SearchError as error:
@@ -252,22 +275,28 @@ def run(
     return raised
 
 
-def _stem(objective: object, keys: Mapping[str, object]) -> str:
-    """Returns the beginning that the names of all runs of the same call share."""
-    fixed = {key: value for key, value in keys.items() if not key.startswith(("budget.", "workers."))}
+def _stem(objective: object, known: inputs.Inputs, keys: Mapping[str, object]) -> str:
+    fixed = dict(keys)
     if isinstance(bounds := fixed.get("constraints"), list):  # a continued search may bring other estimates
         fixed["constraints"] = [{**one, "estimate": []} if "estimate" in one else one for one in bounds]
-    call = configuration.hocon(fixed) + (fingerprint(objective) if callable(objective) else "")
     label = re.sub(r"[^A-Za-z0-9]+", "-", getattr(objective, "__name__", "")).strip("-")[:30] or "search"
-    return f"{label}-{zlib.crc32(call.encode()):08x}-"
+    return known.stem(label, fixed)
 
 
-def next_name(stem: str, runs: Path) -> str:
-    """Returns the name of the interrupted run of the same call, or else a new one."""
+def in_folder(runs: Path, name: str, stem: str, search_in: Callable[[Path], _Result]) -> _Result:
+    """Searches in the named run. Without a name, it continues the interrupted run of the same call, or begins anew."""
+    if name:
+        return search_in(runs / name)
     numbers = [one.name.removeprefix(stem) for one in runs.glob(stem + "*")]
     last = max((int(number) for number in numbers if number.isdecimal()), default=0)
-    with contextlib.suppress(SearchError):
-        if last and (old := load(runs / f"{stem}{last}")).state == "unfinished":
-            warn_of_old_trials(f"in {old.folder}", len(old))
-            return f"{stem}{last}"
-    return f"{stem}{last + 1}"
+    if last and _is_unfinished(runs / f"{stem}{last}"):
+        with contextlib.suppress(_NotContinuedError):  # only nas sees whether a file has changed
+            return search_in(runs / f"{stem}{last}")
+    return search_in(runs / f"{stem}{last + 1}")
+
+
+def _is_unfinished(folder: Path) -> bool:
+    try:
+        return load(folder).state == "unfinished"
+    except SearchError:
+        return False

@@ -61,9 +61,9 @@ class SlowSearchModelTest(SearchCase):
         self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, signal.default_int_handler))
         threading.Thread(target=interrupt, daemon=True).start()
         self.assertRaises(KeyboardInterrupt, search)
-        with self.assertWarnsRegex(UserWarning, "This call continues"):
-            continued = search()
+        continued = search()
 
+        self.assertEqual(len(list(self.folder.glob("runs/model-*"))), 1)
         self.assertTrue(torch.equal(continued.load()(X), search(name="whole").load()(X)))
 
     def test_a_finished_search_with_a_name_returns_its_model_again(self):
@@ -134,7 +134,7 @@ class ClusterSearchModelTest(ClusterCase):
 
         with self.assertWarnsRegex(UserWarning, "stored trials"):
             search(**there)
-        with self.assertRaisesRegex(actornas.ConfigurationError, "another model, other data"):
+        with self.assertRaisesRegex(actornas.ConfigurationError, "Changed: batch_size"):
             search(**there, batch_size=7)
 
     def test_a_node_with_another_loss_fails_the_call(self):

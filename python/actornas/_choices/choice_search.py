@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import dataclasses
-import re
 from collections.abc import Mapping
 from typing import Any
 
@@ -55,8 +54,7 @@ class ChoiceSearch(ModelSearch):
             # A short search may have one epoch, and more samples would take longer than a small model's trial.
             buffer = {"first-epoch": 0, "reconstruct-from-epoch": 1, "reconstruct-samples": 16}
             keys = configuration.flat({"memory-buffer": buffer}) | keys
-        shapes: list[Any] = [list(one.shape) for one in self._job.model.parameters()]
-        return keys, (re.sub(r" at 0x\w+", "", repr(self._job.model)), shapes + self._designs * bool(self._scaled))
+        return keys, ()
 
     def _constraint(self, measure: str) -> dict[str, Any]:
         estimate = [

@@ -3,16 +3,14 @@
 from __future__ import annotations
 
 import abc
-import hashlib
 import math
 from collections.abc import Mapping
 from datetime import timedelta
 from time import monotonic
 from typing import Any
 
-from .._client import configuration
 from .._client.diagnostics import warn
-from .._client.fingerprint import fingerprint
+from .._client.inputs import Inputs, Model
 from .._client.launcher import ConfigurationError
 from .._client.status_line import step
 from .._client.wording import counted
@@ -28,8 +26,6 @@ from .results import FoundModel, FoundModels
 from .setup import Setup
 
 _KIND = Kind("search_model", "actornas._choices")
-# The names of runs have a hash of these values, whatever the plan of a search is.
-_IN_NAMES = {"search.controller-steps": 20, "finals.candidates": 4, "finals.halving-share": 0.2}
 _SHAPING = "start-with", "yardstick", "constraints", "search.", "finals."
 # Of a budget of time, about so much goes to starting and saving.
 _OVERHEAD_SECONDS = 6
@@ -69,11 +65,11 @@ class ModelSearch(abc.ABC):
         self, given: Mapping[str, Any], baseline: bool, deadline: float | None, cluster: str | None, finds_rate: bool
     ) -> FoundModel | FoundModels:
         self._has_baseline, bounds = baseline, self._bounds
-        keys, identity = self._stated(given)
+        keys, design = self._stated(given)
         if bounds.front:
             keys["objectives"] = [*keys["objectives"], {"name": bounds.measure, "goal": "min"}]
             keys["finals.bounds"] = sorted(bounds.stated.front, reverse=True)
-        stem = self._stem(_IN_NAMES | keys, identity, cluster)
+        known = self._inputs(design, finds_rate)
         keys["constraints"] = [*map(self._constraint, bounds.loosest), *keys.get("constraints", ())]
         if bounds.front:
             keys["finals.bounds"] = sorted(bounds.front, reverse=True)
@@ -97,11 +93,11 @@ class ModelSearch(abc.ABC):
         )
         scope += f", for {counted(len(bounds.front), 'model')}" * bool(bounds.front)
         self._prepared.free()
-        trials = self._launch.search(keys, stem, cluster, scope)
+        trials = self._launch.search(keys, known, dict(given), cluster, scope)
         outcome = Outcome(self._job, trials, *self._launch.trained(trials), keys["objectives"][0]["goal"] == "max")
         with step("measuring the chosen model", self._quiet):
             outcome.measure(self._prepared, keys["run.seed"])
-        return outcome.result(self._note, has_time=bool(seconds))
+        return outcome.result(self._note, has_time=bool(seconds), constraints=given.get("constraints", ()))
 
     def _measuring_seconds(self) -> float:
         splits = self._prepared.splits
@@ -160,27 +156,30 @@ class ModelSearch(abc.ABC):
             | ({"finals.candidates": 4} if keys.get("finals.rounds") else {})
         )
 
-    def _stem(self, keys: Mapping[str, Any], identity: tuple[Any, ...], cluster: str | None) -> str:
-        """Returns the beginning of the names of this call's runs. Trainable weights may differ at each start."""
-        job = self._job
-        further = filter(
-            None, [job.schedule, job.objective != "loss" and job.task.evaluate, job.cost and job.cost.function]
+    def _inputs(self, design: tuple[Any, ...], finds_rate: bool) -> Inputs:
+        job, stated = self._job, self._bounds.stated
+        is_function = isinstance(job.model, Factory)
+        return Inputs(
+            {
+                "the model": job.model.function if is_function else Model(job.model, is_trained=False),
+                "the constants of the model": job.fixed_tensors(),
+                "the choices": self._decisions,
+                "the bounds": (dict(stated.loosest), sorted(stated.front)),
+                **{name: job.data.parts.get(name) for name in ("train", "valid", "test")},
+                "batch_size": job.data.batch_size,
+                "collate": job.data.collate,
+                "loss": job.task.loss,
+                "evaluate": job.task.evaluate,
+                "cost": job.cost and job.cost.function,
+                "optimizer": None if job.rate else job.optimizer,
+                "learning_rate": None if finds_rate else job.rate,
+                "schedule": job.schedule,
+                "max_gradient_norm": job.max_gradient_norm,
+                "latency_batch_size": job.latency_rows,
+                "baseline": (self._has_baseline, design),
+                "designs": self._designs,
+            }
         )
-        call = (
-            configuration.hocon({key: value for key, value in keys.items() if not key.startswith("workers.")}),
-            *identity,
-            [fingerprint(one) for one in (job.task.loss, job.optimizer, *further)],
-            [split.fingerprint() for split in self._prepared.splits.values()],
-            (
-                dict(self._bounds.stated.loosest),
-                job.data.batch_size,
-                job.latency_rows,
-                job.max_gradient_norm,
-                job.fixed_tensors(),
-                cluster,
-            ),
-        )
-        return f"model-{hashlib.sha256(repr(call).encode()).hexdigest()[:8]}-"
 
     @abc.abstractmethod
     def _completed(self, choices: Mapping[str, Any]) -> Choices:
@@ -188,7 +187,7 @@ class ModelSearch(abc.ABC):
 
     @abc.abstractmethod
     def _stated(self, given: Mapping[str, Any]) -> tuple[dict[str, Any], tuple[Any, ...]]:
-        """Returns the keys that no measured time changes, and a description of the model. They name the run."""
+        """Returns the keys that no measured time changes, and the user's design if the model does not imply it."""
 
     @abc.abstractmethod
     def _constraint(self, measure: str) -> dict[str, Any]: ...

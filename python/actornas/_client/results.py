@@ -135,17 +135,6 @@ def concluded(trials: Trials, declared: DeclaredChoices, raised: NasWarnings) ->
     return trials
 
 
-def warn_of_old_trials(place: str, count: int) -> None:
-    warn(
-        f"This call continues the interrupted search {place}, with {counted(count, 'old trial')}. "
-        "If your code or data have changed, give the search a new name, as in name='second'."
-    )
-
-
-def warn_of_continued(place: str) -> None:
-    warn(f"This call continues the search {place}. If your code or data have changed, use another name.")
-
-
 def with_last_failure(message: str, run: str | os.PathLike[str], cluster: str | None = None) -> str:
     """Returns the message of a failed search, with the reason why its last trial has failed."""
     with contextlib.suppress(SearchError):
@@ -158,7 +147,7 @@ def with_last_failure(message: str, run: str | os.PathLike[str], cluster: str | 
 def warn_of_stored(place: str) -> None:
     warn(
         f"Nothing was evaluated: these are the stored trials of the complete search {place}. "
-        "If your code or data have changed, give the search another name."
+        "For new ones, raise the budget, or give the search another name."
     )
 
 

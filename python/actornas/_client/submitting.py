@@ -12,8 +12,7 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
-from . import configuration
-from .diagnostics import warn
+from . import configuration, inputs
 from .launcher import (
     ConfigurationError,
     NasProcess,
@@ -23,19 +22,11 @@ from .launcher import (
     wrong_argument,
 )
 from .nas_warnings import NasWarnings
-from .results import (
-    Trials,
-    load,
-    warn_of_continued,
-    warn_of_old_trials,
-    warn_of_stored,
-    with_last_failure,
-)
+from .results import Trials, load, warn_of_stored, with_last_failure
 
 # Exit codes of nas.
 _FAILED, _MISSING, _REJECTED, _STOPPED = 5, 7, 11, 12
 _OPEN = ("queued", "running", "paused")
-_JOB = "run.job"
 
 
 class StoppedError(SearchError):
@@ -67,9 +58,11 @@ def search(
     name = given or (awaited.read_text(encoding="utf-8") if awaited.exists() else "")
     shown = _shown(cluster, name) if name else {}
     state = shown.get("state")
-    if state and state != "failed" and _JOB in keys:  # only a failed search gets the code of this call
+    if state and inputs.KEY in keys:  # this must come before a pause ends
         keys = dict(keys)
-        _compare(str(keys.pop(_JOB)), shown.get("job", ""), stem, state, f"{name} at {cluster}", bool(given))
+        has_results = shown["best"] is not None
+        if state != "failed" or (given and has_results):
+            inputs.require_same(str(keys.pop(inputs.KEY)), shown.get("job", ""), f"{name} at {cluster}")
     if state in (None, "failed"):
         begins()
     if not given and state in (None, "failed"):
@@ -77,9 +70,7 @@ def search(
         awaited.write_text(name, encoding="utf-8")
     if new and not state:
         keys = {**new, **keys}
-    if state and not given:
-        warn_of_old_trials(f"{name} at {cluster}", len(load(name, cluster=cluster)))
-    elif state and not quiet:
+    if state and not quiet:
         print(f"continuing the search {name} at {cluster}", file=sys.stderr)
     wait = functools.partial(_wait, cluster, name, quiet, shows_status, raised or NasWarnings())
     try:
@@ -99,24 +90,13 @@ def search(
     return trials
 
 
-def _compare(job: str, stored: str, stem: str, state: str, search: str, is_named: bool) -> None:
-    """Rejects a call that is not the search's own, before it can end a pause. A job is a stem and a digest of code."""
-    if stored and not stored.startswith(stem):
-        raise ConfigurationError(
-            f"The search {search} has another model, other data or other arguments. Give this call another name."
-        )
-    if stored and stored != job and state == "paused":
-        raise ConfigurationError(
-            f"The search {search} is paused, and has other code or variables than this call. "
-            "Give this call another name, or continue that search with nas resume."
-        )
-    if stored and stored != job:
-        warn(
-            f"The search {search} keeps its own code and variables, which differ from this call's. "
-            "For yours, give the call a new name."
-        )
-    elif not stored and is_named and state != "finished":
-        warn_of_continued(search)
+def hashes_of_files(keys: Mapping[str, object]) -> dict[str, str]:
+    """Asks nas for the hashes of the script and of the files that a search names."""
+    with tempfile.TemporaryDirectory(prefix="actornas-") as scratch:
+        file = Path(scratch, "search.conf")
+        file.write_text(configuration.hocon(keys), encoding="utf-8")
+        printed = call("run", "--print-inputs", f"--config={file}")
+    return {} if printed.returncode else dict(json.loads(printed.stdout))  # the submit says what is wrong
 
 
 def require_reachable(cluster: str) -> None:

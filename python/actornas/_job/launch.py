@@ -15,10 +15,10 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from .. import _search
-from .._client import submitting
+from .._client import inputs, submitting
 from .._client.launcher import ConfigurationError, SearchError
 from .._client.nas_warnings import NasWarnings
-from .._client.results import Trials, load, warn_of_continued
+from .._client.results import Trials, load
 from .._client.wording import relative
 from .._function import pickling
 from .._function.server import COMMAND
@@ -56,17 +56,24 @@ class Launch:
         if not self._quiet:
             print(self.wording(text), file=sys.stderr, flush=True)
 
-    def search(self, keys: dict[str, Any], stem: str, cluster: str | None, recipe: str) -> Trials:
-        """Returns when the search has ended. The names of all runs of the same call begin with the stem."""
+    def search(
+        self, keys: dict[str, Any], known: inputs.Inputs, stated: dict[str, Any], cluster: str | None, recipe: str
+    ) -> Trials:
+        """Returns when the search has ended. `stated` has the keys that are the same whenever the call is repeated."""
         data = self._job.data
         data.fingerprints = {name: split.fingerprint() for name, split in data.splits().items()}
+        for name, sample in data.fingerprints.items():  # a dataset may read its rows from files
+            known.add(f"a sample of {name}", sample)
+        stem = known.stem(self._kind.function.removeprefix("search_"), stated | {"cluster": cluster})
+        keys = keys | {inputs.KEY: known.text()}
         if self._device.type != "cpu" and "finals.minibatches-per-lease" not in keys:
             self.fitted["workers.lease-length"] = timedelta(minutes=1)  # such a search does not repeat exactly anyway
         try:
-            if cluster is None:
-                trials = self._search_here(keys, stem, recipe)
-            else:
-                trials = self._search_on(cluster, keys, stem, recipe)
+            with known.in_use():
+                if cluster is None:
+                    trials = self._search_here(keys, stem, recipe)
+                else:
+                    trials = self._search_on(cluster, keys, stem, recipe)
         except SearchError as error:  # the messages are worded for search()
             hint = " After nas fetch, actornas.restore loads any model so far." * isinstance(
                 error, submitting.StoppedError
@@ -83,15 +90,16 @@ class Launch:
         job = copy.copy(self._job)
         job.device = None if "workers.devices" in keys else self._device
         runs = Path(keys.get("run.directory", "runs")).absolute()
-        is_named = bool(keys.get("run.id"))
-        self.folder = folder = runs / str(keys.pop("run.id", None) or _search.next_name(stem, runs))
+        name = str(keys.pop("run.id", None) or "")
+        return _search.in_folder(runs, name, stem, functools.partial(self._search_in, job, keys, runs, recipe))
+
+    def _search_in(self, job: Job, keys: dict[str, Any], runs: Path, recipe: str, folder: Path) -> Trials:
+        self.folder = folder
         self.say(f"Searching in {relative(folder)}, {recipe}.")
         calls = functools.partial(JobCalls, job)
         self.is_new = not (folder / "config.conf").exists()
         if self.is_new:
             keys = {"run.caller": f"actornas.{self._kind.function}"} | self.fitted | keys
-        elif is_named and not (folder / "best/finals.json").exists():
-            warn_of_continued(f"in {folder}")
         self._require_same_data(folder / "best", folder.name)
         try:
             # This process sees all GPUs, and the user's own .cuda() would take the first.
@@ -111,7 +119,7 @@ class Launch:
         was_left = file.exists()
         own = file.with_suffix(".new") if was_left else file  # an open search may still read the one that was left
         try:
-            keys["run.job"] = stem + self._write(own)
+            self._write(own)
             trials = self._submit(cluster, keys, file, own, stem, recipe)
         except BaseException:
             if not (was_left or self._raised.is_data_left):  # else the search goes on with this very file
@@ -122,9 +130,9 @@ class Launch:
         file.unlink(missing_ok=True)
         return trials
 
-    def _write(self, file: Path) -> str:
+    def _write(self, file: Path) -> None:
         try:
-            return job_file.write(self._job, self._device, file)
+            job_file.write(self._job, self._device, file)
         except Exception as error:
             raise ConfigurationError(f"The model, data or loss cannot go to a cluster: {error!r:.300}") from error
 

@@ -8,7 +8,7 @@ import functools
 import math
 import os
 import tempfile
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from time import monotonic
 
 import torch
@@ -41,7 +41,6 @@ from .module_space import (
 )
 from .network import Network
 from .original import Original
-from .request import PYTORCH
 from .search_space import Space
 from .tracing import trace
 
@@ -56,7 +55,6 @@ class Prepared:
         timed: the call with which latency is measured.
         timer: measures with that call.
         small: a call of few rows.
-        distinctions: what else tells this call from others that have the same decisions.
         obstacle: why the results are only graphs, if they are.
         fault_in_use: what the libraries of the model can do only with the original, if anything.
     """
@@ -70,7 +68,6 @@ class Prepared:
     timer: Timer
     small: Call
     tracing_seconds: float
-    distinctions: Sequence[object]
     obstacle: str | None
     fault_in_use: str | None
 
@@ -123,10 +120,6 @@ def _prepare(original: Original) -> Prepared:
     job.bounds, job.blueprint, job.rows = list(request.bounds), choice.blueprint, example_rows
     job.amounts = list(request.amounts)
     job.comparison, job.padding, job.has_loss = goal.comparison, goal.padding, goal.has_loss
-    distinctions = [*["train"] * bool(original.training), *filter(None, [request.multiple_of])]
-    distinctions += ["frozen"] * bool(elastic.program.frozen) + ["reloads"] * choice.reloads
-    distinctions += [request.latency_runtime] * (request.latency_runtime != PYTORCH and request.measure == "latency")
-    distinctions += sorted(request.at_least.items())
     prepared = Prepared(
         original,
         job,
@@ -137,7 +130,6 @@ def _prepare(original: Original) -> Prepared:
         Timer(original, job, timed, whole),
         small,
         seconds,
-        distinctions,
         choice.obstacle,
         choice.fault_in_use,
     )

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 import math
 import shutil
@@ -12,16 +11,17 @@ from pathlib import Path
 from typing import Any
 
 from .._client import configuration
-from .._client.fingerprint import fingerprint
+from .._client.inputs import Inputs, Model
 from .._client.results import Trials
 from .._client.wording import counted
 from .._job import screen, unfinished
+from .._job.copies import unwrapped
 from .._job.launch import Kind, Launch
 from .._supernet.recipe import Choices
-from .._supernet.torch_tensors import bytes_of
 from .designs import BY_HARM, SHALLOW, UNIFORM
 from .network import Network
 from .preparation import Prepared
+from .request import Request
 from .search_space import SIZE
 from .setup import BOUND
 
@@ -37,6 +37,11 @@ _PATIENCE_PER_DECISION, _LEAST_PATIENCE = 3, 40
 _MOST_RUNNING = 256
 # A trial may take only milliseconds, and the workers would wait for a controller that recalls more.
 _REMEMBERED = {"first-epoch": 0, "reconstruct-from-epoch": 1, "samples-per-epoch": 256, "reconstruct-samples": 16}
+# The arguments of shrink() that decide the result, beside the model, the data and the bounds.
+_OPTIONS = (
+    *("loss", "evaluate", "outputs", "distill", "mask", "collate", "batch_size", "learning_rate", "mode"),
+    *("at_least", "keep", "multiple_of", "equal_layers", "latency_batch_size", "latency_runtime"),
+)
 
 
 class Search:
@@ -46,6 +51,7 @@ class Search:
         self._prepared, self._job, self._request = prepared, prepared.job, prepared.original.request
         self.launch = Launch(_KIND, self._job, prepared.original.device, self._request.quiet)
         self.launch.wording = self._request.wording
+        self._inputs = _inputs_of(self._request)
 
     def announce(self) -> None:
         elastic = self._job.space.elastic
@@ -56,11 +62,9 @@ class Search:
     def run(self, starts: Mapping[float, Mapping[str, Choices]], seconds: float) -> Trials:
         """Returns when the models are distilled. A continued run keeps its own decisions and its own schedule."""
         job, request, usual = self._job, self._request, self._usual_keys()
-        # A share that follows from a measured time differs in each call.
-        stated = {"constraints": request.measure, "finals.bounds": list(request.amounts)} if request.amounts else {}
-        stem = self._stem(usual | stated | dict(request.keys))
-        same = ["evaluation.kind", "objectives", *["constraints", "finals.bounds"] * (not (request.at_least or stated))]
-        keys = {key: usual[key] for key in same} | dict(request.keys)
+        # A share that follows from a measured time or quality differs in each call.
+        bounds = () if request.at_least or request.amounts else ("constraints", "finals.bounds")
+        keys = {key: usual[key] for key in ("evaluation.kind", "objectives", *bounds)} | dict(request.keys)
         if seconds < math.inf:
             keys["budget.time"] = timedelta(seconds=max(1, round(seconds)))
         self.launch.fitted = usual | self._fitted_keys(starts) | self._keys_of_trials(usual["search.epochs"], starts)
@@ -71,7 +75,7 @@ class Search:
         )
         recipe += ". The training loss includes that of the distillation" * bool(job.task.distill and job.has_loss)
         try:
-            found = self.launch.search(keys, stem, request.cluster, recipe)
+            found = self.launch.search(keys, self._inputs, dict(request.keys), request.cluster, recipe)
         except KeyboardInterrupt:
             if self.launch.folder and (self.launch.folder / "config.conf").exists():
                 self._leave_repaired(self.launch.folder, starts)
@@ -81,7 +85,6 @@ class Search:
         return found
 
     def _usual_keys(self) -> dict[str, Any]:
-        """The name of a run has a hash of these keys, so a change strands interrupted runs."""
         job, bounds = self._job, list(self._request.bounds)
         original = job.space.uniform(1.0)
         return {
@@ -140,30 +143,6 @@ class Search:
         steps = designs + epochs * _TRIALS_PER_EPOCH
         return keys | {"search.epochs": 1, "search.controller-steps": steps, "budget.patience": patience}
 
-    def _stem(self, keys: Mapping[str, object]) -> str:
-        """Returns the beginning that the names of all runs of the same call share."""
-        job, request, original = self._job, self._request, self._prepared.original
-        fixed = {
-            key: value for key, value in keys.items() if not key.startswith(("workers.", "start-with", "search-space"))
-        }
-        call = (
-            configuration.hocon(fixed),
-            fingerprint(job.task.loss),
-            job.task.distill,
-            request.learning_rate,
-            request.cluster,
-        )
-        given = (request.outputs, request.mask, request.equal_layers)
-        further = [fingerprint(argument) if callable(argument) else argument for argument in given] * any(
-            argument is not None for argument in given
-        )
-        digest = hashlib.sha256(repr((call, job.data.batch_size, *self._prepared.distinctions, *further)).encode())
-        for split in original.splits.values():
-            digest.update(split.fingerprint().encode())
-        for tensor in original.given.parameters():
-            digest.update(bytes_of(tensor))
-        return f"shrink-{digest.hexdigest()[:8]}-"
-
     def _leave_repaired(self, run: Path, starts: Mapping[float, Mapping[str, Choices]]) -> None:
         """Writes the best architecture so far of each bound, as the repair gives it, unless nas has a trained model."""
         if (run / "latest").exists() or (run / "best/result.json").exists():
@@ -181,6 +160,15 @@ class Search:
             folder = unfinished.untrained_folder(run, place)
             job.write(job.repair.program(job.space.elastic, whole, job.space.shape(choices)), choices, str(folder))
             unfinished.mark_untrained(folder, place)
+
+
+def _inputs_of(request: Request) -> Inputs:
+    bounds = None if request.at_least else (request.measure, sorted(request.amounts or request.bounds))
+    return Inputs(
+        {"the model": Model(unwrapped(request.model), is_trained=True), "the bounds": bounds}
+        | {name: request.data.get(name) for name in ("train", "valid", "test")}
+        | {name: getattr(request, name) for name in _OPTIONS}
+    )
 
 
 def _tried(run: Path) -> list[dict[str, Any]]:

@@ -5,14 +5,13 @@ from __future__ import annotations
 import hashlib
 import os
 import tempfile
-import zlib
 from collections.abc import Iterable, Mapping
 from datetime import timedelta
 from pathlib import Path
 
-from .._client import configuration, submitting
+from .._client import configuration, inputs, submitting
 from .._client.launcher import ConfigurationError
-from .._search import next_name, run
+from .._search import in_folder, run
 from .model import LanguageModel, load_model
 
 
@@ -20,6 +19,7 @@ def search_text(
     text: str | os.PathLike[str] | Iterable[str | Mapping[str, object]],
     *,
     time: str | float | timedelta | None = None,
+    lookup: bool = False,
     workers: int | None = None,
     seed: int | None = None,
     name: str | None = None,
@@ -33,10 +33,11 @@ def search_text(
         text: The path of a file or folder, or a list of documents. A document is a string, or a dict as in JSON
             Lines, such as `{"messages": [...]}`.
         time: The budget of time, in seconds or as in `"10m"`. The size of the model follows from it.
+        lookup: Whether the model may look up its training text. It then predicts better, and contains that text.
         workers: How many workers train on this machine.
         seed: The seed of the search.
         name: The run's folder in `runs/`. An existing run is continued.
-        settings: Any other keys, as in `{"search-space.lookup": False}`.
+        settings: Any other keys, as in `{"corpus.text-field": "review"}`.
         quiet: Whether to print nothing but warnings.
         cluster: The address of a core node that runs the search, as in `"http://lab:8558"`. NAS_TOKEN has its token.
 
@@ -54,14 +55,23 @@ def search_text(
         "run.id": name,
     }
     keys |= {key: value for key, value in given.items() if value is not None}
+    if lookup:
+        keys["search-space.lookup"] = True
     name = str(keys.pop("run.id", ""))
-    fixed = {key: value for key, value in keys.items() if not key.startswith(("budget.", "workers."))}
-    stem = f"text-{zlib.crc32(configuration.hocon({**fixed, 'cluster': cluster}).encode()):08x}-"
+    known = inputs.Inputs({})
+    known.files.append(str(keys.get("corpus.path")))
+    if cluster is not None:
+        known.hashes |= submitting.hashes_of_files(keys | {inputs.KEY: known.text()})
+    stem = known.stem("text", {**keys, "cluster": cluster})
+    keys[inputs.KEY] = known.text()
     if cluster is not None:
         return load_model(submitting.search(cluster, keys, name, stem, quiet).folder.name, cluster=cluster)
-    folder = runs / (name or next_name(stem, runs))
-    run(None, keys, runs, folder, quiet)
-    return load_model(folder)
+
+    def search_in(folder: Path) -> LanguageModel:
+        run(None, keys, runs, folder, quiet)
+        return load_model(folder)
+
+    return in_folder(runs, name, stem, search_in)
 
 
 def _path(text: str | os.PathLike[str]) -> str:

@@ -28,6 +28,16 @@ public class FileChanges {
     return new FileChanges(disk);
   }
 
+  /** Like {@link #unfenced()}, for a writer whose folder other threads of this process use too. */
+  public static FileChanges unfenced(String writer) {
+    return new FileChanges(Disk.local()) {
+      @Override
+      Path temporary(Path folder) {
+        return folder.resolve("new-" + writer + TEMPORARY);
+      }
+    };
+  }
+
   /** The initial content of a file. */
   @FunctionalInterface
   public interface Content {

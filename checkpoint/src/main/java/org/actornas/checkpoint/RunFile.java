@@ -12,6 +12,8 @@ public enum RunFile {
   PLAN("plan.conf"),
   /** The lists and the searches of a study. Only the folder of a study has it. */
   STUDY("study.json"),
+  /** The hashes of the user's code, data and model. */
+  INPUTS("inputs.json"),
   CORPUS("corpus.json"),
   /** A checksum for each file of the text. */
   TEXT_FILES("text-files.json"),

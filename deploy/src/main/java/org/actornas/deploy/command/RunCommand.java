@@ -23,6 +23,7 @@ import org.actornas.deploy.terminal.TerminalProbe;
 import org.actornas.protocol.log.Diagnostic;
 import org.actornas.runs.SearchFailedException;
 import org.actornas.runs.Summary;
+import org.actornas.runs.json.JsonText;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.config.RecipeLines;
 import org.actornas.search.config.ResolvedConfig;
@@ -30,6 +31,7 @@ import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.LifeCycle;
 import org.actornas.search.lifecycle.LocalRun;
 import org.actornas.search.lifecycle.RunDirectory;
+import org.actornas.search.lifecycle.RunInputs;
 import org.actornas.search.lifecycle.RunningSearch;
 import org.actornas.search.lifecycle.SearchRunner;
 import org.actornas.search.logging.LogOrigin;
@@ -100,6 +102,12 @@ final class RunCommand implements Callable<Integer> {
       description = "The search is part of a study, which continues by itself.")
   private boolean inStudy;
 
+  @Option(
+      names = "--print-inputs",
+      hidden = true,
+      description = "Only write the hashes of the script and the named files as JSON.")
+  private boolean printsInputs;
+
   RunCommand(SearchRunner runner, PrintStream out, PrintStream err) {
     this.runner = runner;
     this.out = out;
@@ -110,6 +118,11 @@ final class RunCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     text.rejectBeside(Optional.ofNullable(resumed).map(run -> "--resume " + run.text()));
     text.addTo(config);
+    if (printsInputs) {
+      SearchConfig settings = StartFolder.record(config.sourcesOfSearch()).resolve().settings();
+      out.println(JsonText.write(RunInputs.of(settings).ofFiles()));
+      return ExitCode.OK.code();
+    }
     return resumed == null
         ? begin(config.sourcesOfSearch(), err::println)
         : resume(resumed.folder());
@@ -167,6 +180,8 @@ final class RunCommand implements Callable<Integer> {
     if (config.hasPreset()) {
       throw LifeCycle.fixedSetting("--preset cannot be used", run);
     }
+    CopiedRun.ofThisUser()
+        .requireConsent(directory, config.resuming(RunFile.CONFIG.in(run.path())).resolve());
     try (LocalRun amended =
         LifeCycle.amend(
             run,
@@ -243,6 +258,7 @@ final class RunCommand implements Callable<Integer> {
       screen.summary(TerminalProbe.mergesStreams() ? said.withoutShown(shown) : shown);
       if (!inStudy) {
         screen.nextSteps(summary);
+        MissedConstraints.reject(summary);
       }
     } catch (SearchFailedException e) {
       if (e.getCause() != null) {

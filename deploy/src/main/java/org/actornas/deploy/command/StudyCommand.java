@@ -23,6 +23,7 @@ import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.lifecycle.FolderLock;
 import org.actornas.search.lifecycle.LifeCycle;
+import org.actornas.search.lifecycle.RunInputs;
 import org.actornas.search.lifecycle.SearchRunner;
 import org.actornas.search.notes.SettingNotes;
 import org.actornas.search.problem.FoundDevices;
@@ -79,6 +80,7 @@ final class StudyCommand implements Callable<Integer> {
     ResolvedConfig resolved = CorpusChecks.here(written);
     Optional<Path> known = LifeCycle.findStudy(resolved);
     if (known.isPresent()) {
+      CopiedRun.ofThisUser().requireConsent(known.get(), resolved);
       try (FolderLock lock = FolderLock.take(known.get())) {
         return run(known.get(), resolved, prepare(resolved, known));
       }
@@ -108,6 +110,10 @@ final class StudyCommand implements Callable<Integer> {
         known.isPresent()
             ? new StartFolder(LifeCycle.stored(known.get()).settings()).ofResumed(known.get())
             : settings.evaluation().program().folders().start();
+    if (known.isPresent()) {
+      SearchConfig there = resolved.with("nas." + StartFolder.KEY, start.toString()).settings();
+      RunInputs.requireSameOfAny(known.get(), there);
+    }
     Map<StudyRun.Method, String> code = plan.requireStrategies(start, known);
     Workload workload = settings.problem().load();
     boolean trains = false;

@@ -174,7 +174,7 @@ public final class CommandPaths {
    * Whether an option such as {@code --output-dir} names a place to write, unlike {@code
    * --log-config}.
    */
-  private static boolean isOutput(String option) {
+  public static boolean isOutput(String option) {
     List<String> words =
         WORD_BREAK.splitAsStream(option).map(word -> word.toLowerCase(Locale.ROOT)).toList();
     return (words.stream().anyMatch(OUTPUT.asMatchPredicate())

@@ -31,7 +31,7 @@ final class Correction {
         && !hasResult(run);
   }
 
-  private static boolean hasResult(Path run) {
+  static boolean hasResult(Path run) {
     try {
       return Runs.at(run).history(warning -> {}).stream().anyMatch(Trial::hasOwnResult);
     } catch (IOException e) {

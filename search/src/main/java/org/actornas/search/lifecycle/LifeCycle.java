@@ -133,8 +133,7 @@ public final class LifeCycle {
     OwnStrategy.require(settings);
     WarmStart.require(settings);
     RunDirectory.named(runs, id)
-        .write(
-            code, settings.run().seed(), NODES_APART + config.searchText(), FileChanges.unfenced());
+        .write(code, settings, NODES_APART + config.searchText(), FileChanges.unfenced());
   }
 
   /** Creates the folder of a study. */
@@ -221,9 +220,13 @@ public final class LifeCycle {
       ResolvedConfig stored = stored(run.path());
       ResolvedConfig wanted = change.of(stored);
       ResolvedConfig config = here(wanted);
+      RunInputs.requireSame(run.path(), config.settings());
       boolean isCorrected = requireResumable(run, stored, wanted, config.settings());
       long started = System.nanoTime();
       Workload workload = loader.load(config.settings());
+      if (RunDirectory.isComplete(run.path())) {
+        SearchProgram.requireModel(config.settings(), workload);
+      }
       boolean isPending = differs(stored, wanted);
       // the search can start only in a folder that has its space and belongs to no cluster
       if (isCorrected
@@ -358,7 +361,7 @@ public final class LifeCycle {
       throws SearchFailedException {
     try {
       Widening.prepare(run.path(), stored.settings(), now, files);
-      run.write(Version.current(), now.config().run().seed(), text, files);
+      run.write(Version.current(), now.config(), text, files);
     } catch (IOException e) {
       throw notResumable(run.path(), now, e);
     }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.runs.SearchFailedException;
+import org.actornas.runs.Summary;
 import org.actornas.search.SearchActors;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.problem.SearchParts;
@@ -51,6 +52,7 @@ public record LocalRun(
         && !RunFile.hasCheckpoints(folder)) {
       SearchActors.logRestart(); // it had written no file of the search yet
     }
+    InputWatch inputs = new InputWatch(folder, config.settings());
     RunningSearch search =
         runner.start(
             new SearchRequest(
@@ -64,7 +66,22 @@ public record LocalRun(
         throw e;
       }
     }
-    return search;
+    inputs.start();
+    return new Watched(search, inputs);
+  }
+
+  private record Watched(RunningSearch search, InputWatch inputs) implements RunningSearch {
+    @Override
+    public Summary await() throws SearchFailedException, InterruptedException {
+      try (inputs) {
+        return search.await();
+      }
+    }
+
+    @Override
+    public void stop(String reason) {
+      search.stop(reason);
+    }
   }
 
   /** Releases the folder. Deletes it too, if the run is new and its search has not started. */

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.FileChanges;
+import org.actornas.checkpoint.GitIgnores;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.controller.recorder.RunStorage;
 import org.actornas.protocol.trial.Objectives;
@@ -138,11 +139,7 @@ public record RunDirectory(String id, Path path) {
   }
 
   public void write(ResolvedConfig config) throws IOException {
-    write(
-        Version.current(),
-        config.settings().run().seed(),
-        config.runText(),
-        FileChanges.unfenced());
+    write(Version.current(), config.settings(), config.runText(), FileChanges.unfenced());
   }
 
   /**
@@ -151,14 +148,16 @@ public record RunDirectory(String id, Path path) {
    * @param code the version and commit of the program
    * @param config HOCON that reproduces the run
    */
-  void write(String code, long seed, String config, FileChanges changes) throws IOException {
+  void write(String code, SearchConfig settings, String config, FileChanges changes)
+      throws IOException {
     String text =
         "# The whole configuration of run %s: nas run --config config.conf repeats it.%n"
                 .formatted(id)
-            + "# actor-nas %s, seed %d%n%n".formatted(code, seed)
+            + "# actor-nas %s, seed %d%n%n".formatted(code, settings.run().seed())
             + config;
 
-    changes.write(RunFile.CONFIG.in(path), text.getBytes(StandardCharsets.UTF_8));
+    String signed = settings.runsUsersCode() ? Signature.ofThisUser().addedTo(text) : text;
+    changes.write(RunFile.CONFIG.in(path), signed.getBytes(StandardCharsets.UTF_8));
     changes.forceNames(path.toAbsolutePath().resolveSibling(""));
   }
 
@@ -395,7 +394,9 @@ public record RunDirectory(String id, Path path) {
   /** Deletes the folder if its search has not started. */
   public void discard() {
     try {
-      if (INITIAL.stream().map(file -> file.in(path)).toList().containsAll(Disk.list(path))) {
+      List<Path> files = new ArrayList<>(Disk.list(path));
+      files.remove(path.resolve(".gitignore"));
+      if (INITIAL.stream().map(file -> file.in(path)).toList().containsAll(files)) {
         Disk.deleteAll(path);
       }
     } catch (IOException e) {
@@ -414,7 +415,13 @@ public record RunDirectory(String id, Path path) {
     requireShort(path);
     Files.createDirectories(path);
     requireEmpty(id, path);
-    return new RunDirectory(id, path);
+    return hiddenFromGit(runs, id);
+  }
+
+  /** A folder of another name than runs/ may have other files of the user's. */
+  private static RunDirectory hiddenFromGit(Path runs, String id) throws IOException {
+    GitIgnores.hide(runs.endsWith("runs") ? runs : runs.resolve(id));
+    return new RunDirectory(id, runs.resolve(id));
   }
 
   private static void requireEmpty(String id, Path path) throws IOException, SearchFailedException {
@@ -432,7 +439,8 @@ public record RunDirectory(String id, Path path) {
       requireShort(runs.resolve(id));
       Files.createDirectories(runs);
       try {
-        return new RunDirectory(id, Files.createDirectory(runs.resolve(id)));
+        Files.createDirectory(runs.resolve(id));
+        return hiddenFromGit(runs, id);
       } catch (FileAlreadyExistsException taken) {
         // another process created the folder first
       }

@@ -28,8 +28,10 @@ import org.actornas.runs.plan.FinalsPlan;
 import org.actornas.search.config.InvalidConfigException;
 import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
+import org.actornas.search.lifecycle.InputWatch;
 import org.actornas.search.lifecycle.LifeCycle;
 import org.actornas.search.lifecycle.RunDirectory;
+import org.actornas.search.lifecycle.RunInputs;
 import org.actornas.search.lifecycle.WinnerFiles;
 import org.actornas.search.problem.SearchProgram;
 import org.actornas.search.problem.StartFolder;
@@ -65,6 +67,10 @@ public record LocalTraining(Path folder, SearchConfig config, Architecture archi
     String identity = identity(config.settings(), json);
     Path folder = folder(run, config, identity);
     boolean exists = has(folder, identity);
+    for (int number = 2; exists && !hasSameInputs(folder, run, config); number++) {
+      folder = folder(run, config, identity + number);
+      exists = has(folder, identity);
+    }
     if (!exists || Files.notExists(RunFile.TRAINING_RESULT.in(folder))) {
       if (run.isPresent()) {
         config = StartFolder.follow(run.get(), wanted.settings(), config, notes);
@@ -85,6 +91,26 @@ public record LocalTraining(Path folder, SearchConfig config, Architecture archi
               RunFile.BEST_ARCHITECTURE.in(folder), (json + "\n").getBytes(StandardCharsets.UTF_8));
     }
     return new LocalTraining(folder, config.settings(), architecture);
+  }
+
+  /**
+   * Whether the script and the files are those of a training.
+   *
+   * @throws SearchFailedException if they are not, and the user has named that training
+   */
+  private static boolean hasSameInputs(Path folder, Optional<Path> run, ResolvedConfig config)
+      throws SearchFailedException {
+    Path start = new StartFolder(config.settings()).ofResumed(folder);
+    try {
+      RunInputs.requireSame(
+          folder, config.with("nas." + StartFolder.KEY, start.toString()).settings());
+      return true;
+    } catch (SearchFailedException e) {
+      if (run.equals(Optional.of(folder)) || !config.settings().run().id().isEmpty()) {
+        throw e;
+      }
+      return false;
+    }
   }
 
   /** The minibatches that are asked for, or those of the winner, or those of shared training. */
@@ -160,7 +186,9 @@ public record LocalTraining(Path folder, SearchConfig config, Architecture archi
         new Workload.Seat(
             config.session(config.workers().device(0)), new AtomicLong(), folder, Optional.empty());
     TrainModel work = resumed();
-    try (Engine engine = config.problem().load().engine(seat)) {
+    try (InputWatch inputs = new InputWatch(folder, config);
+        Engine engine = config.problem().load().engine(seat)) {
+      inputs.start();
       while (true) {
         Report report = engine.trainModel(work.continuing(), () -> {}).reports().get(0);
         long saved =

@@ -1,18 +1,24 @@
 package org.actornas.search.problem;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.actornas.checkpoint.Disk;
 import org.actornas.programs.command.ProgramMissingException;
 import org.actornas.programs.command.ProgramSettings;
 import org.actornas.programs.files.CodeFolder;
 import org.actornas.programs.files.ScriptHash;
 import org.actornas.programs.process.ProgramVariables;
 import org.actornas.programs.process.Supervisor;
+import org.actornas.programs.supernet.Caller;
 import org.actornas.programs.trial.TrialFileNames;
 import org.actornas.protocol.architecture.SearchSpace;
 import org.actornas.protocol.log.Labelled;
@@ -23,6 +29,9 @@ import org.actornas.search.config.PrecisionChoice;
 import org.actornas.search.config.SearchConfig;
 import org.actornas.search.config.TrialResources;
 import org.actornas.tensorflow.Device;
+import org.actornas.worker.engine.Engine;
+import org.actornas.worker.engine.ExplainedFailureException;
+import org.actornas.worker.engine.UnfitEngineException;
 import org.actornas.worker.engine.Workload;
 
 /**
@@ -31,7 +40,15 @@ import org.actornas.worker.engine.Workload;
  */
 public final class SearchProgram {
 
+  /** The variable by which a Python call lets the command reach its own process. */
+  private static final String RELAY = "ACTORNAS_RELAY";
+
   private SearchProgram() {}
+
+  /** Whether the command only leads to a Python call, which has the function or the model. */
+  public static boolean isRelay(SearchConfig config) {
+    return config.command().stream().anyMatch(word -> word.contains("${" + RELAY + ":?"));
+  }
 
   /** Returns the settings for running the program on a device. */
   static ProgramSettings settings(SearchConfig config, Device device) {
@@ -106,7 +123,53 @@ public final class SearchProgram {
    * @throws SearchFailedException if the program is missing; the message says where it was expected
    */
   public static void require(SearchConfig config) throws SearchFailedException {
-    require(config, new StartFolder(config).ofNewSearch(), config.command());
+    Path start = new StartFolder(config).ofNewSearch();
+    requireCaller(config, start);
+    require(config, start, config.command());
+  }
+
+  /**
+   * Checks that the user's supernet starts and builds its model. Extending a finished search sets
+   * its model aside, so a fault such as a missing package must show before that.
+   */
+  public static void requireModel(SearchConfig config, Workload workload)
+      throws SearchFailedException, IOException {
+    if (workload.supernet().isEmpty() || !config.hasCommand() || isRelay(config)) {
+      return;
+    }
+    Path scratch = Files.createTempDirectory("nas-supernet-");
+    Workload.Seat seat =
+        new Workload.Seat(
+            config.session(config.workers().device(0)),
+            new AtomicLong(),
+            scratch,
+            Optional.empty());
+    try (Engine engine = workload.engine(seat)) {
+      var _ = engine.initialValues();
+    } catch (ExplainedFailureException | UnfitEngineException e) {
+      throw new SearchFailedException(
+          Reason.CONFIGURATION,
+          "the run stays as it is, because its program fails: " + e.getMessage(),
+          e);
+    }
+    Disk.deleteAll(scratch); // after a failure, the message names the program's output in it
+  }
+
+  /** On a cluster, the last word of a Python call's command is a file that the call deletes. */
+  private static void requireCaller(SearchConfig config, Path start) throws SearchFailedException {
+    Caller caller = Caller.implied(config.command());
+    boolean isAbsent =
+        isRelay(config)
+            ? System.getenv(RELAY) == null
+            : caller != Caller.NONE && Files.notExists(start.resolve(config.command().getLast()));
+    if (isAbsent) {
+      throw new SearchFailedException(
+          Reason.CONFIGURATION,
+          "only %s can continue this search, because the run lacks the function and the data. Repeat that call%s with this run's name"
+              .formatted(
+                  caller == Caller.NONE ? "actornas.search" : caller.function(),
+                  caller == Caller.SHRINK ? ", or nas shrink," : ""));
+    }
   }
 
   public static void require(SearchConfig config, Path start, List<String> command)
