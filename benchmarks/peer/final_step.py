@@ -116,7 +116,7 @@ class Loop:
         self._model.train()
 
 
-class Counter(TorchDispatchMode):
+class Counter(TorchDispatchMode):  # type: ignore[no-untyped-call]
     """Counts PyTorch's operations, and the calls that would wait for a GPU because they read a tensor's values."""
 
     operations = waits = 0
@@ -137,7 +137,7 @@ class Counter(TorchDispatchMode):
 
 
 def counted(work: Callable[[], None], times: int = 1) -> dict[str, float]:
-    counter = Counter()
+    counter = Counter()  # type: ignore[no-untyped-call]
     sys.setprofile(counter.note)
     try:
         with counter:

@@ -12,7 +12,7 @@ import subprocess
 import sys
 from collections.abc import Mapping
 from pathlib import Path
-from typing import NoReturn, TextIO
+from typing import Any, NoReturn, TextIO
 
 from .._runtime.trial import mark, text_stream
 from .calls import Calls
@@ -98,8 +98,8 @@ def _load(folder: Path) -> Calls:
     script = vars(sys.modules["__main__"])
     with (folder / "function").open("rb") as file:
         surroundings: Surroundings = pickle.load(file)
-        calls: Calls
-        calls, definitions, imports, sources = surroundings.read(file)
+        saved: tuple[Calls, Any, set[str], Any] = surroundings.read(file)
+    calls, definitions, imports, sources = saved
     # pickle, torch.save and multiprocessing look for the script's classes and functions here.
     script.update(definitions, **({"__file__": surroundings.script} if surroundings.script else {}))
     linecache.cache.update(sources)

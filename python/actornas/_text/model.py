@@ -6,14 +6,11 @@ import os
 import threading
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any, Self
 
 from .._client.launcher import ConfigurationError, SearchError
 from .._client.results import load
 from .server import Server
-
-if TYPE_CHECKING:
-    from typing_extensions import Self
 
 
 class LanguageModel:
