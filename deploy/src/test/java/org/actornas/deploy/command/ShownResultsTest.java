@@ -28,6 +28,8 @@ class ShownResultsTest {
   private static final String TRADE =
       "{\"val/acc\": 0.$n, \"ms\": $((n == 2 ? 9 : n)), \"params\": ${n}00}";
 
+  private ExitCode expectedEnd = ExitCode.OK;
+
   @TempDir private Path folder;
 
   /** Runs a program that prints a result, in which {@code $n} is the digits of its choices. */
@@ -50,7 +52,7 @@ class ShownResultsTest {
                 .formatted(script, settings));
     Ended ended =
         SmallSearch.plain("run", "--config=" + config, "--out=" + folder, "--run-id=a", option);
-    assertThat(ended.code()).as(ended.err()).isZero();
+    assertThat(ended.code()).as(ended.err()).isEqualTo(expectedEnd.code());
     return ended;
   }
 
@@ -104,6 +106,7 @@ class ShownResultsTest {
 
   @Test
   void no_view_calls_an_infeasible_architecture_the_best() throws IOException {
+    expectedEnd = ExitCode.CONSTRAINTS_MISSED;
     assertThat(run(TWO + "constraints = [{ name = params, max = 1 }]", TRADE, "--quiet").out())
         .contains("Closest architecture", "No architecture meets params <= 1.");
     assertThat(nas("ls")).containsPattern("val/acc \\S+ +- ");
