@@ -18,7 +18,7 @@ from .._function.calls import Calls
 from .._runtime.channel import Channel
 from .._supernet.server import Server
 from .._supernet.split import Split
-from . import job_file
+from . import job_file, stored_specs
 
 _VISIBLE = "CUDA_VISIBLE_DEVICES"
 _FORK_SECONDS = 10
@@ -90,7 +90,8 @@ def serve_file(file: str, function: str) -> None:
             f"A downloaded run cannot train: only the call of {function}() continues it, on its cluster."
         )
     with Channel("supernet") as channel:
-        job, differences = job_file.read(Path(file))
+        with stored_specs.readable():
+            job, differences = job_file.read(Path(file))
         server = job.server(channel)
         for one in differences:
             server.doubt(f"A node has {one}")
