@@ -107,6 +107,8 @@ class ShrinkDataTest {
             "field.jsonl", "{\"review\":\"good\"}\n",
             "cut.jsonl", "{\"text\":\"good\"}\n{\"text\":",
             "list.json", "[{\"review\":\"good\"}]",
+            "table.txt", "id,sentence,label\n1,good,yes\n",
+            "records.txt", "{\"review\":\"good\"}\n",
             "rows.parquet", "PAR1\0");
     file("plain.txt", "One line.");
 
