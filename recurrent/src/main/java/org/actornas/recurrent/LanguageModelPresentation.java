@@ -53,9 +53,8 @@ final class LanguageModelPresentation extends CellPresentation {
       "The training is unfinished. nas generate writes with the model so far";
   private static final String RESUMABLE = UNFINISHED + ", and nas resume continues its training.";
 
-  /** The figures are those of "One stage" in docs/benchmarks.md. */
   private static final String GAIN_OF_LOOKUP =
-      "With --lookup, a model contains its training text, and predicts better. The model of the demo's text then needs 13 % fewer bits per byte.";
+      "With --lookup, a model predicts better, but contains its training text. See docs/benchmarks.md#one-stage.";
 
   private final Recipe recipe;
   private final boolean hasFinals;
