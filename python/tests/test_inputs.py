@@ -106,7 +106,9 @@ class CodeTest(SearchCase):
 
     def test_a_named_search_refuses_other_rows_and_takes_more_budget(self):
         def search(rows, evaluations):
-            return actornas.search(lambda c: sum(rows), {"n": [1, 2]}, evaluations=evaluations, name="a", quiet=True)
+            return actornas.search(
+                lambda c: c["n"] * sum(rows), {"n": [1, 2]}, evaluations=evaluations, name="a", quiet=True
+            )
 
         search([1, 2], 1)
         with self.assertRaisesRegex(actornas.ConfigurationError, "Changed: the variable rows"):

@@ -84,8 +84,8 @@ class ProgramResumeTest {
     Files.delete(project.resolve("fit.sh"));
     Ended withoutScript = resume();
 
-    assertThat(withoutData.code()).isEqualTo(ExitCode.SEARCH_FAILED.code());
-    assertThat(withoutData.err()).contains("succeeded before the resume", "data/result");
+    assertThat(withoutData.code()).isEqualTo(ExitCode.CONFIGURATION.code());
+    assertThat(withoutData.err()).contains("data/ (missing)");
     assertThat(withoutScript.code()).isEqualTo(ExitCode.CONFIGURATION.code());
     assertThat(withoutScript.err()).contains("needs the file 'fit.sh'");
     assertThat(history()).hasSize(2);

@@ -97,9 +97,12 @@ public record RunInputs(List<Hash> arguments, List<Hash> sources, List<Hash> fil
   /** Returns the inputs to which a run's results belong. Empty if it has no results yet. */
   static Optional<RunInputs> binding(Path run, SearchConfig config) throws IOException {
     Optional<RunInputs> stored = JsonText.readFile(RunFile.INPUTS.in(run), RunInputs.class);
-    return stored.isPresent() && (Correction.hasResult(run) || hasTrained(run, config))
-        ? stored
-        : Optional.empty();
+    boolean isBound = stored.isPresent() && (hasTrials(run) || hasTrained(run, config));
+    return isBound ? stored : Optional.empty();
+  }
+
+  private static boolean hasTrials(Path run) {
+    return Files.exists(RunFile.HISTORY.in(run)) && Correction.hasResult(run);
   }
 
   /** Shared weights learn long before the first trial. A checkpoint then has a file of them. */

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.search.config.ConfigSources;
+import org.actornas.search.config.ResolvedConfig;
 import org.actornas.search.config.SearchConfig;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class RunInputsTest {
       write(file, "1");
     }
     write("train.sh", "cat 'table.txt'");
-    Files.createDirectories(run());
+    new RunDirectory("r", Files.createDirectories(run())).write(resolved("a"));
     try (InputWatch watch = new InputWatch(run(), config("a"))) {
       watch.start();
       write("log.csv", "a trial has written this");
@@ -44,6 +45,10 @@ class RunInputsTest {
   }
 
   private SearchConfig config(String rows) throws Exception {
+    return resolved(rows).settings();
+  }
+
+  private ResolvedConfig resolved(String rows) throws Exception {
     String search =
         """
       nas.search-space.decisions = [{ name = a, choices = [1, 2] }]
@@ -51,7 +56,7 @@ class RunInputsTest {
       nas.run { start-directory = "%s", job = "{\\"hashes\\": {\\"train\\": \\"%s\\"}}" }
       """
             .formatted(project, rows);
-    return new ConfigSources().text(search, "test").resolve().settings();
+    return new ConfigSources().text(search, "test").resolve();
   }
 
   @ParameterizedTest
