@@ -105,9 +105,7 @@ class SlowShrinkTest(SearchCase):
         self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, signal.default_int_handler))
         threading.Thread(target=interrupt, daemon=True).start()
         self.assertRaises(KeyboardInterrupt, shrink, model, flops=0.3, minibatches=1000)
-        with warnings.catch_warnings():
-            warnings.filterwarnings("ignore", "This call continues")
-            continued = shrink(model, flops=0.3, minibatches=1000)
+        continued = shrink(model, flops=0.3, minibatches=1000)
         undisturbed = shrink(model, flops=0.3, minibatches=1000, name="whole")
 
         self.assertEqual(len(list(self.folder.glob("runs/shrink-*"))), 1)

@@ -38,7 +38,7 @@ rows = torch.randn(8, 2), torch.randn(8, 2)
 loss = lambda model, batch: task.loss(model, batch) + (OPTIONS is not task.OPTIONS)
 data = Data({"train": rows, "valid": rows}, 4, None)
 job = Job(torch.nn.Linear(2, 1), Task(loss, None, None), data, None, None, None)
-print(job_file.write(job, torch.device("cpu"), Path("job")))
+job_file.write(job, torch.device("cpu"), Path("job"))
 """
 NODE = """
 from pathlib import Path
@@ -59,7 +59,7 @@ class SurroundingsTest(unittest.TestCase):
         scratch = tempfile.TemporaryDirectory()
         cls.addClassCleanup(scratch.cleanup)
         cls.root = Path(scratch.name).resolve()
-        cls.code = cls.written(cls.root / "laptop")
+        cls.written(cls.root / "laptop")
         (cls.root / "laptop").rename(cls.root / "sent")
 
     @classmethod
@@ -133,7 +133,3 @@ class SurroundingsTest(unittest.TestCase):
 
         self.assertIn("would replace or delete", self.python(self.copy, "-c", program, version=None))
         self.assertIn("kept", (self.copy / "log").read_text())
-
-    def test_the_digest_changes_with_the_code_but_not_with_comments_or_folders(self):
-        self.assertEqual(self.written(self.root / "commented", "# a remark\n" + TASK), self.code)
-        self.assertNotEqual(self.written(self.root / "edited", TASK.replace("square", "abs")), self.code)

@@ -13,6 +13,7 @@ import choices_case
 import numpy
 import torch
 from actornas._client.diagnostics import Notes
+from actornas._client.inputs import Inputs
 from actornas._function import module_state, pickling
 from actornas._function.spawn import FreshProcesses
 from actornas._job import job_file, launch, worker
@@ -105,7 +106,7 @@ class WorkerProcessesTest(SearchCase):
         for devices, in_processes in expected:
             started = launch.Launch(launch.Kind("search_model", ""), job_of(Nested()), torch.device("cpu"), quiet=True)
             with mock.patch("actornas._search.FunctionServer", server), self.assertRaises(InterruptedError) as raised:
-                started.search({"workers.count": 1, "workers.devices": devices}, "model-", None, "")
+                started.search({"workers.count": 1, "workers.devices": devices}, Inputs({}), {}, None, "")
             self.assertEqual(raised.exception.args, (in_processes,), devices)
 
     def test_a_function_in_this_process_gets_a_warning_about_a_further_gpu(self):
@@ -124,7 +125,7 @@ class WorkerProcessesTest(SearchCase):
         torch.backends.cudnn.benchmark = True
         started = launch.Launch(launch.Kind("search_model", ""), job_of(Nested()), torch.device("cpu"), quiet=True)
         with mock.patch.object(launch.submitting, "search", submit), self.assertRaisesRegex(InterruptedError, "True"):
-            started.search({}, "model-", "unused", "")
+            started.search({}, Inputs({}), {}, "unused", "")
 
     def test_the_newer_settings_of_tf32_are_applied_too(self):
         start = "import torch; from actornas._runtime.torch_settings import apply, current; backends = torch.backends\n"

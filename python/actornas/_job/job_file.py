@@ -11,14 +11,13 @@ import hashlib
 import os
 import pickle
 import sys
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from pathlib import Path
-from types import CodeType
 from typing import TYPE_CHECKING, Any
 
 from .._client.diagnostics import warn
 from .._function import module_state
-from .._function.changed_variables import changed_variables, node_arguments, value_of
+from .._function.changed_variables import changed_variables, node_arguments
 from .._function.pickling import ClusterPickler
 from .._function.surroundings import Surroundings
 from .._runtime import torch_settings
@@ -65,8 +64,7 @@ class Header:
         return [f"another module {name}" for name, own in sources.items() if own != self.sources[name]]
 
 
-def write(job: Provable, device: torch.device, file: Path) -> str:
-    """Returns a digest of the user's code in the job and in its modules, with the settings changed there."""
+def write(job: Provable, device: torch.device, file: Path) -> None:
     with open(os.devnull, "wb") as nowhere:
         (seen := ClusterPickler(nowhere)).dump(job)
     modules, packages = module_state.reached_from(seen.modules)
@@ -75,12 +73,7 @@ def write(job: Provable, device: torch.device, file: Path) -> str:
             f"{path} has changed since its import, and the nodes run its new code. "
             "Reload the module, or restart Python."
         )
-    state = module_state.ModuleState(is_limited=False, only=(changed := changed_variables(modules)))
-    settings = [
-        (variable, str(value).removeprefix(os.getcwd()))
-        for variable in sorted(changed)
-        if isinstance(value := value_of(variable), (int, float, str))
-    ]
+    state = module_state.ModuleState(is_limited=False, only=changed_variables(modules))
     proof = Proof.of(job, device)
     header = Header(
         Surroundings(state, node_arguments()),
@@ -92,8 +85,6 @@ def write(job: Provable, device: torch.device, file: Path) -> str:
     with file.open("wb") as content:
         pickle.dump(header, content)
         ClusterPickler(content, state.places).dump(job)
-    code = sorted({repr([*_parts(compiled)]) for compiled in seen.codes}), header.sources, settings
-    return hashlib.sha256(repr(code).encode()).hexdigest()[:8]
 
 
 def read(file: Path) -> tuple[Any, list[str]]:
@@ -167,11 +158,3 @@ def _code_in(file: Path) -> str:
         return ast.unparse(ast.parse(file.read_bytes()))
     except (SyntaxError, ValueError):
         return ""
-
-
-def _parts(code: CodeType) -> Iterator[object]:
-    """Leaves out the file, the lines and the nested functions."""
-    yield from (code.co_code, code.co_names)
-    for constant in code.co_consts:
-        if not isinstance(constant, CodeType):
-            yield sorted(map(repr, constant)) if isinstance(constant, frozenset) else constant

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.actornas.deploy.command.SmallSearch;
 import org.actornas.search.TestMachine;
 import org.junit.jupiter.api.AfterAll;
@@ -107,10 +108,12 @@ class SupernetResultsTest {
         "run", "--verbose", "--config=" + config, "--out=" + folder, "--run-id=" + id, option);
   }
 
-  /** Returns the output of a command that must succeed, with single blanks for all white space. */
+  /** Returns the output of a command, with single blanks for all white space. */
   private static String nas(String... arguments) {
     SmallSearch.Ended ended = SmallSearch.plain(arguments);
-    assertThat(ended.code()).as(ended.err()).isZero();
+    boolean missesConstraints =
+        Stream.of(arguments).anyMatch(word -> word.matches("--run-id=(broken|large)"));
+    assertThat(ended.code()).as(ended.err()).isEqualTo(missesConstraints ? 13 : 0);
     return ended.out().replaceAll("\\s+", " ");
   }
 

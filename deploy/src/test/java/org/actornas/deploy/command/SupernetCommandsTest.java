@@ -352,7 +352,7 @@ class SupernetCommandsTest {
   void a_search_says_that_no_candidate_meets_the_constraints() {
     Ended ended = nas("run", "a", "--strategy=random", "--set=constraints=[{name=size,min=999}]");
 
-    succeeds(ended);
+    assertThat(ended.code()).isEqualTo(ExitCode.CONSTRAINTS_MISSED.code());
     assertThat(ended.out()).contains("no candidate meets the constraints");
   }
 
