@@ -38,6 +38,7 @@ import org.actornas.search.StoredRuns.StoredStudy;
 import org.actornas.search.StoredRuns.StoredTraining;
 import org.actornas.search.config.ConfigSources;
 import org.actornas.search.kept.KeptTrials;
+import org.actornas.search.lifecycle.Signature;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -163,7 +164,9 @@ class StoredRunsTest {
 
     try (Search continued =
         new SearchBuilder(
-                (choices, steps) -> Evaluation.reward(choices.integer("layers")),
+                (choices, steps) ->
+                    Evaluation.reward(
+                        choices.integer("layers") == 0 ? 0 : choices.integer("units")),
                 Decision.of("layers", 0, 1, 2),
                 Decision.of("units", 8, 16).when("layers", 1, 2))
             .set("search.epochs", search.epochs())
@@ -295,6 +298,12 @@ class StoredRunsTest {
         system -> Directives.reject());
   }
 
+  /** Signs a run as this user's, because its program is not in the folder of this process. */
+  static void adopt(Path run) throws IOException {
+    Path config = RunFile.CONFIG.in(run);
+    Files.writeString(config, Signature.ofThisUser().addedTo(Files.readString(config)));
+  }
+
   /**
    * Puts score.sh into the working folder of each coming evaluation. The stored command {@code sh
    * score.sh} must not change, and a test cannot choose the working folder of its own process.
@@ -303,6 +312,7 @@ class StoredRunsTest {
     if (!Files.readString(RunFile.CONFIG.in(run)).contains("score.sh")) {
       return;
     }
+    adopt(run);
     for (int step = 0; step < search.lines(); step++) {
       Path evaluation = Files.createDirectories(RunFile.evaluation(run, step));
       Files.deleteIfExists(evaluation.resolve("architecture.json")); // or the folder may be emptied

@@ -292,6 +292,7 @@ class StoredTwinsTest {
           folder.resolve("net.py"),
           "import os; os.execl('%s', '%s', 'stored_net.py')".formatted(PYTHON, PYTHON));
     }
+    StoredRunsTest.adopt(run);
     return run;
   }
 
