@@ -49,7 +49,7 @@ public final class Benchmarks implements Callable<Integer> {
       split = ",",
       paramLabel = "PART",
       description =
-          "Parts to measure: step, scaling, slow_worker, stopped, demo, writing, longer; one_stage, which needs 7z and zpaq;"
+          "Parts to measure: step, scaling, slow_worker, stopped, demo, writing, longer; one_stage and lookup, which need 7z and zpaq;"
               + " optuna, conditions and held_out, which need Optuna; pytorch, inference, worth,"
               + " supernet_optuna, checks, between_leases, two_nodes, choices, choices_optuna, bounds, small_tables, shrink, shrink_search and shrink_onnx, which need PyTorch. Default: the first six.")
   private Set<Part> parts =
@@ -86,7 +86,7 @@ public final class Benchmarks implements Callable<Integer> {
       arity = "1..*",
       paramLabel = "PATH",
       description =
-          "Files or folders for one_stage, longer, worth and writing. Default: the demo's text, and for writing a generated log.")
+          "Files or folders for one_stage, lookup, longer, worth and writing. Default: the demo's text, and for writing a generated log.")
   private List<String> texts = List.of();
 
   @Option(
@@ -217,7 +217,8 @@ public final class Benchmarks implements Callable<Integer> {
     if (part == Part.STEP || part == Part.PYTORCH) {
       return sizes;
     } else if (!texts.isEmpty()
-        && Set.of(Part.WORTH, Part.ONE_STAGE, Part.LONGER, Part.WRITING).contains(part)) {
+        && Set.of(Part.WORTH, Part.ONE_STAGE, Part.LOOKUP, Part.LONGER, Part.WRITING)
+            .contains(part)) {
       return texts;
     }
     return part.variants();

@@ -29,6 +29,7 @@ enum Part {
   STOPPED,
   DEMO,
   ONE_STAGE,
+  LOOKUP,
   LONGER,
   WRITING,
   INFERENCE,
@@ -57,7 +58,7 @@ enum Part {
       case DEMO -> List.of("");
       case SCALING, STOPPED, INFERENCE -> List.of("4");
       case SLOW_WORKER -> List.of("4", "5");
-      case WORTH, ONE_STAGE, LONGER -> List.of(ConfiguredCorpus.GLOSSES);
+      case WORTH, ONE_STAGE, LOOKUP, LONGER -> List.of(ConfiguredCorpus.GLOSSES);
       case WRITING -> List.of(WritingProcess.LOG);
       case OPTUNA,
           CONDITIONS,
@@ -114,6 +115,7 @@ enum Part {
       case STOPPED -> StoppedProcess.measure(variant, directory);
       case DEMO -> OneStageProcess.measureDemo(directory);
       case ONE_STAGE -> OneStageProcess.measure(variant, directory);
+      case LOOKUP -> OneStageProcess.measureLookup(variant, directory);
       case LONGER -> OneStageProcess.measureLonger(variant, directory);
       case WRITING -> WritingProcess.measure(variant, directory);
       case INFERENCE -> InferenceProcess.measure(variant, longRounds, directory);

@@ -44,7 +44,29 @@ public final class OneStageProcess {
   /** Measures one text, which is named as for {@code --text}. */
   public static List<Result> measure(String text, Path directory) throws Exception {
     Path runs = Files.createTempDirectory(directory, "one-stage-");
-    List<Result> results = forEachSeed(seed -> () -> row(text, seed, runs));
+    return withCompressors(forEachSeed(seed -> () -> row(text, seed, runs)), text, runs);
+  }
+
+  /** Compares the default model of a text with one that has the lookup. */
+  public static List<Result> measureLookup(String text, Path directory) throws Exception {
+    Path runs = Files.createTempDirectory(directory, "lookup-");
+    return withCompressors(forEachSeed(seed -> () -> lookupRow(text, seed, runs)), text, runs);
+  }
+
+  private static Result lookupRow(String text, int seed, Path runs)
+      throws IOException, InterruptedException {
+    String bits = "/finals/winner/test_bits_per_byte";
+    JsonNode plain = search(text, seed, runs, "enas-memory");
+    JsonNode lookup = search(text, seed, runs, "lookup", "--lookup");
+    return Result.of(
+            "The lookup",
+            "%s, seed %d: %s".formatted(text, seed, plain.required("best_cell").asText()))
+        .with("bits per byte", plain.requiredAt(bits).asDouble())
+        .with("with --lookup", lookup.requiredAt(bits).asDouble());
+  }
+
+  private static List<Result> withCompressors(List<Result> results, String text, Path runs)
+      throws Exception {
     Corpus corpus = settings(runs, SEEDS.get(0)).corpus().load();
     results.add(
         Result.of("Bits per byte of compressors", text)
@@ -98,9 +120,8 @@ public final class OneStageProcess {
   }
 
   private static Result row(String text, int seed, Path runs) throws Exception {
-    JsonNode search = search(text, seed, runs, "enas-memory", "--strategy=enas-memory");
-    JsonNode lookup = search(text, seed, runs, "lookup", "--lookup");
-    JsonNode random = search(text, seed, runs, "random", "--strategy=random");
+    JsonNode search = search(text, seed, runs, "enas-memory", "--lookup");
+    JsonNode random = search(text, seed, runs, "random", "--lookup", "--strategy=random");
     SearchConfig config = settings(runs, seed);
     Corpus corpus = config.corpus().load();
     Cells cells = config.recipe().cells();
@@ -125,7 +146,6 @@ public final class OneStageProcess {
             "One stage",
             "%s, seed %d: %s".formatted(text, seed, search.required("best_cell").asText()))
         .with("bits per byte", search.requiredAt("/finals/winner/test_bits_per_byte").asDouble())
-        .with("with --lookup", lookup.requiredAt("/finals/winner/test_bits_per_byte").asDouble())
         .with("test perplexity", WorthProcess.test(search, "winner"))
         .with(
             "of the default model",
@@ -145,18 +165,18 @@ public final class OneStageProcess {
         - scored * search.requiredAt("/finals/winner/scoring_microseconds").asDouble() / 1e6;
   }
 
-  private static JsonNode search(String text, int seed, Path runs, String name, String option)
+  private static JsonNode search(String text, int seed, Path runs, String name, String... options)
       throws IOException, InterruptedException {
+    Stream<String> common =
+        Stream.of(
+            "--text=" + text,
+            "--recipe=one-stage",
+            "--time=" + SECONDS + "s",
+            "--workers=1",
+            "--seed=" + seed,
+            ANY_BYTES);
     return WorthProcess.run(
-        runs,
-        name + "-" + seed,
-        "--text=" + text,
-        "--recipe=one-stage",
-        "--time=" + SECONDS + "s",
-        "--workers=1",
-        "--seed=" + seed,
-        ANY_BYTES,
-        option);
+        runs, name + "-" + seed, Stream.concat(common, Stream.of(options)).toArray(String[]::new));
   }
 
   private static SearchConfig settings(Path runs, int seed) throws InvalidConfigException {
