@@ -9,7 +9,9 @@ import inspect
 import json
 import math
 import sys
+import threading
 import warnings
+from _thread import LockType
 from collections.abc import Iterator, Mapping
 from decimal import Decimal
 from random import Random
@@ -60,7 +62,9 @@ class SamplerStrategy:
         self._begin()
 
     def _begin(self) -> None:
-        sampler = copy.deepcopy(self._unused)
+        # A genetic sampler has a lock, which cannot be copied.
+        locks = {id(part): threading.Lock() for part in _parts(self._unused) if isinstance(part, LockType)}
+        sampler = copy.deepcopy(self._unused, locks)
         directions = ["maximize", *(goal + "imize" for goal in self._goals.values())]
         self._study = self._optuna.create_study(sampler=sampler, directions=directions)
         self._study.stop = lambda: None  # a sampler calls it at the end of its grid, but nas ends the search
