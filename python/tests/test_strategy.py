@@ -50,7 +50,8 @@ def write_counting(fault: str) -> None:
 
 
 def two_numbers(choices: dict[str, Any]) -> tuple[float, float]:
-    return float("nan") if choices.get("size") == 2 else choices["rate"], choices.get("size", 0)
+    loss = choices["rate"] + abs(choices.get("drop", 0))
+    return float("nan") if choices.get("size") == 2 else loss, choices.get("size", 0)
 
 
 class StrategyTest(SearchCase):

@@ -29,7 +29,7 @@ sys.stdin.read()
 
 class TextTest(SearchCase):
     def test_a_search_gives_a_model_that_writes_answers_and_scores_in_one_process(self) -> None:
-        model = actornas.search_text(iter(CONVERSATIONS), name="chat", workers=1, **SHORT)
+        model = actornas.search_text(iter(CONVERSATIONS), name="chat", workers=1, lookup=True, **SHORT)
         self.assertEqual(self.processes(), [])
         text = "User: Who is Zoë?\nA king.\n"
         Path("text.txt").write_text(text, encoding="utf-8")

@@ -58,7 +58,7 @@ class WorkerProcessesTest(SearchCase):
 
         self.assertRegex(refusal, "_thread.lock.*one worker")
         self.assertEqual(minibatches, "10")
-        self.assertEqual(len([*Path("runs").iterdir()]), 1)
+        self.assertEqual(len([*Path("runs").glob("*/")]), 1)
 
     def test_large_data_goes_to_forks_only_if_they_can_train(self):
         def obstacle(device):

@@ -18,9 +18,9 @@ from .._job.calls import Call
 from .._job.copies import copy_of, on_cpu, own_generators, working_copy
 from .._job.folder import CHOICES, CONSTANTS, GRAPH, INFERENCE
 from .._runtime.randomness import seed_all
+from .._runtime.tensor_bytes import bytes_of
 from .._supernet.recipe import Choices
 from .._supernet.torch_saved import read_tensors
-from .._supernet.torch_tensors import bytes_of
 from .._supernet.weights_file import FILE, write_weights
 from . import configs
 from .factory import Factory

@@ -9,10 +9,10 @@ from typing import Any
 
 from .._job.task import Data, Task
 from .._runtime.channel import Channel
+from .._runtime.tensor_bytes import bytes_of
 from .._supernet.recipe import Choices
 from .._supernet.server import Server
 from .._supernet.split import Split
-from .._supernet.torch_tensors import bytes_of
 from . import files
 from .bounds import Bounds
 from .costs import Estimate

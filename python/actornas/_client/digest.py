@@ -19,6 +19,7 @@ from pathlib import PurePath
 from types import FunctionType, MethodType, ModuleType, SimpleNamespace
 from typing import Any
 
+from .._runtime.tensor_bytes import bytes_of
 from . import user_code
 
 _NUMBERS = frozenset({type(None), bool, int, float, complex, bytes})
@@ -185,8 +186,6 @@ class Digest:
     def _numbers(self, array: Any) -> bytes:
         """Reads the elements in row-major order, and copies only a few at a time."""
         if hasattr(array, "detach"):
-            from .._supernet.torch_tensors import bytes_of
-
             if array.is_meta or array.is_nested or "Uninitialized" in type(array).__name__:
                 return b""
             if array.is_quantized:

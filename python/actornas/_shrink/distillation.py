@@ -18,9 +18,9 @@ from .._job.task import Task
 from .._job.task import (
     optimizer as optimizer,  # noqa: PLC0414 - stored pickles look for it here
 )
+from .._runtime.tensor_bytes import bytes_of
 from .._supernet import split
 from .._supernet.split import Batch
-from .._supernet.torch_tensors import bytes_of
 from .._supernet.totals import Numbers
 from .data import widened
 from .distance import DISTANCE, Comparison, mean_of

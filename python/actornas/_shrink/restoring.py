@@ -14,8 +14,8 @@ from .._client.launcher import ConfigurationError
 from .._job import reference
 from .._job.copies import copy_of, identity_of, member, tensors_in, unwrapped
 from .._job.folder import CONSTANTS, LAYERS
+from .._runtime.tensor_bytes import bytes_of
 from .._supernet.torch_saved import read_tensors
-from .._supernet.torch_tensors import bytes_of
 from .._supernet.weights_file import FILE, write_weights
 from .data import widened
 from .layers import digest, untraced

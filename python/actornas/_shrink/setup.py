@@ -16,8 +16,8 @@ import torch
 from .._job.calls import Call
 from .._job.folder import CONSTANTS, LAYERS
 from .._job.task import Data, Task
+from .._runtime.tensor_bytes import bytes_of
 from .._supernet.recipe import Choices
-from .._supernet.torch_tensors import bytes_of
 from .._supernet.weights_file import FILE, write_weights
 from . import blueprints, distillation, export
 from .distance import Comparison, Output

@@ -9,7 +9,8 @@ from typing import Any
 
 import torch
 
-from .torch_tensors import bytes_of, eagerly
+from .._runtime.tensor_bytes import bytes_of
+from .torch_tensors import eagerly
 
 # The functions that copy chosen elements of a tensor.
 _COPYING = {"__getitem__", "index_select", "masked_select", "gather", "take", "clone", "contiguous", "to", "float"}

@@ -11,6 +11,7 @@ from typing import Any
 
 import torch
 
+from .._runtime.tensor_bytes import bytes_of
 from .learner import digest, signature
 from .recipe import Choices, Recipe, as_number
 from .torch_average import Average
@@ -21,14 +22,7 @@ from .torch_marks import Marks
 from .torch_masters import Masters
 from .torch_optimizer import OptimizerState, Parameters, Several
 from .torch_saved import SavedModel, save, save_weights
-from .torch_tensors import (
-    assign,
-    bytes_of,
-    from_bytes,
-    summary,
-    to_device,
-    worker_device,
-)
+from .torch_tensors import assign, from_bytes, summary, to_device, worker_device
 from .torch_used import Used, clear_gradients
 from .weights_file import check_types
 

@@ -13,8 +13,9 @@ from typing import Any
 
 import torch
 
+from .._runtime.tensor_bytes import bytes_of
 from .learner import digest, type_name
-from .torch_tensors import bytes_of, from_bytes, summary
+from .torch_tensors import from_bytes, summary
 
 _COMMON = "optimizer:"
 

@@ -11,9 +11,10 @@ from typing import Any
 
 import torch
 
+from .._runtime.tensor_bytes import bytes_of
 from .learner import UnmeasurableError, signature
 from .recipe import Choices, Recipe
-from .torch_tensors import assign, bytes_of, from_bytes
+from .torch_tensors import assign, from_bytes
 from .weights_file import FILE, read_types, read_weights, write_weights
 
 

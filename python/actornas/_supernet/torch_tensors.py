@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import ctypes
 import dataclasses
 import os
 import sys
@@ -12,6 +11,7 @@ from typing import Any
 
 import torch
 
+from .._runtime.tensor_bytes import bytes_of
 from .split import like, parts_of
 
 COARSE = (torch.float16, torch.bfloat16)
@@ -65,16 +65,6 @@ def tensors_of(value: Any) -> Iterator[Any]:
 
 def has_coarse_weights(module: Any) -> bool:
     return any(one.dtype in COARSE for one in module.parameters())
-
-
-def bytes_of(tensor: Any) -> memoryview:
-    """Returns the elements in row-major order. A contiguous tensor in main memory is not copied."""
-    dense = tensor.detach().cpu().resolve_conj().contiguous()
-    if not dense.numel():
-        return memoryview(b"")
-    memory: Any = (ctypes.c_ubyte * (dense.numel() * dense.element_size())).from_address(dense.data_ptr())
-    memory.owner = dense  # keeps the memory alive as long as the view
-    return memoryview(memory).cast("B")
 
 
 def summary(tensor: Any) -> memoryview:

@@ -136,10 +136,7 @@ class TextFitTest {
         .containsEntry("nas.finals.average-gradients", false);
     assertThat(String.join("\n", FitLines.of(fit, problem, problem).lines()))
         .contains(
-            "may end the training before --time",
-            "sized for 1 GPU, ",
-            "minibatches of 64 x 20",
-            "search-space.lookup=false");
+            "may end the training before --time", "sized for 1 GPU, ", "minibatches of 64 x 20");
   }
 
   @Test
