@@ -52,7 +52,7 @@ class SlowSearchTest(SearchCase):
             self.wait_until(lambda: not self.processes())
         self.assertEqual(self.processes(), [])
         subprocess.run(command, check=True)
-        (run,) = os.listdir("runs")
+        (run,) = (one.name for one in Path("runs").glob("*/"))
         self.assertEqual([trial["state"] for trial in actornas.load(run)], ["complete"] * 6)
 
     def test_the_same_call_continues_after_ctrl_c(self):
@@ -151,4 +151,4 @@ class SlowSearchTest(SearchCase):
         for _ in range(2):
             output = subprocess.check_output([sys.executable, example], stderr=subprocess.STDOUT, text=True)
             self.assertIn("Best architecture", output)
-        self.assertEqual(len(os.listdir("runs")), 2)
+        self.assertEqual(len([*Path("runs").glob("*/")]), 2)

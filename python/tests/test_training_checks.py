@@ -297,7 +297,7 @@ class CallsTest(SearchCase):
             return loss(model, batch)
 
         self.assertRaises(KeyboardInterrupt, call := functools.partial(search, loss=stopping, **arguments))
-        return *Path("runs").iterdir(), call
+        return *Path("runs").glob("*/"), call
 
     def test_a_stop_while_the_baseline_model_trains_leaves_the_finished_model(self):
         run, _ = self.interrupted(lambda own: own[0].out_features == 2, 900, space={"width": [2, 64]}, minibatches=1000)

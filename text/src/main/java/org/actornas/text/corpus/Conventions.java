@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.actornas.text.document.Documents;
 import org.actornas.text.subword.Subwords;
 
 /**

@@ -7,6 +7,8 @@ import java.util.Locale;
 import java.util.PrimitiveIterator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.actornas.text.compact.HashCounts;
+import org.actornas.text.compact.PieceHash;
 import org.actornas.text.subword.Subwords;
 
 /**

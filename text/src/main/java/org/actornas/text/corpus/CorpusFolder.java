@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.actornas.runs.TextFiles;
+import org.actornas.text.document.Documents;
 import org.actornas.text.subword.Subwords;
 
 /**

@@ -17,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import org.actornas.checkpoint.DamagedFileException;
 import org.actornas.text.corpus.Reading.Tokens;
+import org.actornas.text.document.Documents;
 import org.actornas.text.file.TextFile;
 import org.actornas.text.subword.Subwords;
 import org.actornas.text.subword.TokenizerFile;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.actornas.text.compact.PackedNumbers;
 
 /**
  * The text of a split as numbers. Words are numbered from 0, in the order in which they first

@@ -4,6 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.actornas.text.compact.HashCounts;
+import org.actornas.text.compact.PieceHash;
 
 /**
  * Measures how much of the test split repeats the training split. It compares pieces of {@value

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.actornas.text.document.Documents;
 import org.actornas.text.file.InvalidTextException;
 import org.actornas.text.file.Table;
 import org.actornas.text.file.TextFile;

@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.actornas.runs.TextFiles;
+import org.actornas.text.document.Documents;
+import org.actornas.text.document.Passages;
 import org.actornas.text.subword.Subwords;
 
 /** The three splits of a text as it was written, before subwords are learned from it. */

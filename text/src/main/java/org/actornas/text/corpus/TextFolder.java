@@ -24,6 +24,7 @@ import org.actornas.checkpoint.GitView;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.Sha256;
 import org.actornas.text.corpus.Reading.Listing;
+import org.actornas.text.document.Documents;
 import org.actornas.text.file.TextFile;
 
 /** The texts of all files in a folder and below it, in the order of their names. */

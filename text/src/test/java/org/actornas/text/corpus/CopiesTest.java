@@ -18,6 +18,7 @@ import org.actornas.text.corpus.Reading.Formats;
 import org.actornas.text.corpus.Reading.Listing;
 import org.actornas.text.corpus.Reading.Splits;
 import org.actornas.text.corpus.Reading.Tokens;
+import org.actornas.text.document.Documents;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

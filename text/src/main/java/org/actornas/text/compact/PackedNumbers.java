@@ -1,4 +1,4 @@
-package org.actornas.text.corpus;
+package org.actornas.text.compact;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.function.IntConsumer;
  * word's number needs about two bytes. Growing copies nothing. A text is held in this form until
  * its length and its vocabulary are known.
  */
-final class PackedNumbers {
+public final class PackedNumbers {
   private static final int BLOCK = 1 << 16;
   private static final int BITS = 7;
   private static final int CONTINUED = 1 << BITS;
@@ -19,7 +19,7 @@ final class PackedNumbers {
   private int used;
   private int size;
 
-  void add(int number) {
+  public void add(int number) {
     int rest = number;
     for (; rest >= CONTINUED; rest >>>= BITS) {
       put(rest | CONTINUED);
@@ -37,11 +37,11 @@ final class PackedNumbers {
     last[used++] = (byte) bits;
   }
 
-  int size() {
+  public int size() {
     return size;
   }
 
-  void forEach(IntConsumer action) {
+  public void forEach(IntConsumer action) {
     int number = 0;
     int shift = 0;
     for (int index = 0; index < blocks.size(); index++) {

@@ -1,4 +1,4 @@
-package org.actornas.text.corpus;
+package org.actornas.text.document;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -9,8 +9,8 @@ import org.actornas.text.subword.Subwords;
  * The ends of documents in raw text. In memory, an end is the byte {@link Subwords#END}. In a file
  * or a prompt, it is {@link Subwords#END_NAME}.
  */
-final class Documents {
-  static final String END = Character.toString(Subwords.END);
+public final class Documents {
+  public static final String END = Character.toString(Subwords.END);
 
   private static final byte[] NAME = Subwords.END_NAME.getBytes(StandardCharsets.US_ASCII);
 
@@ -19,7 +19,7 @@ final class Documents {
   /**
    * Replaces each written end by its byte. Changes the array, and returns the part that is in use.
    */
-  static byte[] read(byte[] text) {
+  public static byte[] read(byte[] text) {
     int length = 0;
     int at = 0;
     while (at < text.length) {
@@ -31,7 +31,7 @@ final class Documents {
   }
 
   /** Drops the line ends after each end, because a file often has the end on a line of its own. */
-  static byte[] withoutLeadingLineEnds(byte[] text) {
+  public static byte[] withoutLeadingLineEnds(byte[] text) {
     int length = 0;
     for (byte next : text) {
       if (length == 0 || text[length - 1] != Subwords.END || !isLineEnd(next)) {
@@ -45,7 +45,7 @@ final class Documents {
     return value == '\n' || value == '\r';
   }
 
-  static byte[] written(byte[] text) {
+  public static byte[] written(byte[] text) {
     return new String(text, StandardCharsets.ISO_8859_1)
         .replace(END, Subwords.END_NAME)
         .getBytes(StandardCharsets.ISO_8859_1);
@@ -55,7 +55,7 @@ final class Documents {
    * Returns the text of a file as a document: without leading line ends, and with a line end and an
    * end.
    */
-  static byte[] of(byte[] file) {
+  public static byte[] of(byte[] file) {
     int from = 0;
     while (from < file.length - 1 && isLineEnd(file[from])) {
       from++;
@@ -70,12 +70,12 @@ final class Documents {
     return text;
   }
 
-  static int count(byte[] text) {
+  public static int count(byte[] text) {
     return (int) IntStream.range(0, text.length).filter(at -> text[at] == Subwords.END).count();
   }
 
   /** Whether a text has some bytes at an index. */
-  static boolean has(byte[] text, int at, byte[] part) {
+  public static boolean has(byte[] text, int at, byte[] part) {
     return text[at] == part[0]
         && Arrays.equals(text, at, Math.min(text.length, at + part.length), part, 0, part.length);
   }

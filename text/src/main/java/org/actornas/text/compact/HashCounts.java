@@ -1,4 +1,4 @@
-package org.actornas.text.corpus;
+package org.actornas.text.compact;
 
 import java.util.Arrays;
 import java.util.BitSet;
@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Counts how often some given hashes occur among many others. */
-final class HashCounts {
+public final class HashCounts {
   private static final int FILTER_BITS = 22;
 
   private final long[] hashes;
@@ -15,7 +15,7 @@ final class HashCounts {
   /** Spares most other hashes the binary search. */
   private final BitSet filter = new BitSet(1 << FILTER_BITS);
 
-  HashCounts(LongStream given) {
+  public HashCounts(LongStream given) {
     hashes = given.sorted().distinct().toArray();
     counts = new int[hashes.length];
     LongStream.of(hashes).forEach(hash -> filter.set(slot(hash)));
@@ -29,7 +29,7 @@ final class HashCounts {
     return filter.get(slot(hash)) ? Arrays.binarySearch(hashes, hash) : -1;
   }
 
-  void count(long hash) {
+  public void count(long hash) {
     int at = indexOf(hash);
     if (at >= 0) {
       counts[at]++;
@@ -37,18 +37,18 @@ final class HashCounts {
   }
 
   /** Returns 0 for a hash that was not given. */
-  int countOf(long hash) {
+  public int countOf(long hash) {
     int at = indexOf(hash);
     return at < 0 ? 0 : counts[at];
   }
 
   /** The number of distinct hashes that were given. */
-  int size() {
+  public int size() {
     return hashes.length;
   }
 
   /** The number of given hashes that have occurred more often than this. */
-  long above(int count) {
+  public long above(int count) {
     return IntStream.of(counts).filter(found -> found > count).count();
   }
 }

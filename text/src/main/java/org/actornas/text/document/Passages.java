@@ -1,4 +1,4 @@
-package org.actornas.text.corpus;
+package org.actornas.text.document;
 
 import java.io.ByteArrayOutputStream;
 import java.util.Comparator;
@@ -15,7 +15,7 @@ import org.actornas.text.subword.Subwords;
  * test take turns at passages that are evenly spread, so a sorted text is judged fairly. The hash
  * of a stored run depends on these rules, so they must never change.
  */
-final class Passages {
+public final class Passages {
   /** Validation and test each get this share of the text, up to {@link #MOST_BYTES}. */
   private static final double SHARE = 0.05;
 
@@ -54,7 +54,7 @@ final class Passages {
    *
    * @param files texts in UTF-8, none of which is empty
    */
-  static List<byte[]> split(List<byte[]> files) {
+  public static List<byte[]> split(List<byte[]> files) {
     return new Passages(files).split();
   }
 
