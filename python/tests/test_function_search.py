@@ -163,7 +163,7 @@ class FunctionSearchTest(SearchCase):
             "baseline": False,
         }
         self.assertRaises(KeyboardInterrupt, search, **arguments)
-        [run] = self.folder.glob("runs/*")
+        [run] = self.folder.glob("runs/*/")
         with self.assertWarnsRegex(Warning, "unfinished"):
             self.assertLess(loss(actornas.restore(run, build), (X, Y)), 0.4)
         with self.assertWarnsRegex(Warning, "continu"):
