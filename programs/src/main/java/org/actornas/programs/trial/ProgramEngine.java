@@ -32,6 +32,9 @@ public final class ProgramEngine implements Engine {
   private final LongSupplier millis;
   private final LongSupplier nanoTime;
 
+  /** The version of the code that gave this worker's first result. */
+  private Optional<String> firstCode = Optional.empty();
+
   /**
    * @param json a function that converts an architecture to the JSON that the program reads
    * @param watch knows the first step at which an architecture can be stopped early
@@ -73,6 +76,7 @@ public final class ProgramEngine implements Engine {
           .filter(_ -> given.isComplete())
           .flatMap(reads -> reads.add(architecture, program::hasRead))
           .ifPresent(rungs::rejected);
+      changedCode(given).ifPresent(rungs::rejected);
       Report result = rungs.unlessRejected(given);
       if (result.endsSearch()) {
         reports.add(rungs.withProgress(result));
@@ -88,6 +92,20 @@ public final class ProgramEngine implements Engine {
       reports.add(rungs.withProgress(result));
     }
     return Outcome.Evaluated.of(reports);
+  }
+
+  /** A script may be corrected until it gives a result. Later results would not be comparable. */
+  private Optional<String> changedCode(Report result) {
+    String code = program.code();
+    if (firstCode.isEmpty() && !result.hasFailed()) {
+      firstCode = Optional.of(code);
+    }
+    return firstCode
+        .filter(first -> !first.equals(code))
+        .map(
+            first ->
+                "the script or a source file that it uses had changed: %s gave the earlier results, and this trial ran %s. If the trials write that file, let them write it to {nas.trial-directory}. If you have edited it, undo that and resume, or finish the edit."
+                    .formatted(first, code));
   }
 
   private static Outcome.Evaluated withoutFurtherTrials(List<Report> reports, Work.Evaluate work) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -70,6 +71,35 @@ class ProgramEngineTest {
           .stream()
           .map(report -> report.course().orElseThrow())
           .toList();
+    }
+  }
+
+  @Test
+  void a_script_may_change_until_its_first_result_and_a_later_change_ends_the_search() {
+    Iterator<String> versions = List.of("typo", "good", "good", "edited").iterator();
+    EvaluationMethod method =
+        new EvaluationMethod() {
+          private String code = "";
+
+          @Override
+          public Report run(String name, String json, StepListener steps) {
+            code = versions.next();
+            return code.equals("typo") ? Report.failed("exit code 1") : Report.of(1, List.of());
+          }
+
+          @Override
+          public String code() {
+            return code;
+          }
+
+          @Override
+          public void close() {}
+        };
+    try (Engine engine = new ProgramEngine(method, _ -> "{}", watch, () -> 77, nanos::get)) {
+      Work.Evaluate work = new Work.Evaluate(Collections.nCopies(4, Architecture.of(0)), 0);
+      List<Report> reports = engine.evaluate(work, 0, () -> {}).reports();
+      assertThat(reports).extracting(Report::endsSearch).containsExactly(false, false, false, true);
+      assertThat(reports.getLast().failure()).contains("good gave the earlier", "ran edited");
     }
   }
 
