@@ -86,15 +86,15 @@ class SlowFunctionTest(SearchCase):
         )
         self.assertNotIn("runs in forks", said)
 
-    def test_a_module_that_is_edited_after_its_import_gets_a_warning_until_it_is_reloaded(self):
+    def test_a_module_that_is_edited_after_its_import_runs_as_imported_until_it_is_reloaded(self):
         Path("lib.py").write_text("def loss(one): return 1\n")
         edit = (
             "import actornas, importlib, lib, pathlib\npathlib.Path('lib.py').write_text('def loss(one): return 2')\n"
         )
-        search = "assert actornas.search(lib.loss, {'n': [1, 2]}, workers=2, quiet=True).best.numbers == {'loss': 2}"
-        self.assertIn("lib.py has changed since its import", self.run_script(edit + search))
+        search = "assert actornas.search(lib.loss, {'n': [1, 2]}, workers=2, quiet=True).best.numbers == {'loss': %d}"
+        self.assertIn("lib.py has changed since its import", self.run_script(edit + search % 1))
         Path("lib.py").write_text("def loss(one): return 1\n")
-        self.assertNotIn("has changed", self.run_script(edit + "importlib.reload(lib)\n" + search))
+        self.assertNotIn("has changed", self.run_script(edit + "importlib.reload(lib)\n" + search % 2))
 
     def test_a_file_that_a_module_has_opened_is_not_emptied(self):
         Path("lib.py").write_text("log = open('log.txt', 'w', buffering=1)\ndef loss(one): return 1\n")

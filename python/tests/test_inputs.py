@@ -49,6 +49,14 @@ class CodeTest(SearchCase):
             "options = {'rate': N}\nf = lambda c: options['rate']",
             "options = {'rate': {N}}\nf = lambda c: dict(**options)",
             "args = argparse.Namespace(rate=N)\nf = lambda c: args.rate",
+            "args = argparse.Namespace(epochs=N)\ndef f(c):\n args.rate = c\n return args.epochs",
+            "options = {'epochs': N}\ndef f(c):\n options.update(c)\n return dict(options)",
+            "rows = [N]\ndef f(c):\n c.rows = rows",
+            "class Rows:\n def __getitem__(self, n): return self.all.copy().pop()\nf = Rows()\nf.all = [N]",
+            "import array\nrows = array.array('d', [N])\nf = lambda c: rows",
+            "import datetime\nuntil = datetime.datetime(2020, 1, N)\nf = lambda c: until",
+            "import tempfile\nfolder = tempfile.gettempdir() + '/data/v' + str(N)\nf = lambda c: folder",
+            "f = argparse.Namespace(n=N)\nfor _ in range(2000): f = argparse.Namespace(next=[f])",
         ):
             with self.subTest(source):
                 first, again, other = (hashes(defined(re.sub(r"\bN\b", n, source))) for n in "112")
@@ -64,6 +72,8 @@ class CodeTest(SearchCase):
             "best = {'loss': X}\ndef f(c):\n best['loss'] = min(best['loss'], c)",
             "calls = X\ndef f(c):\n global calls\n calls += 1",
             "device = 'cuda:X'\nf = lambda c: device",
+            "args = argparse.Namespace(rate=X, trials=X)\ndef f(c):\n args.rate = c\n return args.rate",
+            "import datetime\nbegan = datetime.datetime(2020, 1, 1, microsecond=X)\nf = lambda c: began",
         ):
             with self.subTest(source):
                 self.assertEqual(*(hashes(defined(source.replace("X", n))) for n in "12"))
@@ -150,6 +160,12 @@ class TensorTest(SearchCase):
             with self.subTest(name):
                 self.assertEqual(hashes(form(first)), hashes(form(first.clone())))
                 self.assertNotEqual(hashes(form(first)), hashes(form(other)))
+
+    def test_the_settings_of_a_loss_count(self):
+        loss = torch.nn.CrossEntropyLoss
+        self.assertEqual(hashes(loss(torch.ones(2))), hashes(loss(torch.ones(2))))
+        self.assertNotEqual(hashes(loss(torch.ones(2))), hashes(loss(torch.tensor([1.0, 9.0]))))
+        self.assertNotEqual(hashes(loss()), hashes(loss(label_smoothing=0.1)))
 
     def test_only_weights_that_cannot_be_random_count_for_an_untrained_model(self):
         first, second = (torch.nn.Sequential(torch.nn.Linear(2, 2), torch.nn.LayerNorm(2)) for _ in range(2))

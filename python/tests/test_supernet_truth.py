@@ -317,13 +317,14 @@ class DataTest(unittest.TestCase):
     def test_rows_that_are_also_training_rows_are_refused(self):
         data, large = Noisy(), torch.arange(400_000.0)
         loaders = [DataLoader(data, 4, sampler=rows) for rows in (range(20), range(20, 32), range(16, 32))]
-        table = TensorDataset(torch.cat([X, X[:8]]))
+        table, measured = TensorDataset(torch.cat([X, X[:8]])), torch.randn(500, 4)
         for place, (train, valid, is_refused) in enumerate(
             [
                 (X, X[-5:].clone(), True),
                 (X[:20], X[20:], False),
                 (torch.arange(99) % 7, torch.arange(30) % 7, False),
                 (list(X), X.numpy(), True),
+                (torch.cat([measured, measured]), measured[:100], True),
                 (large, large[200_000:200_100], True),
                 (large[:300_000], torch.cat([large[:5], large[-995:]]), False),
                 (Subset(table, range(32)), DataLoader(Subset(table, range(32, 40)), 4), True),

@@ -16,6 +16,7 @@ import torch
 from actornas._job import reference
 from actornas._job.measuring import Measurement
 from actornas._job.order_check import check_order
+from actornas._job.row_order import RowOrder
 from actornas._job.scoring import Scorer
 from actornas._job.task import Data, Task
 from sklearn.datasets import load_digits
@@ -148,6 +149,12 @@ class OrderTest(unittest.TestCase):
             ):
                 self.assertEqual(self.grouped(valid, metric), {"valid"})
 
+    def test_items_with_several_targets_are_groups_if_each_is_a_batch(self):
+        queries = TensorDataset(self.scores.view(40, 20), self.labels.view(40, 20))
+
+        self.assertEqual(self.grouped(DataLoader(queries), roc_auc_score), {"valid"})
+        self.assertEqual(self.grouped(DataLoader(TensorDataset(self.scores, self.labels)), roc_auc_score), set())
+
     def test_rows_of_the_groups_in_train_validate_only_a_mean_of_rows(self):
         train = DataLoader(TensorDataset(self.of_queries, self.labels), 20)
 
@@ -169,6 +176,12 @@ class OrderTest(unittest.TestCase):
             DataLoader(TensorDataset(*map(torch.tensor, load_digits(return_X_y=True))), 64),
         ):
             self.assertEqual(self.grouped(valid, roc_auc_score), set())
+
+    def test_the_digits_of_a_few_writers_are_no_groups(self):
+        digits = tuple(torch.tensor(column[898:]) for column in load_digits(return_X_y=True))
+        split = Data({"train": digits}, 128, None).splits()["train"]
+
+        self.assertFalse(RowOrder(split, 128).has_groups(are_declared=False))
 
     def test_sorted_classes_are_refused_if_the_loss_depends_on_the_order(self):
         def loss(weights=None, noise=0):

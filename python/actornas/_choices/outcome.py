@@ -173,6 +173,7 @@ class Outcome:
         found = self._model(_BASELINE)
         found._is_baseline, found.origin = False, _BASELINE_ORIGIN
         found.baseline, found.bound = beaten.baseline, beaten.bound
+        found.folder = self._best.parent  # the folder on a cluster lacks the mark that `restore` reads
         return found
 
     def _verdict(self, models: list[FoundModel], baseline: FoundModel) -> str:

@@ -5,15 +5,18 @@ from __future__ import annotations
 import argparse
 import collections
 import dataclasses
+import datetime
 import enum
 import functools
 import hashlib
 import itertools
 import marshal
+import numbers
 import os
 import re
 import sys
 import tempfile
+from array import ArrayType
 from collections.abc import Iterable, Mapping, Sequence
 from pathlib import PurePath
 from types import FunctionType, MethodType, ModuleType, SimpleNamespace
@@ -30,6 +33,8 @@ _DEEPEST = 32
 _MOST_FILE_BYTES = 2 << 30
 _LONGEST_PATH = 1024
 _DEVICE = re.compile(r"cpu|mps|cuda(:\d+)?")
+# Those of JAX, TensorFlow and Arrow.
+_OTHER_ARRAYS = frozenset({"ArrayImpl", "EagerTensor", "ChunkedArray", "_Tabular"})
 # Of a library's objects, only these hold rows. The others, such as a logger or a generator, count by their class.
 _HOLDERS = {
     "DataLoader": ("dataset", "batch_size", "drop_last", "sampler", "batch_sampler", "collate_fn"),
@@ -53,6 +58,8 @@ class Digest:
         self.files: set[str] = set()
         self._arrays = arrays
         self._known: dict[int, tuple[object, bytes]] = {}
+        self._depth = 0
+        self._postponed: list[object] = []
         self._file_bytes = 0
         self._folder = os.getcwd() + os.sep
 
@@ -66,8 +73,20 @@ class Digest:
             return _hashed(self._setting(str(value)))
         if id(value) not in self._known:
             self._known[id(value)] = value, b"itself"
-            self._known[id(value)] = value, self._object(value)
+            self._known[id(value)] = value, self._linked(value)
         return self._known[id(value)][1]
+
+    def _linked(self, value: object) -> bytes:
+        """Postpones the objects far down a chain of references, which would exhaust the stack."""
+        if self._depth == _DEEPEST:
+            self._postponed.append(value)
+            return b"postponed"
+        self._depth += 1
+        digest = self._object(value)
+        while self._depth == 1 and self._postponed:
+            digest = _hashed(digest, self._object(self._postponed.pop()))
+        self._depth -= 1
+        return digest
 
     def untrained(self, model: Any) -> bytes:
         """Returns the hash of a module without the weights that may be random."""
@@ -87,9 +106,9 @@ class Digest:
             self.files.add(text.removeprefix(self._folder))
         if f"{text}{os.sep}".startswith(self._folder):
             return f"{text}{os.sep}".removeprefix(self._folder).removesuffix(os.sep)
-        if _DEVICE.fullmatch(text) or text.startswith(tempfile.gettempdir() + os.sep):
-            return ""
-        return text
+        if text.startswith(temporary := tempfile.gettempdir() + os.sep):  # the next name may be random
+            return text.removeprefix(temporary).partition(os.sep)[2]
+        return "" if _DEVICE.fullmatch(text) else text
 
     def _object(self, value: Any) -> bytes:
         if isinstance(value, (list, tuple, collections.deque)):
@@ -98,8 +117,11 @@ class Digest:
             return _hashed(sorted(map(self.of, value)))
         if isinstance(value, (dict, collections.UserDict)):
             return _hashed(self._rows(list(value), 0), self._rows(list(value.values()), 0))
-        if isinstance(value, range):
-            return _hashed(repr(value))
+        if isinstance(value, (range, numbers.Number, datetime.date, datetime.timedelta)):
+            is_clock = isinstance(value, datetime.datetime) and value.microsecond > 0
+            return _hashed("" if is_clock else str(value))
+        if isinstance(value, (ArrayType, bytearray)):
+            return hashlib.sha256(value).digest()
         if isinstance(value, functools.partial):
             return self._all([value.func, *value.args, value.keywords])
         if isinstance(value, MethodType):
@@ -117,7 +139,9 @@ class Digest:
         if (torch and isinstance(value, torch.Tensor)) or (numpy and isinstance(value, (numpy.ndarray, numpy.generic))):
             return self._array(value)
         if torch and isinstance(value, torch.nn.Module):
-            return self._module(value, is_trained=not value.training)
+            return self._module(value, is_trained=not value.training or _has_no_weights(value))
+        if numpy and kinds & _OTHER_ARRAYS:
+            return self._numbers(numpy.asarray(value))
         if "NDFrame" in kinds:
             columns = value.items() if value.ndim == 2 else [(value.name, value)]
             return self._all(part for name, column in columns for part in (str(name), column.to_numpy()))
@@ -207,9 +231,10 @@ class Digest:
 
     def _module(self, model: Any, is_trained: bool) -> bytes:
         parts: list[object] = []
+        is_function = _has_no_weights(model)
         for path, layer in model.named_modules():
             parts += [path, self.of(type(layer)), re.sub(r" at 0x\w+", "", user_code.description_of(layer))]
-            if user_code.is_users(type(layer)):
+            if user_code.is_users(type(layer)) or is_function:
                 state = {name: one for name, one in vars(layer).items() if _is_setting(name, one)}
                 parts.append(self._all(self._kept(layer, state)))
             # A norm layer begins with constants, so its weights tell one pretrained model from another.
@@ -247,6 +272,11 @@ def _hashed(*parts: Any) -> bytes:
 
 def _is_file(text: str) -> bool:
     return len(text) < _LONGEST_PATH and os.path.isfile(text)
+
+
+def _has_no_weights(module: Any) -> bool:
+    """Whether a module is only a function with settings, as a loss is."""
+    return next(module.parameters(), None) is None
 
 
 def _is_record(value: object) -> bool:

@@ -1,4 +1,4 @@
-"""Tells whether two calls of search() mean the same function."""
+"""Describes a function that is a choice of a search space."""
 
 from __future__ import annotations
 

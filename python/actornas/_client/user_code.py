@@ -7,19 +7,21 @@ import contextlib
 import dis
 import functools
 import importlib.util
+import itertools
 import os
 import sys
 from collections.abc import Iterator
 from pathlib import Path
 from types import CodeType, FunctionType, ModuleType
-from typing import Any
+from typing import Any, NamedTuple
 
 _PACKAGE = __name__.partition(".")[0]
 _FOREIGN = (os.path.dirname(os.__file__) + os.sep, f"{Path(__file__).parents[1]}{os.sep}", "<frozen")
 _LOADS = ("LOAD_GLOBAL", "LOAD_DEREF")
 _ATTRIBUTES = ("LOAD_ATTR", "LOAD_METHOD")
 _CONSTANTS = ("LOAD_CONST", "LOAD_SMALL_INT")
-_STORES = ("STORE_GLOBAL", "STORE_DEREF", "STORE_ATTR", "STORE_SUBSCR", "DELETE_SUBSCR")
+_STORES = ("STORE_GLOBAL", "STORE_DEREF", "STORE_ATTR")
+_ITEM_STORES = ("STORE_SUBSCR", "DELETE_SUBSCR")
 _COLLECTING = ("append", "extend", "add", "update", "insert", "setdefault", "pop", "clear")
 # These differ between a file and a cell of a notebook, or with the layout of the lines.
 _WITHOUT_MEANING = ("NOP", "PUSH_NULL", "EXTENDED_ARG")
@@ -102,7 +104,7 @@ def written_attributes(kind: type) -> frozenset[str]:
         for name, method in vars(base).items()
         if isinstance(method, FunctionType) and name in ("__getitem__", "__call__", "forward")
     ]
-    return frozenset(name for method in methods for name in _written(method.__code__))
+    return frozenset(name for method in methods for name in _writing(method.__code__).attributes)
 
 
 def steps_of(code: CodeType) -> list[object]:
@@ -133,18 +135,26 @@ def texts_in(code: CodeType) -> list[str]:
 
 
 def read_by(function: FunctionType) -> Iterator[tuple[str, object]]:
-    """Yields the outer values that a function reads and never writes, with names such as `args.rate`."""
+    """Yields the outer values that a function reads, with names such as `args.rate`.
+
+    What it counts or collects is left out. A dict stays, because it may have settings beside what the function sets.
+    """
     outer = {}
     for name, cell in zip(function.__code__.co_freevars, function.__closure__ or ()):
         with contextlib.suppress(ValueError):  # it has no value yet
             outer[name] = cell.cell_contents
-    written = _written(function.__code__)
+    writing = _writing(function.__code__)
     for code in _nested(function.__code__):
         steps = _meaningful(code)
         for place, step in enumerate(steps):
             scope = function.__globals__ if step.opname == "LOAD_GLOBAL" else outer
-            if step.opname in _LOADS and step.argval in scope and step.argval not in written:
-                yield _narrowed(step.argval, scope[step.argval], steps[place + 1 : place + 9])
+            if step.opname not in _LOADS or step.argval not in scope or _start_of(step) in writing.starts:
+                continue
+            if step.argval in writing.variables and type(scope[step.argval]) is not dict:
+                continue
+            name, value = _narrowed(step.argval, scope[step.argval], steps[place + 1 : place + 9])
+            if writing.attributes.isdisjoint(name.split(".")[1:]) and not name.endswith(writing.keys):
+                yield name, value
 
 
 def _narrowed(name: str, value: object, steps: list[dis.Instruction]) -> tuple[str, object]:
@@ -171,19 +181,44 @@ def _is_subscript(step: dis.Instruction) -> bool:
     return step.opname == "BINARY_SUBSCR" or (step.opname, step.argrepr) == ("BINARY_OP", "[]")
 
 
+class _Writing(NamedTuple):
+    """What expressions such as `results.append(x)` and `self.cache[row] = x` change, and where they begin."""
+
+    variables: set[str]
+    attributes: set[str]
+    keys: tuple[str, ...]
+    starts: set[object]
+
+
 @functools.lru_cache(maxsize=256)
-def _written(code: CodeType) -> set[str]:
-    """Returns the names in expressions such as `results.append(x)` and `self.cache[row] = x`."""
+def _writing(code: CodeType) -> _Writing:
     expressions: dict[object, list[dis.Instruction]] = {}
     for one in _nested(code):
         for step in _meaningful(one):
-            if step.positions and step.opname in (*_LOADS, *_ATTRIBUTES, *_STORES):
-                expressions.setdefault((step.positions.lineno, step.positions.col_offset), []).append(step)
-    return {step.argval for steps in expressions.values() if any(map(_writes, steps)) for step in steps}
+            if step.opname in (*_LOADS, *_ATTRIBUTES, *_STORES, *_ITEM_STORES):
+                expressions.setdefault(_start_of(step), []).append(step)
+    keys = tuple(
+        f"[{key.argval!r}]"
+        for one in _nested(code)
+        for key, step in itertools.pairwise(_meaningful(one))
+        if key.opname in _CONSTANTS and step.opname in _ITEM_STORES
+    )
+    writing = _Writing(set(), set(), keys, set())
+    for start, steps in expressions.items():
+        targets = [step for step in steps if step.opname in _STORES]
+        targets += [step for step, following in itertools.pairwise(steps) if _changes_content(following)]
+        for target in targets:
+            (writing.attributes if target.opname.endswith("_ATTR") else writing.variables).add(target.argval)
+            writing.starts.add(start)
+    return writing
 
 
-def _writes(step: dis.Instruction) -> bool:
-    return step.opname in _STORES or (step.opname in _ATTRIBUTES and step.argval in _COLLECTING)
+def _start_of(step: dis.Instruction) -> object:
+    return step.positions and (step.positions.lineno, step.positions.col_offset)
+
+
+def _changes_content(step: dis.Instruction) -> bool:
+    return step.opname in _ITEM_STORES or (step.opname in _ATTRIBUTES and step.argval in _COLLECTING)
 
 
 def _meaningful(code: CodeType) -> list[dis.Instruction]:

@@ -40,6 +40,8 @@ class FreshProcesses:
             _record_obstacle(folder, error)
 
     def _save(self, calls: Calls) -> None:
+        for path in edited_files(own_modules().values()):  # a fresh process would run other code than this one
+            raise ImportError(f"{path} has changed since its import. Reload the module, or restart Python")
         state = ModuleState(self.may_fork)
         pickler = Pickler(state.places, self.may_fork)
         # The pickler fills its collections while it writes the calls.
@@ -47,11 +49,6 @@ class FreshProcesses:
         with (self._folder / "function").open("wb") as file:
             pickle.dump(Surroundings(state, sys.argv), file)
             file.write(pickler.buffer.getbuffer())
-        for path in edited_files(own_modules().values()):
-            calls.notes.add_warning(
-                f"{path} has changed since its import. Fresh processes run its new code with its old variables. "
-                "Reload the module, or restart Python."
-            )
 
     def obstacle(self) -> str | None:
         """Returns why a fresh process cannot run the function, once that is known."""

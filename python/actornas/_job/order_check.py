@@ -55,7 +55,9 @@ def check_order(data: Data, task: Task, model: torch.nn.Module, device: torch.de
         order = RowOrder(splits[name], data.batch_size)
         if checks_loss and order.is_sorted_by_class():
             _require_same_loss(lambda rows: task.loss(model, to_device(splits["valid"].take(rows), device)), order)
-        if task.evaluate and order.has_groups(_has_own_batches(data.parts[name])):
+        if task.evaluate and order.has_whole_items():
+            grouped.add(name)
+        elif task.evaluate and order.has_groups(_has_own_batches(data.parts[name])):
             _require_one_meaning(name, _poolings(splits[name], order, task, model, device))
             grouped.add(name)
     return frozenset(grouped)

@@ -19,7 +19,8 @@ _COLUMNS_PER_TENSOR = 128
 _ROWS_PER_CLASS = 4
 # The means of random batches give a chi-squared of about 1 for each batch. These lie far beyond chance.
 _CHI_SQUARED_PER_BATCH, _MARGIN = 3, 25
-_STANDARD_ERRORS = 2
+# Plain rows are seldom meant as batches, so they need more evidence.
+_STANDARD_ERRORS_OF_LOADER, _STANDARD_ERRORS_OF_ROWS = 2, 4
 
 
 class RowOrder:
@@ -60,6 +61,12 @@ class RowOrder:
         unlike = [*map(_unlike_columns, self._tensors)]
         return any(columns.any() for columns in unlike) and (are_declared or self._change_at_cuts(unlike))
 
+    def has_whole_items(self) -> bool:
+        """Whether each batch of a loader is one item with several targets, such as a query with its candidates."""
+        if not self._split.is_loader or any(len(rows) > 1 for rows in self.batches) or len(self._tensors) < 2:
+            return False
+        return all(len(tables[0]) == 1 and tables[0].shape[1] > 1 for tables in self._tensors)
+
     def _change_at_cuts(self, unlike: list[torch.Tensor]) -> bool:
         """Whether these columns change more from one batch to the next than between the halves of a batch."""
         places = [place for place in self._places if place + 1 < len(self._given)]
@@ -77,7 +84,8 @@ class RowOrder:
                 squares = (means.diff(dim=0) / deviation[:width])[:, columns[:width]].square().sum(1)
                 within, across = within + float(squares[0]), across + float(squares[1])
         # The logarithm of a ratio of two such sums has a standard error of about 2 / sqrt(n).
-        return across > within * math.exp(_STANDARD_ERRORS * 2 / math.sqrt(len(places)))
+        errors = _STANDARD_ERRORS_OF_LOADER if self._split.is_loader else _STANDARD_ERRORS_OF_ROWS
+        return across > within * math.exp(errors * 2 / math.sqrt(len(places)))
 
     def _tables(self, rows: list[RowKey]) -> list[torch.Tensor]:
         """Returns each tensor of a batch as [rows, columns]."""

@@ -19,6 +19,7 @@ from .split import Split, is_array, parts_of
 _SECONDS, _SECONDS_FOR_ALL = 0.5, 10
 # Real data has a few duplicates.
 _USUAL_SHARE = 0.02
+_FEWEST_MEASURED_ROWS, _MOST_FEATURES = 100, 64
 _SAMPLED_ROWS, _BYTES_AT_ONCE = 10_000, 1 << 24
 
 
@@ -26,22 +27,24 @@ def require_apart(splits: Mapping[str, Split]) -> None:
     """Raises ValueError if a held-out split has more rows of the training data than chance explains."""
     held_out = {name: split for name, split in splits.items() if name != "train"}
     known = _digests(splits["train"]) if held_out else ()
+    may_repeat = not (known and _has_measurements(splits["train"]))
     for name, split in held_out.items():
         # Augmentation changes the content of a row, but not its number.
-        if shared := _shared_numbers(split, splits["train"]) or _shared_rows(_digests(split), known):
+        if shared := _shared_numbers(split, splits["train"]) or _shared_rows(_digests(split), known, may_repeat):
             raise ValueError(
                 f"{shared:,} of the {split.size:,} rows of {name} are also in train, so its numbers would be too good. "
                 f"Take them out of train or {name}. If samplers split your data, pass the DataLoaders themselves."
             )
 
 
-def _shared_rows(own: Sequence[int], known: Sequence[int]) -> int:
+def _shared_rows(own: Sequence[int], known: Sequence[int], may_repeat: bool) -> int:
     """Returns 0 if chance explains them."""
     if not (own and known):
         return 0
     common = set(own).intersection(known)
     shared = sum(digest in common for digest in own)
-    chance = max(_share_of_repeats(known), _share_of_repeats(own), 1 / len(known))
+    repeats = max(_share_of_repeats(known), _share_of_repeats(own)) if may_repeat else 0
+    chance = max(repeats, 1 / len(known))
     usual = (_USUAL_SHARE + chance) * len(own) + 3 * math.sqrt(chance * len(own))
     return shared if shared > usual else 0
 
@@ -51,6 +54,18 @@ def _share_of_repeats(digests: Sequence[int]) -> float:
     sample = digests[:: len(digests) // _SAMPLED_ROWS + 1]
     counts = collections.Counter(filter(set(sample).__contains__, digests))
     return sum(counts[digest] > 1 for digest in sample) / len(sample)
+
+
+def _has_measurements(split: Split) -> bool:
+    """Whether several features of a table differ in most of its distinct rows. Equal rows are then copies."""
+    numbers = list(_numbers(split)[:_SAMPLED_ROWS])
+    for column in filter(_is_dense, _columns(_layers(split)[-1], split.is_loader) or ()):
+        if column.ndim == 2:
+            rows = set(map(tuple, column[:, :_MOST_FEATURES][numbers].tolist()))
+            telling = sum(2 * len(set(feature)) > len(rows) for feature in zip(*rows))
+            if len(rows) >= _FEWEST_MEASURED_ROWS and telling > 2:
+                return True
+    return False
 
 
 def _shared_numbers(split: Split, train: Split) -> int:
