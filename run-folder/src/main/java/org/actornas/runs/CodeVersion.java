@@ -21,6 +21,10 @@ public record CodeVersion(String snapshot, String script) {
   /** The most bytes that the files of a snapshot of code may have together. */
   public static final long MOST_BYTES = 50L << 20;
 
+  /** Matches the name of a script or another file of code. */
+  public static final Pattern SOURCE_FILE =
+      Pattern.compile("(?i).+\\.(py|sh|bash|r|jl|m?js|ts|rb|pl|lua|java|jar)");
+
   private static final Pattern SNAPSHOT = Pattern.compile("([0-9a-f]{12})(\\+|$)");
 
   public static CodeVersion of(String text) {

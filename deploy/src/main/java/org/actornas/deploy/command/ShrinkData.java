@@ -10,8 +10,10 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,7 +21,9 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.actornas.checkpoint.GitView;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.runs.snapshots.Credentials;
 import org.actornas.search.text.FailureText;
 import org.actornas.text.corpus.CorpusException;
 import org.actornas.text.corpus.RawText;
@@ -80,7 +84,7 @@ final class ShrinkData {
       if (!pictures.isEmpty()) {
         return Map.of("pictures", pictures);
       }
-      List<Path> sources = Files.isDirectory(path) ? textFiles(files) : List.of(path);
+      List<Path> sources = Files.isDirectory(path) ? textFiles(unignored(files)) : List.of(path);
       String first = field == null ? "text" : field;
       return pairField == null || pairField.isEmpty()
           ? Map.of("texts", texts(sources, first, doubts))
@@ -124,6 +128,40 @@ final class ShrinkData {
     return files;
   }
 
+  /** Leaves out what Git ignores, unless that is all, as it often is with data. */
+  private List<Path> unignored(List<Path> files) throws IOException {
+    Path root = path.toRealPath();
+    Map<Path, GitView> views = new HashMap<>(Map.of(root, GitView.of(root)));
+    List<Path> kept = new ArrayList<>();
+    for (Path file : files) {
+      if (!isIgnored(root, path.relativize(file), views)) {
+        kept.add(file);
+      }
+    }
+    return kept.stream().allMatch(ShrinkData::isDescription) ? files : kept;
+  }
+
+  private static boolean isIgnored(Path root, Path file, Map<Path, GitView> views)
+      throws IOException {
+    Path entry = root;
+    GitView git = Objects.requireNonNull(views.get(root));
+    for (Path name : file) {
+      entry = entry.resolve(name);
+      if (git.rules().ignore(entry) && !git.tracks(entry)) {
+        return true;
+      }
+      if (!views.containsKey(entry) && Files.isDirectory(entry)) {
+        views.put(entry, git.in(entry));
+      }
+      git = views.getOrDefault(entry, git);
+    }
+    return false;
+  }
+
+  private static boolean isDescription(Path file) {
+    return DESCRIPTION.matcher(String.valueOf(file.getFileName())).matches();
+  }
+
   private static boolean isHidden(Path entry) {
     return String.valueOf(entry.getFileName()).startsWith(".");
   }
@@ -148,9 +186,10 @@ final class ShrinkData {
             "%s is a binary table. Save it as CSV or JSON lines, and let --data name that file"
                 .formatted(file));
       }
-      if (!DESCRIPTION.matcher(name).matches()
+      if (!isDescription(file)
           && Files.size(file) > 0
-          && !TextFile.isBinary(file)) {
+          && !TextFile.isBinary(file)
+          && !Credentials.areIn(file)) {
         texts.add(file);
       }
     }

@@ -49,6 +49,18 @@ class ShrinkDataTest {
   }
 
   @Test
+  void credentials_and_ignored_files_are_no_rows_unless_git_ignores_all() throws Exception {
+    file("rows.txt", "a row");
+    file("prod.env", "A=b");
+    file("venv/lib.txt", "a library");
+    file(".gitignore", "venv/");
+    assertThat(read(folder)).isEqualTo(Map.of("texts", List.of("a row")));
+
+    file(".gitignore", "*");
+    assertThat(read(folder)).isEqualTo(Map.of("texts", List.of("a row", "a library")));
+  }
+
+  @Test
   void a_sample_of_many_pairs_keeps_each_pair_and_covers_the_file() throws Exception {
     int count = 2 * ShrinkData.MOST_ROWS;
     String rows =

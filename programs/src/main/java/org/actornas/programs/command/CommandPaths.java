@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.actornas.programs.trial.TrialFileNames;
+import org.actornas.runs.CodeVersion;
 
 /**
  * The files, folders and Python modules of one folder that a command names.
@@ -34,8 +35,7 @@ public final class CommandPaths {
   private static final Pattern OUTPUT =
       Pattern.compile(
           "o|(out|output|save|log|result|checkpoint|ckpt|run|work|tmp|temp|dest|export|cache|exp|experiment|metric|report|artifact)s?(dir|path|file)?");
-  public static final Pattern CODE =
-      Pattern.compile("(?i).+\\.(py|sh|bash|r|jl|m?js|ts|rb|pl|lua|java|jar)");
+  public static final Pattern CODE = CodeVersion.SOURCE_FILE;
   private static final Pattern MODULE = Pattern.compile("\\w+(\\.\\w+)*");
   private static final Pattern INTERPRETER =
       Pattern.compile("python[\\d.]*|(ba|da|z)?sh|Rscript|julia|node|ruby|perl|lua");

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.actornas.runs.snapshots.Credentials;
 
 /**
  * Keeps the secrets of the environment out of a run. A stored command has {@code ${env:HF_TOKEN}}
@@ -14,14 +15,6 @@ import java.util.regex.Pattern;
 public final class SecretVariables {
   /** The variables that hold secrets of nas itself. No program gets them. */
   public static final List<String> OURS = List.of("NAS_TOKEN", "NAS_API_KEY", "NAS_TLS_KEY");
-
-  /** Matches the keys of well-known services, and an address with a password. */
-  public static final Pattern KNOWN_FORM =
-      Pattern.compile(
-          "(?<![\\w/+-])(?:hf_[A-Za-z0-9]{30}|gh[pousr]_[A-Za-z0-9]{30}|github_pat_\\w{30}"
-              + "|glpat-[\\w-]{20}|sk-(?:proj-|ant-)[\\w-]{30}|sk-[A-Za-z0-9]{32}"
-              + "|AKIA[A-Z0-9]{16}\\b|AIza[\\w-]{35}|xox[abprs]-\\d{8}|pypi-AgE[\\w-]{30})"
-              + "|://[\\w.-]++:(?!(?i:pass|pwd|secret|token|x+@))[\\w.~!+-]{6,}+@");
 
   private static final Pattern NAME =
       Pattern.compile(
@@ -56,7 +49,7 @@ public final class SecretVariables {
     boolean isSetting = value.length() < SHORTEST || new File(value).exists();
     return name.matches("\\w+")
         && !isSetting
-        && (NAME.matcher(name).matches() || KNOWN_FORM.matcher(value).find());
+        && (NAME.matcher(name).matches() || Credentials.KNOWN_FORM.matcher(value).find());
   }
 
   /**

@@ -36,6 +36,8 @@ public record InputFiles(Path start) {
   private static final int LONGEST_SOURCE = 1 << 20;
   private static final Pattern BREAK = Pattern.compile("[\\s=,:@\\[\\];&|()<>'\"]+");
   private static final Pattern QUOTED = Pattern.compile("['\"]([^'\"\\s]{0,500}\\.\\w{1,12})['\"]");
+  private static final Pattern LEAVES_TRIAL =
+      Pattern.compile("__file__|dirname|chdir|argv\\[0]|\\bcd |\\$\\{0|/home/");
   private static final Pattern OF_THE_MACHINE =
       Pattern.compile("/(proc|sys|dev|etc)(/.*)?|/(var/)?tmp|.*/s?bin/[^/.]+(\\.\\d+)?");
 
@@ -45,6 +47,15 @@ public record InputFiles(Path start) {
 
   /** Returns the existing paths among the arguments of a command, without its outputs. */
   public List<String> ofCommand(List<String> command) {
+    return ofCommand(command, true);
+  }
+
+  /** Returns the files among the arguments of a command, except after an option for outputs. */
+  List<String> inputsOf(List<String> command) {
+    return ofCommand(command, false).stream().filter(name -> at(name).isFile()).toList();
+  }
+
+  private List<String> ofCommand(List<String> command, boolean takesOutputs) {
     List<String> names = new ArrayList<>();
     for (int i = 1; i < command.size(); i++) {
       String argument = command.get(i);
@@ -54,7 +65,9 @@ public record InputFiles(Path start) {
       boolean isOutput = (equals >= 0 || option.startsWith("-")) && CommandPaths.isOutput(option);
       // a word of a shell's text may be the name of a folder by chance
       boolean takesFolders = !isOutput && !previous.matches("-[a-z]*c");
-      words(argument).filter(word -> takesFolders || at(word).isFile()).forEach(names::add);
+      if (takesOutputs || !isOutput) {
+        words(argument).filter(word -> takesFolders || at(word).isFile()).forEach(names::add);
+      }
     }
     return names;
   }
@@ -66,15 +79,25 @@ public record InputFiles(Path start) {
         .map(word -> word.replaceFirst("(?s)/[^/]*[*?].*", ""));
   }
 
-  /** Returns the files whose names stand in quotes in a source file. */
-  public List<String> ofSource(Path source) {
+  /** Returns the choices that are files. */
+  public List<String> ofChoices(Stream<String> choices) {
+    return choices.filter(name -> at(name).isFile()).toList();
+  }
+
+  /**
+   * Returns the files whose names stand in quotes in a source file.
+   *
+   * @param runsInStart false if each trial has its own folder, to which a bare name then refers
+   */
+  public List<String> ofSource(Path source, boolean runsInStart) {
     try (InputStream in = Files.newInputStream(source)) {
       String text = new String(in.readNBytes(LONGEST_SOURCE), StandardCharsets.UTF_8);
+      boolean seesStart = runsInStart || LEAVES_TRIAL.matcher(text).find();
       return QUOTED
           .matcher(text)
           .results()
           .map(found -> found.group(1))
-          .filter(name -> at(name).isFile())
+          .filter(name -> (seesStart || name.contains("/")) && at(name).isFile())
           .toList();
     } catch (IOException e) {
       return List.of(); // the program reports a file that it cannot read

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.actornas.runs.snapshots.Credentials;
 
 /** The files and folders of a project that its command, its code or its settings name. */
 final class NamedFiles {

@@ -25,6 +25,7 @@ import org.actornas.checkpoint.RunFile;
 import org.actornas.programs.command.CommandPaths;
 import org.actornas.programs.trial.TrialFileNames;
 import org.actornas.runs.CodeVersion;
+import org.actornas.runs.snapshots.Credentials;
 
 /**
  * Chooses the files of a project that travel with a search. docs/cluster-reference.md has the

@@ -35,6 +35,7 @@ public final class ScriptHash {
   private static final Pattern MODULE = Pattern.compile("\\s-m\\s*([\\w.]+)");
   private static final Pattern IMPORT =
       Pattern.compile("(?m)^[ \\t]*(?:from +(\\.*)([\\w.]*) +)?import +(\\([^)]*|[\\w., ]+)");
+  private static final Pattern CD = Pattern.compile("\\bcd +([\\w.][\\w./-]*)");
   private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t]*#.*");
 
   private final List<String> command;
@@ -118,7 +119,11 @@ public final class ScriptHash {
                 named(String.join(" ", command)),
                 program)
             .flatMap(names -> names),
-        start);
+        CD.matcher(String.join(" ", command))
+            .results()
+            .findFirst()
+            .map(found -> start.resolve(found.group(1)))
+            .orElse(start));
   }
 
   private List<Path> usedBy(Path file, String source) {

@@ -24,9 +24,10 @@ import org.actornas.protocol.work.Report;
 
 /**
  * Ends a search in which a trial overwrites a file that a better one has written, or inherits a
- * model from a folder that the command names. A file that is written once, only grows, or keeps its
- * content is harmless. So is one that only each new best trial replaces. All workers of a process
- * share an instance, because a running trial may save its own file many times.
+ * model from a folder that the command names, or whose input changes. A file that is written once,
+ * only grows, or keeps its content is harmless. So is one that only each new best trial replaces.
+ * All workers of a process share an instance, because a running trial may save its own file many
+ * times.
  */
 public final class SharedFiles {
   private static final int FIRST_LOOKS = 20;
@@ -43,6 +44,7 @@ public final class SharedFiles {
   private final NavigableSet<Long> running = new TreeSet<>();
   private final Map<Path, SharedPlaces.Stamp> stamps = new HashMap<>();
   private final Map<Path, Written> written = new HashMap<>();
+  private final Map<Path, Long> unchangedInputs = new HashMap<>();
   private final Set<Path> atFirstEmpty = new HashSet<>();
   private long begun;
   private long succeeded;
@@ -86,7 +88,7 @@ public final class SharedFiles {
           end(trial);
         }
         if (!result.hasFailed()) {
-          harmed(places, result).map(SharedFiles::overwrittenReason).ifPresent(steps::rejected);
+          harm(places, result).ifPresent(steps::rejected);
         }
         return result;
       }
@@ -106,6 +108,11 @@ public final class SharedFiles {
   private static String overwrittenReason(Path file) {
     return "%s was overwritten again. All trials share this file, so it is not the best trial's, and a trial may have read another's. Let each trial write to its own folder: %s in a command, NAS_TRIAL_DIRECTORY in a program, or actornas.directory() in Python. If they may share it, put log or cache into its name"
         .formatted(printable(file), DirectoryPlaceholder.TEXT);
+  }
+
+  private static String changedReason(Path input) {
+    return "%s had changed, so the results of the trials are not comparable. If the trials write this file, let them write to %s"
+        .formatted(printable(input), DirectoryPlaceholder.TEXT);
   }
 
   private static String inheritedReason(Path model) {
@@ -131,6 +138,9 @@ public final class SharedFiles {
     if (begun == 0) {
       atFirstEmpty.addAll(places.emptyPaths());
       stamps.putAll(places.files());
+      stamps.keySet().stream()
+          .filter(places::isInput)
+          .forEach(file -> content(file).ifPresent(sum -> unchangedInputs.put(file, sum)));
     }
     running.add(++begun);
     return begun;
@@ -138,6 +148,31 @@ public final class SharedFiles {
 
   private synchronized void end(long trial) {
     running.remove(trial);
+  }
+
+  private synchronized Optional<String> harm(SharedPlaces places, Report result) {
+    return changedInput()
+        .map(SharedFiles::changedReason)
+        .or(() -> harmed(places, result).map(SharedFiles::overwrittenReason));
+  }
+
+  /** A file that has changed by the end of the first trial is an output. */
+  private Optional<Path> changedInput() {
+    List<Path> changed =
+        unchangedInputs.entrySet().stream()
+            .filter(file -> !content(file.getKey()).orElse(file.getValue()).equals(file.getValue()))
+            .map(Map.Entry::getKey)
+            .toList();
+    changed.forEach(unchangedInputs::remove);
+    return changed.stream().filter(_ -> succeeded > 0).findFirst();
+  }
+
+  private static Optional<Long> content(Path file) {
+    try (RandomAccessFile content = new RandomAccessFile(file.toFile(), "r")) {
+      return Optional.of(content.length() ^ checksum(content, content.length()));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
   }
 
   /** Returns an overwritten file, unless it now belongs to the best trial. */
@@ -171,6 +206,7 @@ public final class SharedFiles {
     List<Map.Entry<Path, SharedPlaces.Stamp>> changed =
         files.entrySet().stream()
             .filter(file -> !file.getValue().equals(stamps.get(file.getKey())))
+            .filter(file -> places.mayBeOutput(file.getKey()))
             .sorted(Comparator.comparingLong(file -> -file.getValue().size()))
             .toList();
     stamps.putAll(files);

@@ -39,10 +39,15 @@ final class SharedPlaces {
               + CommandPaths.CODE.pattern());
 
   private static final Pattern MODEL =
-      Pattern.compile("(?i).*(ckpt|checkpoint|model|weights).*|.*\\.(pth?|safetensors|keras|h5)");
+      Pattern.compile(
+          "(?i).*(ckpt|checkpoint|model|weights).*|.*\\.(pth?|safetensors|keras|h5|pkl|joblib|onnx)");
 
   private final Set<Path> roots = new LinkedHashSet<>();
   private final Set<Path> named = new LinkedHashSet<>();
+  private final NamedFiles mentioned = new NamedFiles();
+
+  /** The real paths of the existing files that the command passes to be read. */
+  private final Set<Path> inputs = new HashSet<>();
 
   /** Changes whenever a file is written. */
   record Stamp(FileTime time, long size) {}
@@ -85,6 +90,33 @@ final class SharedPlaces {
           .forEach(named::add);
     }
     named.removeIf(evaluations.toAbsolutePath().normalize()::startsWith);
+    readNames(program.command(), start);
+  }
+
+  private void readNames(List<String> command, Path start) {
+    command.forEach(mentioned::addArgument);
+    try {
+      for (Path source : new ScriptHash(command, start, _ -> true).sources()) {
+        mentioned.addSource(source);
+      }
+      for (String name : new InputFiles(start).inputsOf(command)) {
+        inputs.add(start.resolve(name).toRealPath());
+      }
+    } catch (IOException e) {
+      // the program reports a file that it cannot read
+    }
+  }
+
+  /** Whether a trial may have written a file. The user goes on working on the others. */
+  boolean mayBeOutput(Path file) {
+    return mentioned.has(file.subpath(Math.max(0, file.getNameCount() - 2), file.getNameCount()))
+        || Stream.of(file, file.resolveSibling(""))
+            .anyMatch(path -> MODEL.matcher(String.valueOf(path.getFileName())).matches());
+  }
+
+  /** Whether the command passes a file to be read. */
+  boolean isInput(Path file) {
+    return inputs.contains(file);
   }
 
   /** Returns the paths in the command that are no folders with something in them. */

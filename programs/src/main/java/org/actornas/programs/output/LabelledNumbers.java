@@ -30,7 +30,7 @@ final class LabelledNumbers {
       "(?:[A-Za-z][\\w.]{0,20}+\\(\\[?+)?+(?:(?<odd>[-+]?(?i:nan|inf(?:inity)?))\\b"
           + "|(?<number>[-+]?+(?>[1-9]\\d{0,2}(?:,\\d{3}){1,6}(?!\\d)|\\d{1,200}|(?=\\.\\d))"
           + "(?:\\.\\d{0,200}+)?+(?:[eE][-+]?\\d{1,3})?+)(?![-.,:_']?\\d|%\\|)"
-          + "(?:/(?<total>\\d++)(?!\\.\\d)|(?<scale> ?[kKMG]|B)(?![\\w=:]))?)";
+          + "(?:/(?<total>\\d++)(?!\\.\\d)|(?<scale> ?[kKMGT]|B)(?![\\w=:]))?)";
 
   private static final Pattern ANY =
       Pattern.compile(
@@ -342,6 +342,7 @@ final class LabelledNumbers {
           case "k", "K" -> 3;
           case "M" -> 6;
           case "G", "B" -> isBytes(name, found) ? 0 : 9;
+          case "T" -> 12;
           default -> 0;
         };
     return number.scaleByPowerOfTen(zeros).doubleValue();

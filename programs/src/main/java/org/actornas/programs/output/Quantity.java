@@ -16,7 +16,7 @@ record Quantity(double value, String unit, boolean isConverted) {
       Pattern.compile(
           "\\h?(%|(?i:[num\u00b5\u03bc]?s(?:ecs?)?|[a-z]{0,5}seconds?|m|min(?:ute)?s?|h|h(?:ou)?rs?|days?"
               + "|[kmgt]?i?b(?:ps|/s)?|(?:kilo|mega|giga|tera)?bytes?|[kmgt](?:flop|mac)s?|thousand|[mb]illion)"
-              + "(?![\\p{L}_=:])|[kKG]\\b(?![=:]))");
+              + "(?![\\p{L}_=:])|(?:[num\u00b5\u03bckKMGT]?(?:J|Wh?|Hz)|[kKGT])\\b(?![=:]))");
 
   /** Matches a further part of a time such as {@code 1h 5m 30s}. */
   private static final Pattern PART =

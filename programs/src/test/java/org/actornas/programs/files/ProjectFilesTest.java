@@ -126,6 +126,12 @@ class ProjectFilesTest {
           true  | config.toml       | url = "postgres://anna:hunter22@db/rows"
           true  | env.sh            | export WANDB_API_KEY=0123456789abcdef0123456789
           true  | upload.py         | login("hf_<30>")
+          true  | secrets.py        | API_KEY = "made-up-value"
+          true  | env.sh            | export DB_PASSWORD=made-up-value
+          true  | secrets/a.yaml    | a: b
+          true  | local.yaml        | wandb_key: made-up-value
+          true  | auth.toml         | key = "a"
+          false | run.sh            | export DB_PASSWORD=$PASSWORD_OF_THE_NODE
           false | id_rsa.pub        | ssh-rsa AAAA
           false | secrets.py        | token = os.environ["HF_TOKEN"]
           false | model.py          | token = tokenizer_for_model_v2_large.encode(text)

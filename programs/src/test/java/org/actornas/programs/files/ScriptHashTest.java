@@ -25,6 +25,7 @@ class ScriptHashTest {
     "python3|train.py, plot.py, false",
     "python3|-m|pkg.net, pkg/layers.py, true",
     "sh|-c|cd . && python3 train.py, util.py, true",
+    "sh|-c|cd pkg && python3 net.py, pkg/layers.py, true",
     "./run, lib.sh, true",
     "sh|run, util.py, true",
     "./run, plot.py, false"

@@ -126,6 +126,27 @@ class SharedFilesTest {
     assertThat(reasons).isEmpty();
   }
 
+  private List<String> reasonsAfterEditsOf(String file) throws IOException {
+    Files.writeString(start.resolve("rows.csv"), "0");
+    ProgramSettings settings = settings(WorkingDirectory.TRIAL, "cat $1 >/dev/null", "rows.csv");
+    SharedFiles shared = new SharedFiles(settings, Objectives.REWARD);
+    for (int edit = 1; edit <= 3; edit++) {
+      run(shared, settings, 2);
+      Files.writeString(start.resolve(file), "edit " + edit);
+    }
+    return reasons;
+  }
+
+  @Test
+  void the_user_may_save_other_files_during_a_search() throws IOException {
+    assertThat(reasonsAfterEditsOf("paper.tex")).isEmpty();
+  }
+
+  @Test
+  void an_input_that_changes_during_a_search_ends_it() throws IOException {
+    assertThat(reasonsAfterEditsOf("rows.csv")).first().asString().contains("rows.csv had changed");
+  }
+
   @Test
   void trials_that_keep_improving_on_one_file_are_rejected() throws IOException {
     ProgramSettings settings = settings(WorkingDirectory.START, "r=$n; echo $n >last.pt", "x");

@@ -198,6 +198,7 @@ class DoubtfulReadingTest {
       textBlock =
           """
           1200 ~ ms  ~ x: 950ms;x: 1.2s
+          1200 ~ mJ  ~ x: 950 mJ;x: 1.2 J
           2    ~ second ~ x: 1 second;x: 2 second
           1100 ~ KB  ~ x: 900 KB;x: 1.1 MB
           2048 ~ MiB ~ x: 3 MiB;x: 2 GiB

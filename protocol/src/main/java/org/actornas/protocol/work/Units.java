@@ -8,25 +8,37 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/** Converts between the units in which programs print times, sizes and counts. */
+/** Converts between the units in which programs print times, sizes, counts and energy. */
 public final class Units {
   private static final String TIME = "time";
   private static final String COUNT = "count";
   private static final String CONVERTED = " (read as ";
 
-  /** The factors that differ from a unit only by their case, as M does from m. */
-  private static final Map<String, Measure> FACTORS =
-      Map.of(
-          "k", new Measure(COUNT, 1e3),
-          "K", new Measure(COUNT, 1e3),
-          "M", new Measure(COUNT, 1e6),
-          "G", new Measure(COUNT, 1e9));
+  /** The units that differ from others only by their case, as M does from m. */
+  private static final Map<String, Measure> SYMBOLS = symbols();
 
   private static final Map<String, Measure> IN_LOWER_CASE = measures();
 
   private record Measure(String kind, double size) {}
 
   private Units() {}
+
+  private static Map<String, Measure> symbols() {
+    Map<String, Measure> all = new HashMap<>();
+    Map<String, Double> large = Map.of("k", 1e3, "K", 1e3, "M", 1e6, "G", 1e9, "T", 1e12);
+    large.forEach((prefix, size) -> add(all, COUNT, size, prefix));
+    Map<String, Double> prefixes = new HashMap<>(large);
+    prefixes.putAll(
+        Map.of("n", 1e-9, "u", 1e-6, "\u00b5", 1e-6, "\u03bc", 1e-6, "m", 1e-3, "", 1.0));
+    prefixes.forEach(
+        (prefix, size) -> {
+          add(all, "energy", size, prefix + "J");
+          add(all, "energy", 3600 * size, prefix + "Wh");
+          add(all, "power", size, prefix + "W");
+          add(all, "frequency", size, prefix + "Hz");
+        });
+    return Map.copyOf(all);
+  }
 
   private static Map<String, Measure> measures() {
     Map<String, Measure> all = new HashMap<>();
@@ -65,7 +77,7 @@ public final class Units {
 
   private static Optional<Measure> measure(String unit) {
     String name = unit.toLowerCase(Locale.ROOT);
-    return Optional.ofNullable(FACTORS.get(unit))
+    return Optional.ofNullable(SYMBOLS.get(unit))
         .or(() -> Optional.ofNullable(IN_LOWER_CASE.get(name)))
         .or(() -> Optional.ofNullable(IN_LOWER_CASE.get(name.replaceFirst("s$", ""))));
   }

@@ -14,6 +14,9 @@ class UnitsTest {
     "2, GiB, MiB, 2048",
     "1.5, GB, MB, 1500",
     "3, M, k, 3000",
+    "1.2, T, G, 1200",
+    "1, MJ, mJ, 1e9",
+    "2, kWh, MJ, 7.2",
     "2, GFLOPs, MFLOP, 2000",
     "7, apples, apples, 7",
     "Infinity, s, ms, Infinity"

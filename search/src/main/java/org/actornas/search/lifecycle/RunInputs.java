@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.actornas.checkpoint.Disk;
 import org.actornas.checkpoint.FileChanges;
 import org.actornas.checkpoint.RunFile;
+import org.actornas.programs.command.ProgramSettings.WorkingDirectory;
 import org.actornas.programs.files.InputFiles;
 import org.actornas.programs.files.ScriptHash;
 import org.actornas.runs.Run;
@@ -62,7 +63,15 @@ public record RunInputs(List<Hash> arguments, List<Hash> sources, List<Hash> fil
       scripts = scripts.stream().filter(file -> !isOurs(file)).toList();
       words.addAll(named.ofCommand(config.command()));
       words.addAll(config.shipping().data());
-      scripts.forEach(script -> words.addAll(named.ofSource(script)));
+      words.addAll(
+          named.ofChoices(
+              config.space().decisions().stream()
+                  .flatMap(decision -> decision.choices().stream())
+                  .filter(String.class::isInstance)
+                  .map(String::valueOf)));
+      boolean runsInStart =
+          config.evaluation().program().folders().working() == WorkingDirectory.START;
+      scripts.forEach(script -> words.addAll(named.ofSource(script, runsInStart)));
     }
     List<String> sources = expanded(named, scripts.stream().map(Path::toString).toList());
     List<String> files =

@@ -23,10 +23,13 @@ class RunInputsTest {
   @BeforeEach
   void search() throws Exception {
     project = parent.resolve("project");
-    for (String file : new String[] {"rows/1.csv", "log.csv", "old/model", "table.txt", "notes"}) {
+    for (String file :
+        new String[] {
+          "rows/1.csv", "log.csv", "old/model", "in/table.txt", "notes", "model.pt", "a.yaml"
+        }) {
       write(file, "1");
     }
-    write("train.sh", "cat 'table.txt'");
+    write("train.sh", "cat 'in/table.txt' >'model.pt'");
     new RunDirectory("r", Files.createDirectories(run())).write(resolved("a"));
     try (InputWatch watch = new InputWatch(run(), config("a"))) {
       watch.start();
@@ -51,7 +54,7 @@ class RunInputsTest {
   private ResolvedConfig resolved(String rows) throws Exception {
     String search =
         """
-      nas.search-space.decisions = [{ name = a, choices = [1, 2] }]
+      nas.search-space.decisions = [{ name = a, choices = [a.yaml, notes2] }]
       nas.evaluation { kind = command, command = [sh, train.sh, "--data=rows", log.csv, --out, old] }
       nas.run { start-directory = "%s", job = "{\\"hashes\\": {\\"train\\": \\"%s\\"}}" }
       """
@@ -64,7 +67,8 @@ class RunInputsTest {
     "train.sh, train.sh",
     "rows/1.csv, rows/1.csv",
     "rows/2.csv, rows/",
-    "table.txt, table.txt"
+    "in/table.txt, in/table.txt",
+    "a.yaml, a.yaml"
   })
   void a_changed_file_is_named(String file, String named) throws Exception {
     write(file, "2");
@@ -83,7 +87,7 @@ class RunInputsTest {
 
   @Test
   void outputs_other_files_and_a_moved_project_are_no_change() throws Exception {
-    for (String file : new String[] {"log.csv", "old/model", "notes"}) {
+    for (String file : new String[] {"log.csv", "old/model", "notes", "model.pt"}) {
       write(file, "2");
     }
     project = Files.move(project, parent.resolve("moved"));
@@ -91,7 +95,7 @@ class RunInputsTest {
     RunInputs.requireSame(run(), config("a"));
 
     assertThat(RunInputs.binding(run(), config("a")).orElseThrow().ofFiles())
-        .containsOnlyKeys("train.sh", "rows/", "rows/1.csv", "table.txt");
+        .containsOnlyKeys("train.sh", "rows/", "rows/1.csv", "in/table.txt", "a.yaml");
   }
 
   @Test

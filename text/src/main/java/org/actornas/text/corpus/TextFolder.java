@@ -23,6 +23,7 @@ import org.actornas.checkpoint.GitIgnores;
 import org.actornas.checkpoint.GitView;
 import org.actornas.checkpoint.RunFile;
 import org.actornas.checkpoint.Sha256;
+import org.actornas.runs.snapshots.Credentials;
 import org.actornas.text.corpus.Reading.Listing;
 import org.actornas.text.document.Documents;
 import org.actornas.text.file.TextFile;
@@ -40,6 +41,7 @@ final class TextFolder {
     IGNORED("ignored by Git"),
     RESULT("written by nas"),
     LINK("a link to a folder"),
+    CREDENTIAL("with a credential"),
     BINARY("binary"),
     UNUSABLE("not readable as text"),
     REPEATED("repeating another file");
@@ -218,7 +220,8 @@ final class TextFolder {
     if (!Files.isReadable(entry) || !(Files.isDirectory(entry) || Files.isRegularFile(entry))) {
       return Optional.of(Omission.UNUSABLE);
     } else if (!Files.isDirectory(entry)) {
-      return Optional.empty();
+      boolean isSecret = reading.isStrict() && Credentials.areIn(entry);
+      return isSecret ? Optional.of(Omission.CREDENTIAL) : Optional.empty();
     } else if (Files.isSymbolicLink(entry)) {
       return Optional.of(Omission.LINK);
     }
