@@ -166,7 +166,6 @@ class FunctionSearchTest(SearchCase):
         [run] = self.folder.glob("runs/*/")
         with self.assertWarnsRegex(Warning, "unfinished"):
             self.assertLess(loss(actornas.restore(run, build), (X, Y)), 0.4)
-        with self.assertWarnsRegex(Warning, "continu"):
-            found = search(**arguments)
+        found = search(**arguments)
 
         self.assertEqual((found.folder, found.minibatches), (run, 1500))

@@ -57,6 +57,28 @@ class RawTextTest {
     return RawText.read(path, READING).tokenize(READING);
   }
 
+  @Test
+  void the_credentials_of_a_folder_are_no_text() throws IOException {
+    file(
+        "a.txt",
+        IntStream.range(0, 500).mapToObj("line %d\n"::formatted).collect(Collectors.joining()));
+    file("id_rsa", "a private key");
+    Reading strict =
+        new Reading(
+            256,
+            Reading.Tokens.SUBWORDS,
+            "text",
+            false,
+            Reading.Listing.ALL,
+            Reading.Formats.STRICT,
+            Reading.Splits.DISTINCT);
+
+    Corpus corpus = RawText.read(folder, strict).tokenize(strict);
+
+    assertThat(lines(corpus, Split.values())).hasSize(500).allMatch(one -> one.startsWith("line"));
+    assertThat(corpus.note().orElseThrow()).contains("1 with a credential (id_rsa)");
+  }
+
   private static String text(Corpus corpus, Split split) {
     return new TextDecoder(corpus.lexicon()).text(corpus.tokens(split));
   }
