@@ -60,25 +60,25 @@
     <logback.version>1.6.10</logback.version>
     <typesafe-config.version>1.4.10</typesafe-config.version>
     <picocli.version>4.7.7</picocli.version>
-    <re2j.version>1.8</re2j.version>
-    <jgit.version>7.8.1.202611041320-r</jgit.version>
+    <re2j.version>1.9</re2j.version>
+    <jgit.version>8.0.0.202612020050-r</jgit.version>
     <asciidoctorj.version>3.0.1</asciidoctorj.version>
     <jackson.version>2.23.1</jackson.version>
     <wordnet.version>1.2</wordnet.version>
     <echarts.version>5.3.1</echarts.version>
     <htm.version>3.1.1</htm.version>
     <jsvg.version>2.2.0</jsvg.version>
-    <fastcsv.version>4.4.0</fastcsv.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
     <pdfbox.version>3.0.8</pdfbox.version>
-    <hipparchus.version>4.0.3</hipparchus.version>
+    <hipparchus.version>5.0</hipparchus.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <json-schema-validator.version>1.5.8</json-schema-validator.version>
-    <selenium.version>4.54.0</selenium.version>
-    <archunit.version>1.5.0</archunit.version>
-    <jacoco.version>0.8.15</jacoco.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
+    <selenium.version>4.55.0</selenium.version>
+    <archunit.version>1.5.1</archunit.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <jmh.version>1.37</jmh.version>
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>

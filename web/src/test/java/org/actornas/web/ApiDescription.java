@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.networknt.schema.InputFormat;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion.VersionFlag;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,8 +57,8 @@ public final class ApiDescription {
       // the schema refers to others in the same document
       ObjectNode root = document.deepCopy().put("$ref", "#" + schema);
       assertThat(
-              JsonSchemaFactory.getInstance(VersionFlag.V202012)
-                  .getSchema(root)
+              SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                  .getSchema(root.toString())
                   .validate(answer, InputFormat.JSON))
           .as(path + ": " + answer)
           .isEmpty();

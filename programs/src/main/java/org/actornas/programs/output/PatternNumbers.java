@@ -96,14 +96,15 @@ final class PatternNumbers {
   private SourceLine source(String name, double value, Matcher match, Place place) {
     String line = place.text();
     String after = line.substring(match.end(1), Math.min(line.length(), match.end(1) + CONTEXT));
-    Quantity printed = Quantity.of(value, LabelledNumbers.afterNumber(name, match.group(1), after));
+    String number = line.substring(match.start(1), match.end(1));
+    Quantity printed = Quantity.of(value, LabelledNumbers.afterNumber(name, number, after));
     return SourceLine.ofText(
         place, units.converted(name, printed, place), ambiguity(name, match, place, after));
   }
 
   private static Optional<Ambiguity> ambiguity(
       String name, Matcher match, Place place, String after) {
-    String group = match.group(1);
+    String group = place.text().substring(match.start(1), match.end(1));
     String before = place.text().substring(Math.max(0, match.start(1) - CONTEXT), match.start(1));
     if (COMMA.matcher(group + after).lookingAt()) {
       return Optional.of(LabelledNumbers.unreadable(name, place));

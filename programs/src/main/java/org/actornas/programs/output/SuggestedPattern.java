@@ -66,7 +66,7 @@ record SuggestedPattern(String text, String number) {
     if (!own.find() || own.start(1) != place.position()) {
       return Optional.empty();
     }
-    String number = own.group(1);
+    String number = place.text().substring(own.start(1), own.end(1));
     boolean matchesRival =
         own.find()
             || rivals.stream()
