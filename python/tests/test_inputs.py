@@ -161,6 +161,18 @@ class TensorTest(SearchCase):
                 self.assertEqual(hashes(form(first)), hashes(form(first.clone())))
                 self.assertNotEqual(hashes(form(first)), hashes(form(other)))
 
+    def test_a_pretrained_model_without_a_norm_layer_is_told_from_another(self):
+        def hashed(steps):
+            model = torch.nn.Linear(16, 16)
+            optimizer = torch.optim.Adam(model.parameters(), 0.01)
+            for _ in range(steps):
+                (model(torch.randn(8, 16)) - 1).square().mean().backward()
+                optimizer.step()
+            return hashes(Model(model, is_trained=False))
+
+        self.assertEqual(hashed(0), hashed(0))
+        self.assertNotEqual(hashed(50), hashed(50))
+
     def test_the_settings_of_a_loss_count(self):
         loss = torch.nn.CrossEntropyLoss
         self.assertEqual(hashes(loss(torch.ones(2))), hashes(loss(torch.ones(2))))

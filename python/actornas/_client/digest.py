@@ -32,6 +32,7 @@ _DEEPEST = 32
 # Rows may name a million pictures. Beyond these bytes, a file counts by its size.
 _MOST_FILE_BYTES = 2 << 30
 _LONGEST_PATH = 1024
+_BEYOND_ROUNDING = 1.01
 _DEVICE = re.compile(r"cpu|mps|cuda(:\d+)?")
 # Those of JAX, TensorFlow and Arrow.
 _OTHER_ARRAYS = frozenset({"ArrayImpl", "EagerTensor", "ChunkedArray", "_Tabular"})
@@ -240,6 +241,8 @@ class Digest:
             # A norm layer begins with constants, so its weights tell one pretrained model from another.
             is_fixed = is_trained or "Norm" in type(layer).__name__
             tensors = [one for one in layer.parameters(recurse=False) if is_fixed or not one.requires_grad]
+            if not is_fixed and _has_trained_bias(layer):
+                tensors.append(layer.bias)
             if is_trained:
                 caches = layer._non_persistent_buffers_set
                 tensors += [one for name, one in layer.named_buffers(recurse=False) if name not in caches]
@@ -277,6 +280,16 @@ def _is_file(text: str) -> bool:
 def _has_no_weights(module: Any) -> bool:
     """Whether a module is only a function with settings, as a loss is."""
     return next(module.parameters(), None) is None
+
+
+def _has_trained_bias(layer: Any) -> bool:
+    """Whether the bias of a linear layer or a convolution has left the range from which PyTorch draws it."""
+    nn = sys.modules["torch"].nn
+    if type(layer) not in (nn.Linear, nn.Conv1d, nn.Conv2d, nn.Conv3d) or layer.bias is None:
+        return False
+    if layer.bias.is_meta or not layer.weight.numel():
+        return False
+    return bool(layer.bias.abs().max() > _BEYOND_ROUNDING * layer.weight[0].numel() ** -0.5)
 
 
 def _is_record(value: object) -> bool:
