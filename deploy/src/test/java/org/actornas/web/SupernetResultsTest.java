@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class SupernetResultsTest {
   private static final String OF_CELLS =
-      "(?i)perplexit|\\bppl\\b|\\bcells?\\b|token|nas (train|generate)";
+      "(?i)perplexit|\\bppl\\b|\\bcells?\\b|token(?!-file|\\d)|nas (train|generate)";
   private static final String WINNER = "has reward 13, size 300, test_reward 12.50.";
   private static final String MARKUP = "x'><i>y";
 

@@ -54,7 +54,7 @@ final class LanguageModelPresentation extends CellPresentation {
   private static final String RESUMABLE = UNFINISHED + ", and nas resume continues its training.";
 
   private static final String GAIN_OF_LOOKUP =
-      "With --lookup, a model predicts better, but contains its training text. See docs/benchmarks.md#one-stage.";
+      "With --lookup, a model contains its text, and needs 8 to 16 % fewer bits in our benchmarks.";
 
   private final Recipe recipe;
   private final boolean hasFinals;

@@ -56,7 +56,7 @@ final class ResultView {
     List<String> front = new ArrayList<>();
     List<String> remarks = new ArrayList<>(view.remarks());
     List<String> diagnostics = new ArrayList<>(diagnostics());
-    List<String> caution = notes(Set.of("model-contains-text")).toList();
+    List<String> caution = notes(Set.of("model-contains-text", "lookup-offered")).toList();
     List<String> sample = new ArrayList<>(view.sample().stream().limit(SAMPLE_LINES).toList());
     List<List<String>> sections =
         List.of(

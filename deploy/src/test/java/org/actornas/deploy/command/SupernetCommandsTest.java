@@ -259,6 +259,8 @@ class SupernetCommandsTest {
         .contains("(train-finalist)", "Correct the program");
 
     Files.writeString(folder.resolve("net.py"), PROGRAM);
+    assertThat(SmallSearch.plain("resume", run("a")).err()).contains("net.py", "inputs.json");
+    Files.delete(folder.resolve("a/inputs.json"));
     succeeds(SmallSearch.plain("resume", run("a")));
     assertThat(
             SmallSearch.plain(
@@ -300,6 +302,8 @@ class SupernetCommandsTest {
     assertThat(SmallSearch.plain("show", run("t")).out()).contains("unfinished");
 
     Files.writeString(folder.resolve("net.py"), PROGRAM.replace("+= 1", "+= 2"));
+    assertThat(SmallSearch.plain("resume", run("t")).err()).contains("net.py", "inputs.json");
+    Files.delete(folder.resolve("t/inputs.json"));
     assertThat(SmallSearch.plain("resume", run("t"), "--json").out())
         .hasLineCount(2)
         .contains("{\"minibatches\":150,\"numbers\":{", "\"steps\":250.0");

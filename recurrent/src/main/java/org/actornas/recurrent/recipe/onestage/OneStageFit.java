@@ -272,7 +272,7 @@ final class OneStageFit {
         .shape(cells.layout().standard().orElseThrow(), cells.nodeForm(), vocabulary(units));
   }
 
-  /** A lookup makes up for short tokens, so there are fewer than in the other recipes. */
+  /** A lookup makes up for short tokens, so a model without one gets twice as many. */
   private int vocabulary(int units) {
     int all = text.facts().vocabulary();
     if (!request.fitsVocabulary()) {
@@ -282,7 +282,8 @@ final class OneStageFit {
       int most = text.vocabularyFor().applyAsInt(16 * units * units);
       return most == 0 ? all : Math.min(most, all);
     }
-    int wanted = Math.min(SUBWORDS_PER_UNIT * units, text.bytes() / BYTES_PER_SUBWORD);
+    int usual = Math.min(SUBWORDS_PER_UNIT * units, text.bytes() / BYTES_PER_SUBWORD);
+    int wanted = recipe.mayLookUp() ? usual : 2 * usual;
     return (int) TextRules.rounded(Math.max(FEWEST_SUBWORDS, Math.min(Subwords.MOST, wanted)));
   }
 
