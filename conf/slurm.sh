@@ -154,3 +154,6 @@ case $now in
   *failed*) exit 5 ;;
   *stopped*) exit 12 ;;
 esac
+for run in "$NAS_RUNS"/*/; do
+  [[ $("$nas" show --json "$run") != *'The one shown as the best only comes closest'* ]] || exit 13
+done
