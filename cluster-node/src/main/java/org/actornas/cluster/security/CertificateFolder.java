@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.actornas.checkpoint.GitIgnores;
 
 /**
  * Creates a cluster's certificates in a folder: {@code ca.crt} and {@code ca.key} for the
@@ -183,7 +184,10 @@ public final class CertificateFolder {
             clock);
   }
 
-  /** Creates a folder that only its owner can open, because it will contain private keys. */
+  /**
+   * Creates a folder that only its owner can open and Git ignores, because it will contain private
+   * keys.
+   */
   private void createFolder() throws IOException {
     if (!Files.isDirectory(folder)) {
       Path parent = folder.toAbsolutePath().getParent();
@@ -193,6 +197,7 @@ public final class CertificateFolder {
       Files.createDirectory(
           folder,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      GitIgnores.hide(folder);
     }
   }
 

@@ -109,6 +109,11 @@ class CertificateFolderTest {
   }
 
   @Test
+  void git_ignores_a_new_folder() {
+    assertThat(made.resolve("certs/.gitignore")).hasContent("*");
+  }
+
+  @Test
   void only_the_owner_can_read_the_keys_and_the_folder() throws Exception {
     for (String name : nodes("ca.key", "core-1.key")) {
       assertThat(mode(made.resolve("certs").resolve(name))).isEqualTo("rw-------");
