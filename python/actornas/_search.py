@@ -146,8 +146,8 @@ def search(
             )
         given_name = str(keys.pop("run.id", None) or "")
         known = inputs.Inputs({})
+        stem = _stem(objective, known, {**keys, "cluster": cluster})  # the trials may create files that it names
         known.hashes |= submitting.hashes_of_files(keys)
-        stem = _stem(objective, known, {**keys, "cluster": cluster})
         keys[inputs.KEY] = known.text()
         trials = submitting.search(cluster, keys, given_name, stem, quiet)
         return require_feasible(concluded(trials, declared, NasWarnings()), cluster)
@@ -286,7 +286,10 @@ def _stem(objective: object, known: inputs.Inputs, keys: Mapping[str, object]) -
 def in_folder(runs: Path, name: str, stem: str, search_in: Callable[[Path], _Result]) -> _Result:
     """Searches in the named run. Without a name, it continues the interrupted run of the same call, or begins anew."""
     if name:
-        return search_in(runs / name)
+        try:
+            return search_in(runs / name)
+        except _NotContinuedError as error:
+            raise ConfigurationError(str(error)) from None
     numbers = [one.name.removeprefix(stem) for one in runs.glob(stem + "*")]
     last = max((int(number) for number in numbers if number.isdecimal()), default=0)
     if last and _is_unfinished(runs / f"{stem}{last}"):

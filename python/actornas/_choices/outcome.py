@@ -96,7 +96,10 @@ class Outcome:
         notes = self._notes_on_front(models) if self._bounds.front else self._notes_on_one(models[0], has_time)
         warnings = list(self._warnings)
         if has_time and (steps := models[0].minibatches) < _HARDLY_TRAINED:
-            warnings.append(f"The time has allowed only {counted(steps, 'minibatch')}. Give the call more time.")
+            warnings.append(
+                f"The time has allowed only {counted(steps, 'minibatch')}. Give the call more time. "
+                "On a busy machine, set OMP_NUM_THREADS=1."
+            )
         if baseline and not self._is_unrivalled(models[0]):
             notes.append(baseline_note + self._verdict(models, baseline))
         if change := next(filter(None, (one._description.get("reload_failure") for one in models)), None):

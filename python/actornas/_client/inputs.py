@@ -76,12 +76,16 @@ class Inputs:
         return f"{label}-{_brief(call.encode())[:8]}-"
 
 
-def require_same(own: str, stored: str, run: str) -> None:
+def changed(own: str, stored: str) -> list[str]:
     """Compares two values of KEY. That of an earlier release has no hashes."""
     now, before = _hashes_in(own), _hashes_in(stored)
-    if changed := sorted(name for name in now.keys() & before.keys() if now[name] != before[name]):
+    return sorted(name for name in now.keys() & before.keys() if now[name] != before[name])
+
+
+def require_same(own: str, stored: str, run: str) -> None:
+    if names := changed(own, stored):
         raise ConfigurationError(
-            f"The search {run} was made with other inputs. Changed: {', '.join(changed)}. Give this call another name."
+            f"The search {run} was made with other inputs. Changed: {', '.join(names)}. Give this call another name."
         )
 
 

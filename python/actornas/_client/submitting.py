@@ -58,6 +58,8 @@ def search(
     name = given or (awaited.read_text(encoding="utf-8") if awaited.exists() else "")
     shown = _shown(cluster, name) if name else {}
     state = shown.get("state")
+    if not given and inputs.changed(str(keys.get(inputs.KEY, "")), shown.get("job", "")):
+        state = None
     if state and inputs.KEY in keys:  # this must come before a pause ends
         keys = dict(keys)
         has_results = shown["best"] is not None

@@ -214,8 +214,8 @@ public final class ProjectFiles {
 
   /** Why a file or folder stays behind unless Git tracks it; empty if it does not. */
   private static String unwanted(Path path, GitView git) throws IOException {
-    if (isHidden(path)) {
-      return HIDDEN;
+    if (isHidden(path)) { // a program misses its .env, so the user must hear of that one
+      return path.endsWith(".env") && Files.isRegularFile(path) ? SECRET : HIDDEN;
     }
     if (git.rules().ignore(path)) {
       return "in .gitignore";

@@ -56,7 +56,9 @@ record SearchWorth(RunSnapshot run, FinalsResult finals) {
         .collect(
             Collectors.joining(
                 "",
-                "Chosen among %d finalists: %s.".formatted(finals.finalists(), chosen.name()),
+                finals.finalists() == 1
+                    ? "The only finalist: %s.".formatted(chosen.name())
+                    : "Chosen among %d finalists: %s.".formatted(finals.finalists(), chosen.name()),
                 ""));
   }
 

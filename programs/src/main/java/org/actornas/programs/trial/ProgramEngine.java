@@ -104,7 +104,7 @@ public final class ProgramEngine implements Engine {
         .filter(first -> !first.equals(code))
         .map(
             first ->
-                "the script or a source file that it uses had changed: %s gave the earlier results, and this trial ran %s. If the trials write that file, let them write it to {nas.trial-directory}. If you have edited it, undo that and resume, or finish the edit."
+                "the script or a source file that it uses had changed: %s gave the earlier results, and this trial ran %s. To resume this search, undo the change. Otherwise finish your edits, and let trials write code only to {nas.trial-directory}."
                     .formatted(first, code));
   }
 

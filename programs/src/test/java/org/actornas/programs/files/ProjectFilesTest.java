@@ -116,6 +116,7 @@ class ProjectFilesTest {
       textBlock =
           """
           true  | id_rsa            | anything
+          true  | .env              | A=b
           true  | prod.env          | A=b
           true  | secrets.yaml      | a: b
           true  | client_secret_1.json | {}
