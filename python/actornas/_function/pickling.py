@@ -9,6 +9,7 @@ import functools
 import importlib
 import io
 import linecache
+import marshal
 import os
 import pickle
 import pkgutil
@@ -94,7 +95,8 @@ class Pickler(_ModulePickler):
             raise pickle.PicklingError(f"it shares a {type(value).__name__} with this process")
         if isinstance(value, CodeType):
             self._inspect(value)
-        elif callable(value) and id(value) in self._main:
+            return marshal.loads, (marshal.dumps(value),)  # cloudpickle drops the file, which tracebacks need
+        if callable(value) and id(value) in self._main:
             self.definitions[self._main[id(value)]] = value
         return super().reducer_override(value)
 
@@ -107,6 +109,9 @@ class Pickler(_ModulePickler):
                 self.imports.add(one.argval)
             elif one.opname == "LOAD_GLOBAL" and one.argval in ("globals", "eval", "exec"):
                 raise pickle.PicklingError(f"{code.co_name} finds variables by {one.argval}()")
+        for constant in code.co_consts:
+            if isinstance(constant, CodeType):
+                self._inspect(constant)
 
 
 def _place_of(array: Any) -> tuple[Any, ...]:
