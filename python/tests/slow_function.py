@@ -79,7 +79,7 @@ class SlowFunctionTest(SearchCase):
 
     def test_modules_that_a_trial_imports_have_the_caller_s_values(self):
         Path("late.py").write_text("import abc\nsize = 1\nclass Base(abc.ABC):\n    size = 1\n")
-        Path("lib.py").write_text("def loss(one):\n    import late\n    return late.size + late.Base.size\n")
+        Path("lib.py").write_text("def loss(one):\n    import late\n    return late.size + late.Base.size * one['n']\n")
         said = self.run_script(
             "import actornas, late, lib\nlate.size = late.Base.size = 7\n"
             "assert actornas.search(lib.loss, {'n': [1, 2]}, workers=2).best.numbers == {'loss': 14}"
@@ -87,13 +87,14 @@ class SlowFunctionTest(SearchCase):
         self.assertNotIn("runs in forks", said)
 
     def test_a_module_that_is_edited_after_its_import_runs_as_imported_until_it_is_reloaded(self):
-        Path("lib.py").write_text("def loss(one): return 1\n")
+        Path("lib.py").write_text("def loss(one): return 1 + 0 * one['n']\n")
         edit = (
-            "import actornas, importlib, lib, pathlib\npathlib.Path('lib.py').write_text('def loss(one): return 2')\n"
+            "import actornas, importlib, lib, pathlib\n"
+            "pathlib.Path('lib.py').write_text('def loss(one): return 2 + 0 * one[\"n\"] + 0')\n"
         )
         search = "assert actornas.search(lib.loss, {'n': [1, 2]}, workers=2, quiet=True).best.numbers == {'loss': %d}"
         self.assertIn("lib.py has changed since its import", self.run_script(edit + search % 1))
-        Path("lib.py").write_text("def loss(one): return 1\n")
+        Path("lib.py").write_text("def loss(one): return 1 + 0 * one['n']\n")
         self.assertNotIn("has changed", self.run_script(edit + "importlib.reload(lib)\n" + search % 2))
 
     def test_a_file_that_a_module_has_opened_is_not_emptied(self):
@@ -123,18 +124,19 @@ class SlowFunctionTest(SearchCase):
         self.assertEqual((trials.best.numbers, trials.doubts), ({"loss": 1, "size": 5, "delay": 5}, []))
 
     def test_imports_do_not_count_for_the_timeout(self):
-        Path("heavy.py").write_text("import time\ntime.sleep(3)\ndef loss(choices): return 1\n")
+        Path("heavy.py").write_text("import time\ntime.sleep(3)\ndef loss(choices): return choices['n']\n")
         said = self.run_script(
             "import sys; sys.modules['cloudpickle'] = sys.modules['joblib'] = None\nimport actornas, heavy\n"
             "actornas.search(heavy.loss, {'n': [1, 2]}, workers=2, settings={'evaluation.timeout': '2s'}).best"
         )
         self.assertNotIn("runs in forks", said)
 
-    def test_a_pattern_reads_what_a_function_prints_and_a_doubt_is_a_warning(self):
+    def test_a_pattern_reads_what_a_function_prints_unless_it_is_ambiguous(self):
         goal = {"top1": {"goal": "max", "pattern": r"\((\d+)\)"}}
-        with self.assertWarnsRegex(UserWarning, "pattern") as warned:
-            trials = actornas.search(lambda one: print(f"({one['n']}) (9)"), {"n": [1, 2]}, objectives=goal, quiet=True)
-        self.assertEqual((trials.best.numbers["top1"], warned.filename), (2, __file__))
+        trials = actornas.search(lambda one: print(f"({one['n']})"), {"n": [1, 2]}, objectives=goal, quiet=True)
+        self.assertEqual(trials.best.numbers["top1"], 2)
+        with self.assertRaisesRegex(actornas.SearchError, "matches twice"):
+            actornas.search(lambda one: print(f"({one['n']}) (9)"), {"n": [1, 2]}, objectives=goal, quiet=True)
 
     def test_a_function_that_only_prints_works_with_several_workers(self):
         with self.assertWarnsRegex(UserWarning, "read its output"):
@@ -146,7 +148,7 @@ class SlowFunctionTest(SearchCase):
         trials = actornas.search(lambda one: one["n"] + time.time() % 1, {"n": range(99)}, quiet=True, **budget)
         self.assertTrue(0 < trials.best.standard_error < 1)
 
-    def test_an_invalid_combination_runs_once_and_a_continued_search_says_so(self):
+    def test_an_invalid_combination_runs_once_in_a_continued_search(self):
         calls = []
 
         def objective(choices):
@@ -158,8 +160,7 @@ class SlowFunctionTest(SearchCase):
 
         with contextlib.suppress(KeyboardInterrupt):
             actornas.search(objective, {"n": range(99)}, evaluations=14, quiet=True)
-        with self.assertWarnsRegex(UserWarning, "12 old trials"):
-            trials = actornas.search(objective, {"n": range(99)}, evaluations=14, quiet=True)
+        trials = actornas.search(objective, {"n": range(99)}, evaluations=14, quiet=True)
         self.assertEqual(len(calls), 15)
         marks = [(one["state"], one["invalid"]) for one in trials]
         self.assertEqual(marks, [("failed", True)] * 11 + [("complete", False)] * 3)

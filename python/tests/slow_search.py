@@ -31,7 +31,7 @@ LEAVES_A_FORK = """
 import actornas, os
 
 def objective(choices):
-    if os.fork():
+    if choices["n"] and os.fork():
         os.kill(os.getpid(), 9)
     os.chdir("/")
     os.read(0, 1)

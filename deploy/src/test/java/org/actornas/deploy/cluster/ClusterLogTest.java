@@ -138,7 +138,12 @@ class ClusterLogTest {
     assertThat(without)
         .as("events without a search")
         .isSubsetOf(
-            "node-started", "node-joined", "node-alone", "devices-found", "command-answered");
+            "node-started",
+            "node-joined",
+            "node-alone",
+            "page-served",
+            "devices-found",
+            "command-answered");
   }
 
   private List<JsonNode> lines() throws IOException {
